@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the consumer groups on this node. The leader runs all groups, and followers run none.
- * Groups are reloaded from the log in every term in which this node is the leader, because another
- * node may have been the leader in between without this node noticing. Methods are thread-safe and
- * may block.
+ * Manages the consumer groups on this node. The leader runs all groups, and followers run none. The
+ * groups are reloaded from the log in every new Raft term in which this node is the leader. This is
+ * necessary because another node may have been the leader between the two terms without this node
+ * noticing. Methods are thread-safe and may block.
  */
 public final class PersistentGroups implements AutoCloseable {
 
@@ -47,7 +47,7 @@ public final class PersistentGroups implements AutoCloseable {
   private final AtomicLong consumers = new AtomicLong();
   private final Thread watching;
 
-  // The lock guards these fields; runners are also read without it.
+  // The lock guards the following fields. The map of runners is also read without the lock.
   private final Map<String, GroupRunner> runners = new ConcurrentHashMap<>();
 
   /** Groups that are stopping and may still write a final checkpoint. */
@@ -120,13 +120,13 @@ public final class PersistentGroups implements AutoCloseable {
   /**
    * Loads the registry and starts all groups.
    *
-   * @param leading the current term. It must be determined before the first read, so that the node
-   *     sees everything that other leaders wrote in earlier terms
+   * @param leading the current Raft term. The caller must obtain the term before this method reads
+   *     the log, so that the read includes everything that other leaders wrote in earlier terms
    */
   private void load(long leading) throws InterruptedException {
     try {
-      // Wait for the old runners. Otherwise a group could start before its final checkpoint is
-      // written and then conflict with that checkpoint.
+      // Wait for the old runners to stop. Otherwise, a group could restart before its old runner
+      // has written the final checkpoint, and would then conflict with that checkpoint.
       stopping.forEach(GroupRunner::awaitStopped);
       stopping.clear();
       context.barrier().reached().get(BARRIER_MS, TimeUnit.MILLISECONDS);
@@ -144,8 +144,8 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /**
-   * Starts a group unless it is already running. If the checkpoint cannot be read, the definition
-   * stays valid and the start is retried at the next leadership check.
+   * Starts a group unless it is already running. If the group's checkpoint cannot be read, the
+   * group remains defined, and the start is retried at the next leadership check.
    */
   private void startGroup(GroupDefinition definition) {
     GroupRunner before = runners.get(definition.key().id());
@@ -227,7 +227,10 @@ public final class PersistentGroups implements AutoCloseable {
     void write() throws GroupException;
   }
 
-  /** Writes a change. When its outcome is unknown, all groups restart from the log. */
+  /**
+   * Writes a change to the registry. If the outcome of the write is unknown, all groups are stopped
+   * and later reloaded from the log.
+   */
   private void change(GroupRegistry loaded, Change change) throws GroupException {
     try {
       change.write();
@@ -285,7 +288,8 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /**
-   * Updates a group's settings. Its consumers are disconnected, and it resumes from its checkpoint.
+   * Updates a group's settings. The group disconnects its consumers and resumes from its
+   * checkpoint.
    *
    * @param definition the new definition; its filter is ignored, because a group's filter cannot be
    *     changed
@@ -296,8 +300,8 @@ public final class PersistentGroups implements AutoCloseable {
     try {
       GroupRegistry loaded = registry(key);
       GroupDefinition before = loaded.get(key);
-      // Keep the originally resolved start. Resolving "the end" again would make a group without a
-      // checkpoint skip messages.
+      // If the requested start is unchanged, keep the position that it was originally resolved to.
+      // Resolving "the end" again would make a group without a checkpoint skip messages.
       GroupSettings settings =
           definition.startFrom().equals(before.startFrom())
               ? definition.settings().withStart(before.settings().start())
@@ -311,7 +315,7 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  /** Deletes a group with its checkpoints and parked messages. */
+  /** Deletes a group together with its checkpoints and its parked (dead-letter) messages. */
   public void delete(GroupKey key) throws GroupException {
     lock.lock();
     try {
@@ -328,7 +332,8 @@ public final class PersistentGroups implements AutoCloseable {
     GroupRunner before = runners.remove(key.id());
     if (before != null) {
       before.requestStop(GroupConsumer.End.DROPPED);
-      // Wait, or a new group with the same name could inherit this group's final checkpoint.
+      // Wait for the group to stop. Otherwise, a new group with the same name could inherit this
+      // group's final checkpoint.
       before.awaitStopped();
     }
   }
@@ -373,8 +378,9 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /**
-   * Returns the age of each group's oldest unsettled message in milliseconds, or 0 if it has none.
-   * The map is empty if this node is not the leader. Never blocks.
+   * Returns, for each group, the age in milliseconds of its oldest message that is not yet
+   * acknowledged, skipped or parked. The age is 0 if there is no such message. The map is empty if
+   * this node is not the leader. Never blocks.
    */
   public Map<GroupKey, Long> oldestMs() {
     Map<GroupKey, Long> ages = new HashMap<>();
@@ -383,8 +389,8 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /**
-   * Returns the metrics of all groups as of their last tick. The list is empty if this node is not
-   * the leader. Never blocks.
+   * Returns the metrics of all groups as of their last periodic update. The list is empty if this
+   * node is not the leader. Never blocks.
    */
   public List<GroupMetrics> metrics() {
     return runners.values().stream().map(GroupRunner::metrics).filter(Objects::nonNull).toList();

@@ -9,7 +9,7 @@ import dev.trimaran.events.node.model.EventReader;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads the durable state of a group from the log. */
+/** Reads the durable state of a consumer group from the log. */
 final class StoredGroup {
 
   private static final int PAGE_BYTES = 1 << 20;

@@ -11,8 +11,8 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts failures to gRPC statuses. A trailer indicates whether a failed append can still take
- * effect.
+ * Converts failures to gRPC statuses. For a failed append, a trailer tells the client whether the
+ * append definitely had no effect.
  */
 final class EventLogFailures {
 

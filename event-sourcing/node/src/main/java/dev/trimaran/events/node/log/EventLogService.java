@@ -157,7 +157,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
     }
   }
 
-  /** Waits until this node has applied this many events. */
+  /** Waits until this node has applied at least the given number of events. */
   private void awaitApplied(long events) throws IOException, InterruptedException {
     EventReader reader = context.reader();
     if (reader.nextPosition() < events && !reader.awaitBeyond(events - 1, CONSISTENCY_WAIT)) {

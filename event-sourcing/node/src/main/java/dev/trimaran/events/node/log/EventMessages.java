@@ -10,7 +10,7 @@ import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.EventId;
 import java.nio.ByteBuffer;
 
-/** Converts events and queries between messages and the store. */
+/** Converts events and queries between their protobuf and internal forms. */
 final class EventMessages {
 
   private static final int ID_BYTES = 16;

@@ -19,7 +19,8 @@ final class PageReads {
   private static final int MAX_EVENTS = 4096;
 
   /**
-   * The maximum total size of data and metadata in a page. A single larger event is still returned.
+   * The maximum total size of data and metadata in a page. An event that exceeds this size is still
+   * returned, in a page of its own.
    */
   private static final int PAGE_BYTES = 1 << 20;
 

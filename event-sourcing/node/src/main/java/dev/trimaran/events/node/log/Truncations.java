@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Deletes and truncates streams. A truncation never makes hidden events visible again. Methods
- * block.
+ * Deletes and truncates streams. A truncation never makes previously truncated events visible
+ * again. The methods of this class block.
  */
 final class Truncations {
 
@@ -22,7 +22,10 @@ final class Truncations {
     this.context = context;
   }
 
-  /** Deletes a stream. An absent stream counts as deleted. */
+  /**
+   * Soft-deletes a stream. If the stream does not exist and the expected revision allows that,
+   * succeeds without writing anything.
+   */
   CommandResult delete(StreamAppend guard) throws IOException {
     check(guard.stream());
     StreamState state = context.reader().state(guard.stream());

@@ -24,8 +24,9 @@ import java.util.function.Supplier;
 
 /**
  * Adapts the event store to Raft's state machine interface. A single thread applies commands in log
- * order and passes the recorded events to the index. Readers of stream heads block while a batch is
- * being applied, so the heads they see always match the events that the index has published.
+ * order and passes the recorded events to the index. Other threads can read a stream's current
+ * state (its <em>head</em>). They block while a batch of commands is being applied, so a head
+ * always matches the events that the index has made visible.
  */
 public final class EventMachine implements StateMachine, Heads {
 
@@ -43,14 +44,14 @@ public final class EventMachine implements StateMachine, Heads {
 
   private volatile Runnable onScavenge = () -> {};
 
-  /** The scavenge that the listener of {@link #onScavenge} was last called for. */
+  /** The scavenge for which the {@link #onScavenge} listener was last called. */
   private Scavenge reported;
 
   /**
    * Creates the state machine.
    *
-   * @param empty creates an empty state. Its hash key must be the same every time the node starts
-   *     on the same directory
+   * @param empty creates an empty state. The state must use the same key for hashing stream names
+   *     every time the node starts on the same directory
    */
   public EventMachine(Supplier<EventState> empty, IndexSink index) {
     this.empty = empty;
@@ -83,7 +84,7 @@ public final class EventMachine implements StateMachine, Heads {
           "cannot decode command " + raftIndex + " in the log: " + e.getMessage());
     } finally {
       if (!applied) {
-        end(); // the node will stop, and readers must not block forever
+        end(); // The node will stop. Release the lock so that readers do not block forever.
       }
     }
   }
@@ -181,7 +182,9 @@ public final class EventMachine implements StateMachine, Heads {
     return commandVersion;
   }
 
-  /** Returns the latest scavenge in the log. Thread-safe. */
+  /**
+   * Returns the latest scavenge (cleanup of deleted and expired events) in the log. Thread-safe.
+   */
   public Scavenge scavenge() {
     long stamp = lock.readLock();
     try {
@@ -191,7 +194,10 @@ public final class EventMachine implements StateMachine, Heads {
     }
   }
 
-  /** Sets a listener that runs on the applier's thread when {@link #scavenge} has changed. */
+  /**
+   * Sets a listener that is called when the result of {@link #scavenge} changes. The listener runs
+   * on the thread that applies commands.
+   */
   public void onScavenge(Runnable listener) {
     onScavenge = listener;
   }

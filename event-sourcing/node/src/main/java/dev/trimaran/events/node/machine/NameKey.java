@@ -12,13 +12,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret key that this node uses to hash stream names. It is generated once per data directory
- * and stored there. The key prevents hash flooding: a client that knew it could choose stream names
- * and event ids that all collide, making each append slower than the last.
+ * The secret key that this node uses to hash stream names. The key is generated once per data
+ * directory and stored there. It prevents hash flooding: a client that knew the key could choose
+ * stream names and event ids that all collide, which would make appends progressively slower.
  *
- * <p>Each node has its own key, because hashes never leave the node. Losing the key, or a torn
- * write of it, only costs time: the node generates a new key, finds that the checkpoint does not
- * match it, and replays the log.
+ * <p>Each node has its own key, because hashes never leave the node. If the key file is lost or
+ * only partly written, no data is lost. The node generates a new key, finds that its checkpoint was
+ * written with a different key, and replays the log.
  */
 public final class NameKey {
 

@@ -3,16 +3,19 @@ package dev.trimaran.events.node.model;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The threads that deliver calls. */
+/** Gives services access to the threads on which the gRPC server invokes them. */
 @FunctionalInterface
 public interface CallThreads {
 
-  /** The implementation for calls that are delivered on their own threads, which may block. */
+  /**
+   * The implementation for servers that run each call on its own thread, where the call may block.
+   */
   CallThreads ANY = () -> null;
 
   /**
-   * Returns an executor that runs tasks on the calling thread after it has delivered all pending
-   * messages, or null if the thread does not accept tasks. The tasks must not block.
+   * Returns an executor for the calling thread, or null if that thread does not accept tasks. The
+   * executor runs its tasks after the thread has delivered all pending messages. The tasks must not
+   * block.
    */
   @Nullable Executor current();
 }

@@ -40,8 +40,8 @@ public interface ClusterView {
   List<Member> members();
 
   /**
-   * Returns the current term if this node is the leader, or 0 otherwise. If the term differs
-   * between two calls, another node may have been the leader in between.
+   * Returns the current Raft term if this node is the leader, or 0 otherwise. If two calls return
+   * different terms, another node may have been the leader between the calls.
    */
   long leadingTerm();
 

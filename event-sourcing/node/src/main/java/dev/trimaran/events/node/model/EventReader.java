@@ -11,12 +11,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events that this node has applied. It does not check permissions or resolve links.
- * Implementations are thread-safe. Reads may block on the disk, so call them from virtual threads.
+ * Reads the events that this node has applied. The reader does not check permissions or resolve
+ * links. Implementations are thread-safe. Reads may block on the disk, so call them from virtual
+ * threads.
  *
- * <p>There is no separate channel for live events. A subscriber reads from its position and {@link
- * #awaitBeyond waits} at the end for more, so no event can be lost or duplicated in the switch from
- * catching up to live. The most recent events are served from memory.
+ * <p>There is no separate channel for live events. A subscriber reads from its position and, at the
+ * end of the log, {@link #awaitBeyond waits} for more events. No event can therefore be lost or
+ * duplicated when the subscriber switches from catching up to live. The most recent events are
+ * served from memory.
  */
 public interface EventReader {
 
@@ -32,7 +34,7 @@ public interface EventReader {
   /**
    * Waits until {@link #nextPosition} is greater than {@code position}.
    *
-   * @return true if it is, or false if the wait timed out
+   * @return true if the condition was met, or false if the wait timed out
    * @throws IOException if the node has stopped
    */
   boolean awaitBeyond(long position, Duration timeout) throws IOException, InterruptedException;
@@ -44,13 +46,13 @@ public interface EventReader {
   StreamMetadata metadata(String stream);
 
   /**
-   * Reads {@code $all}, omitting scavenged events.
+   * Reads {@code $all}. Events whose data a scavenge has removed are omitted.
    *
    * @param from the start position, inclusive in both directions; use {@code Long.MAX_VALUE} to
    *     read backwards from the end
    * @param maxEvents the maximum number of events to read, including omitted events
-   * @param maxBytes the maximum total size of data and metadata; a single larger event is still
-   *     read
+   * @param maxBytes the maximum total size of data and metadata. At least one event is read, even
+   *     if it exceeds this size
    */
   AllPage readAll(long from, Direction direction, int maxEvents, int maxBytes) throws IOException;
 
@@ -69,8 +71,9 @@ public interface EventReader {
 
   /**
    * Reads the latest metadata event of a stream, for permission checks. Implementations should also
-   * return it for tombstoned streams, whose events remain in {@code $all}. In that case the page's
-   * state is live, and the page is empty if the metadata event was scavenged.
+   * return the event if the stream is tombstoned, because the stream's events remain readable in
+   * {@code $all}. For a tombstoned stream, the page's state is still {@code LIVE}, and the page is
+   * empty if a scavenge has removed the metadata event.
    */
   default StreamPage description(String stream) throws IOException {
     return readStream(

@@ -20,13 +20,12 @@ public interface EventWriter {
 
   /**
    * Writes a command whose events older releases do not understand. The default implementation
-   * ignores the version, which is correct only if there are no other members. A writer that wraps
-   * another writer must forward the version.
+   * ignores the version, which is correct only if the cluster has no other members. A writer that
+   * wraps another writer must therefore override this method and forward the version.
    *
    * @param version the {@link dev.trimaran.events.core.model.CommandVersion} of the first release
    *     that understands the events
-   * @throws OlderMemberException if a member may be running an earlier release, in which case
-   *     nothing is written
+   * @throws OlderMemberException if a member may be running an earlier release; nothing is written
    */
   default CompletableFuture<CommandResult> write(EventCommand command, int version) {
     return write(command);

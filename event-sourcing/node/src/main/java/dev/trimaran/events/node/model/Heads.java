@@ -4,8 +4,9 @@ import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
 
 /**
- * A thread-safe, in-memory view of the stream heads, consistent with the events that the index last
- * published. A call may block while a batch of commands is being applied.
+ * A thread-safe, in-memory view of the <em>head</em> of each stream: the stream's last revision,
+ * deletion state and retention limits. The view is consistent with the events that the index has
+ * made visible to readers. A call may block while a batch of commands is being applied.
  */
 public interface Heads {
 

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Receives recorded events from the state machine, in log order, on the applier thread. Only {@link
- * #restore}, which runs at startup, may block on the disk.
+ * Receives recorded events from the state machine, in log order, on the thread that applies
+ * commands. Only {@link #restore}, which runs at startup, may block on the disk.
  */
 public interface IndexSink {
 

@@ -17,10 +17,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * Reads the system link streams and indexes. They are computed from the index, and their links are
- * not stored in the log. The link streams {@code $ce-<category>}, {@code $et-<type>} and {@code
- * $streams} are read by revision. The indexes {@code $idx-all}, {@code $idx-ce-<category>} and
- * {@code $idx-et-<type>} are read by position.
+ * Reads the system link streams and the named indexes. A <em>link</em> is an event that points to
+ * another event. Link streams and named indexes are computed from the node's event index; the links
+ * are not stored in the log.
+ *
+ * <p>The link streams {@code $ce-<category>}, {@code $et-<type>} and {@code $streams} are read by
+ * revision. The named indexes {@code $idx-all}, {@code $idx-ce-<category>} and {@code
+ * $idx-et-<type>} are read by position.
  */
 public interface LinkReader {
 
@@ -37,15 +40,15 @@ public interface LinkReader {
   StreamState linkState(String stream) throws IOException;
 
   /**
-   * Reads the visible links of a link stream. Metadata limits apply as in any other stream. Links
-   * to scavenged events are omitted, except in {@code $streams}, and the remaining links keep their
-   * revisions.
+   * Reads the visible links of a link stream. The retention limits in the stream's metadata apply
+   * as in any other stream. Except in {@code $streams}, a link is omitted if a scavenge has removed
+   * its target. The remaining links keep their revisions.
    *
    * @param from the start revision, inclusive in both directions; use {@code Long.MAX_VALUE} to
    *     read backwards from the end
    * @param maxEvents the maximum number of links to read, including omitted links
-   * @param maxBytes the maximum total size of data and metadata; a single larger event is still
-   *     returned
+   * @param maxBytes the maximum total size of data and metadata. At least one event is read, even
+   *     if it exceeds this size
    */
   LinkPage readLinks(String stream, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException;
@@ -99,9 +102,10 @@ public interface LinkReader {
     public static final String TYPE = "$>";
 
     /**
-     * Returns the link as the event that KurrentDB would have written, with an id derived from the
-     * target's id. Readers follow only one level of links, so if a category link's target is itself
-     * a link, the result points directly to the final event.
+     * Returns the link in the form of the event that KurrentDB would have written. The event's id
+     * is derived from the target's id. Readers follow only one level of links. If the target of a
+     * category link is itself a link, the returned event therefore points directly to that link's
+     * target.
      */
     public RecordedEvent record() {
       EventId id = target.event().id();

@@ -6,7 +6,10 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The target of a link, which is stored in the link's data as {@code revision@stream}. */
+/**
+ * The event that a link event points to. The target is stored in the link's data as {@code
+ * revision@stream}.
+ */
 public record LinkTarget(String stream, long revision) {
 
   /** Parses a link's data, or returns null if it is malformed. */
@@ -24,7 +27,8 @@ public record LinkTarget(String stream, long revision) {
   }
 
   /**
-   * Reads the target from an ordinary stream or a link stream. Returns null if it is not visible.
+   * Reads the target event from an ordinary stream or a link stream. Returns null if the event does
+   * not exist or is no longer visible.
    */
   public @Nullable RecordedEvent read(EventReader reader, LinkReader links) throws IOException {
     return links.isLinkStream(stream)

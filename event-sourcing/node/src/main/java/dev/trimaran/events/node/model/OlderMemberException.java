@@ -1,8 +1,8 @@
 package dev.trimaran.events.node.model;
 
 /**
- * Thrown when a command is not written because a member may be running a release that does not
- * understand its events.
+ * Thrown when a command is not written because a cluster member may be running an older release
+ * that does not understand the command's events.
  */
 public final class OlderMemberException extends RuntimeException {
 

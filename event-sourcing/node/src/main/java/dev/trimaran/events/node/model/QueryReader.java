@@ -27,8 +27,8 @@ public interface QueryReader {
       throws IOException;
 
   /**
-   * A page of matching events. A page can be empty even though later events match, in which case
-   * {@code next} has still advanced.
+   * A page of matching events. A page can be empty even though later events match. The caller
+   * should then continue from {@code next}, which has still advanced.
    *
    * @param next the position at which the next page starts, or -1 if a backwards read reached the
    *     start

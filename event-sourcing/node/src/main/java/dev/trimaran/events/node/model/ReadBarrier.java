@@ -2,7 +2,10 @@ package dev.trimaran.events.node.model;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Waits until this node can read everything that was committed. */
+/**
+ * Waits until this node has applied all committed log entries, so that a following read is
+ * linearizable.
+ */
 @FunctionalInterface
 public interface ReadBarrier {
 

@@ -6,7 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The progress of the latest scavenge on this node.
+ * This node's progress in the latest scavenge, which frees the disk space of deleted and expired
+ * events.
  *
  * @param id the scavenge id, or an empty string if there has been no scavenge
  * @param segments the number of log segments to process, as far as currently known

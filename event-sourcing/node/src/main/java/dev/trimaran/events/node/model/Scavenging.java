@@ -1,8 +1,8 @@
 package dev.trimaran.events.node.model;
 
 /**
- * Controls scavenges, which free the disk space of events that are no longer visible, on all nodes.
- * Calls may block, so use virtual threads.
+ * Starts and stops scavenges on all nodes. A scavenge frees the disk space of events that readers
+ * can no longer see. Calls may block, so use virtual threads.
  */
 public interface Scavenging {
 

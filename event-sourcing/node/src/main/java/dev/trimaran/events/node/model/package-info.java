@@ -1,6 +1,7 @@
 /**
- * The interfaces between the components of a node (reader, writer, stream heads and cluster view),
- * and the types that they share.
+ * The interfaces between the components of a node, and the types that those components share. The
+ * interfaces cover reading events, writing commands, looking up the state of streams, and viewing
+ * the cluster.
  */
 @NullMarked
 package dev.trimaran.events.node.model;

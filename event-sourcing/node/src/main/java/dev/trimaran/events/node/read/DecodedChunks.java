@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the decoded events of large commands, in chunks of 1,024. A command can contain 100,000
- * events, and reaching one of them requires skipping all earlier ones. The cache saves readers with
- * small pages from repeating that work for every page.
+ * Caches the decoded events of large commands, in chunks of 1,024 events. A command can contain
+ * 100,000 events, and decoding one of them requires skipping all the events before it. Without the
+ * cache, a reader with small pages would repeat that work for every page.
  */
 final class DecodedChunks {
 
@@ -30,10 +30,10 @@ final class DecodedChunks {
   private long rewrites;
 
   /**
-   * Returns a cached chunk, or null.
+   * Returns a cached chunk, or null if the chunk is not cached.
    *
-   * @param newRewrites the number of times that scavenges have rewritten commands; the cache is
-   *     cleared when this changes
+   * @param newRewrites the number of times that scavenges have rewritten commands in the log; the
+   *     cache is cleared when this number changes
    */
   synchronized @Nullable List<StoredEvent> get(long entry, int chunk, long newRewrites) {
     if (rewrites != newRewrites) {

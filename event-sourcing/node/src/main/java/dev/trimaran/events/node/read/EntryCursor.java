@@ -8,8 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Fetches the commands needed for one page, from memory if possible and otherwise from the log in
- * batches.
+ * Fetches the log commands that are needed to read one page of events. A command comes from the
+ * in-memory cache if possible. Otherwise, it is read from the log together with the following
+ * entries.
  */
 final class EntryCursor {
 

@@ -14,7 +14,10 @@ import java.util.List;
 /** Reads the events at given positions. */
 final class EventFetcher {
 
-  /** The largest gap, in entries, that is read through because a second read would cost more. */
+  /**
+   * The largest gap, in log entries, that a single read may span. Reading a few unneeded entries
+   * costs less than a second read.
+   */
   private static final int MAX_GAP = 8;
 
   private static final int MAX_PLACES = 512;
@@ -36,7 +39,8 @@ final class EventFetcher {
   }
 
   /**
-   * Reads the events at consecutive positions, up to {@code maxBytes} but at least one event.
+   * Reads the events at consecutive positions. Stops before the total size exceeds {@code
+   * maxBytes}, but always reads at least one event.
    *
    * @param from the first position
    * @param to the end position, exclusive; must be greater than {@code from}
@@ -72,8 +76,8 @@ final class EventFetcher {
   }
 
   /**
-   * Reads the events at the given ascending positions, up to {@code maxBytes} but at least one
-   * event. Nearby events are fetched in a single read.
+   * Reads the events at the given ascending positions. Stops before the total size exceeds {@code
+   * maxBytes}, but always reads at least one event. Nearby events are fetched in a single read.
    *
    * @param from the first index into {@code positions}
    * @param to the end index, exclusive; must be greater than {@code from}
@@ -109,8 +113,9 @@ final class EventFetcher {
   }
 
   /**
-   * Reads the events at the given ascending positions in reverse order, up to {@code maxBytes} but
-   * at least one event.
+   * Reads events in reverse order, starting with the last element of {@code positions}, which must
+   * be ascending. Stops before the total size exceeds {@code maxBytes}, but always reads at least
+   * one event.
    */
   List<FetchedEvent> reversed(IndexView view, long[] positions, int maxBytes) throws IOException {
     List<FetchedEvent> found = new ArrayList<>();
@@ -137,7 +142,8 @@ final class EventFetcher {
   }
 
   /**
-   * Counts the locations, starting at index {@code from}, that are consecutive events of one entry.
+   * Returns how many locations, starting at index {@code from}, refer to consecutive events in the
+   * same log entry.
    */
   private static int together(EventLocation[] locations, int from) {
     int to = from + 1;

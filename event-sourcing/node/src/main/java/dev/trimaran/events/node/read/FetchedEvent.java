@@ -5,7 +5,8 @@ import dev.trimaran.events.core.model.RecordedEvent;
 /**
  * An event that was read from the log.
  *
- * @param scavenged whether a scavenge removed its data, so that readers must not see it
+ * @param scavenged whether a scavenge (the cleanup of deleted events) removed the event's data;
+ *     such an event must not be returned to readers
  */
 record FetchedEvent(RecordedEvent event, boolean scavenged) {
 

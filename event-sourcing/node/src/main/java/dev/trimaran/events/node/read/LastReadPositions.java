@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers where each stream was last read. A stream's revisions increase with position, so a
- * reader that continues from there needs to search only the segments on one side of that point.
+ * Remembers where each stream was last read. A stream's revisions increase with position. The next
+ * read of the stream therefore needs to search only the index segments on one side of that point.
  */
 final class LastReadPositions {
 

@@ -15,7 +15,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads the events that have an index term, either by rank among those events or by position. */
+/**
+ * Reads the events that have a given index term, such as an event type or a category. The events
+ * can be addressed by log position, or by <em>rank</em>: the number of earlier events with the same
+ * term. In a link stream such as {@code $ce-<category>}, an event's rank is the revision of its
+ * link.
+ */
 final class LinkReads {
 
   private static final int MAX_PAGE = 4096;
@@ -61,14 +66,16 @@ final class LinkReads {
       state = new StreamState(StreamState.Kind.SOFT_DELETED, last);
     }
     boolean forwards = request.direction == Direction.FORWARDS;
-    // A $tb beyond the end must not move the reader past links that a later $tb may show.
+    // If $tb is beyond the end, move the reader only to the end. $tb may be lowered later, which
+    // would make the links in between visible.
     long from = forwards ? Math.max(request.from, Math.min(first, last + 1)) : request.from;
     Piece piece = piece(view, request, from, last);
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < piece.fetched.size(); i++) {
       FetchedEvent one = piece.fetched.get(i);
       long revision = forwards ? piece.first + i : piece.first - i;
-      // A stream whose first events were scavenged still exists and has its link.
+      // Keep the link in $streams even if the stream's first event was scavenged, because the
+      // stream still exists.
       boolean exists = !one.scavenged() || request.term.equals(IndexTerm.STREAM_START);
       if (exists && revision >= first && one.event().created() >= limits.oldest) {
         links.add(new Link(request.name, revision, one.event()));

@@ -126,7 +126,8 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
     check(from, maxEvents, maxBytes);
     LinkReads.Limits limits = limits(stream);
     return links.byRevision(
-        index.view(), // taken after the limits, so that the index has the event that set them
+        // Take the view after the limits, so that it includes the event that set them.
+        index.view(),
         new LinkReads.LinkRequest(
             stream, known(linked(stream)), from, direction, maxEvents, maxBytes),
         limits);

@@ -69,7 +69,7 @@ final class QueryReads {
   /**
    * Matching positions, in the direction of the read.
    *
-   * @param beyond where the search continues
+   * @param beyond the position at which the search continues after these matches
    */
   private record MatchedPositions(long[] positions, long beyond) {
 

@@ -18,9 +18,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads pages of a single stream. {@code $maxCount} and {@code $tb} determine the first visible
- * revision. {@code $maxAge} is checked for each event, because clocks can jump and creation times
- * are not necessarily in order.
+ * Reads pages of a single stream. The metadata settings {@code $maxCount} and {@code $tb} (truncate
+ * before) determine the first visible revision. {@code $maxAge} is checked for each event, because
+ * clocks can jump and creation times are not necessarily in order.
  */
 final class StreamReads {
 
@@ -59,7 +59,9 @@ final class StreamReads {
     if (state.kind() != StreamState.Kind.LIVE) {
       return new StreamPage(state, List.of(), request.from, 0, true);
     }
-    IndexView view = index.view(); // taken after the head, so that the index has the whole stream
+    // Take the view after reading the stream's state, so that the view includes all of the stream's
+    // events.
+    IndexView view = index.view();
     StreamMetadata metadata = head.metadata();
     long oldest = oldest(metadata);
     long first =
@@ -133,7 +135,8 @@ final class StreamReads {
     long next = low;
     for (FetchedEvent one : page.fetch(0, page.size(), request.maxBytes)) {
       if (one == null) {
-        return visible.page(events, next, true); // applied but not published yet
+        // The event is applied but not yet visible in the index.
+        return visible.page(events, next, true);
       }
       if (!one.scavenged() && !isExpired(one, visible.oldest)) {
         events.add(one.event());
@@ -182,8 +185,9 @@ final class StreamReads {
   }
 
   /**
-   * Returns the first revision that is not in a fully expired index segment. Revisions increase
-   * with position, so a binary search finds it without reading every expired event.
+   * Returns the first revision that lies beyond the index segments in which all events have
+   * exceeded {@code $maxAge}. Revisions increase with position, so a binary search finds that
+   * revision without reading every expired event.
    */
   private long firstUnexpired(
       IndexView view, String stream, long first, StreamState state, long oldest)
@@ -216,8 +220,8 @@ final class StreamReads {
   }
 
   /**
-   * The range of revisions in a page. The index locates them by the hash of the stream name, and
-   * the name is verified when each event is read.
+   * The range of revisions in a page. The index locates the events by the hash of the stream name.
+   * Because hashes can collide, the stream name is verified when each event is read.
    */
   private final class Page {
     private final IndexView view;
@@ -243,8 +247,9 @@ final class StreamReads {
     }
 
     /**
-     * Fetches the page's events from index {@code from} (inclusive) to {@code to} (exclusive), up
-     * to {@code maxBytes} but at least one event. Events that are not published yet are null.
+     * Fetches the page's events from index {@code from} (inclusive) to {@code to} (exclusive).
+     * Stops before the total size exceeds {@code maxBytes}, but always fetches at least one event.
+     * An event that is not yet visible in the index is returned as null.
      */
     List<@Nullable FetchedEvent> fetch(int from, int to, int maxBytes) throws IOException {
       List<@Nullable FetchedEvent> fetched = new ArrayList<>(to - from);
@@ -267,8 +272,8 @@ final class StreamReads {
     }
 
     /**
-     * Tries the remaining candidates for a revision whose first candidate belongs to another
-     * stream.
+     * Finds the event at a revision after a hash collision, by trying the remaining candidate
+     * positions.
      */
     private @Nullable FetchedEvent other(long revision) throws IOException {
       int tried = 0;

@@ -7,9 +7,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds candidate positions for a range of revisions by the hash of the stream name. It searches
- * one segment at a time until every revision has a candidate, and continues if a candidate turns
- * out to belong to another stream.
+ * Finds candidate positions for a range of a stream's revisions. The lookup uses the hash of the
+ * stream name, so a candidate may belong to another stream. The search examines one index segment
+ * at a time until every revision has a candidate. If a candidate turns out to be wrong, the caller
+ * can continue the search with {@link #more}.
  */
 final class StreamSearch {
 
@@ -48,7 +49,7 @@ final class StreamSearch {
     return candidates.of(revision);
   }
 
-  /** Searches one more segment; returns false when there is none left. */
+  /** Searches one more segment. Returns false if no segments remain. */
   boolean more() throws IOException {
     if (segment < 0 || segment >= view.segments().size()) {
       return false;

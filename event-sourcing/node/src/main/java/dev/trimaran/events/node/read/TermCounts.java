@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Caches, for recently read terms, how many events with the term precede each segment. Full
- * segments are immutable, so the counts stay valid.
+ * For each recently read index term (such as an event type or a category), caches how many events
+ * with that term precede each index segment. Full segments are immutable, so the counts stay valid.
  */
 final class TermCounts {
 

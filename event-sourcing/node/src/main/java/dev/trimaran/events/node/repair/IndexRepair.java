@@ -28,9 +28,10 @@ public final class IndexRepair {
   }
 
   /**
-   * Registers the repair, which then runs for each segment that is found to be corrupt.
+   * Registers a listener that rebuilds each segment that is found to be corrupt.
    *
-   * @param empty creates an empty state, configured like the state of the node's own machine
+   * @param empty creates an empty state with the same configuration as the node's main state
+   *     machine
    */
   public static void start(RaftNode raft, EventIndex index, Supplier<EventState> empty) {
     index.onDamage(new IndexRepair(raft, index, empty)::schedule);

@@ -4,12 +4,12 @@ import dev.trimaran.base.Checks;
 import java.time.Duration;
 
 /**
- * The configuration of scavenges.
+ * The configuration of scavenges, which free the disk space of deleted and expired events.
  *
- * @param bytesPerSecond the maximum rate at which a scavenge reads the log, which keeps appends and
- *     reads fast; 0 for no limit
- * @param retry the delay before a failed attempt is retried, and between checks for newly filled
- *     segments
+ * @param bytesPerSecond the maximum rate at which a scavenge reads the log, or 0 for no limit. The
+ *     limit keeps a scavenge from slowing down appends and reads
+ * @param retry the delay before a failed attempt is retried; also the interval between checks for
+ *     newly filled log segments
  * @param endpoint the node's address as recorded in the scavenge history; may be empty
  */
 public record ScavengeConfig(long bytesPerSecond, Duration retry, String endpoint) {

@@ -31,10 +31,11 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Records this node's scavenge history in the streams that KurrentDB's tools read: events in {@code
- * $scavenges-<id>}, and links to those events in {@code $scavenges}. Runs on the scavenger's event
- * loop. An event that still cannot be written after many attempts is dropped, because nothing
- * depends on it.
+ * Records this node's scavenges (cleanups of deleted events) in the streams that KurrentDB's tools
+ * read. History events go to {@code $scavenges-<id>}, and links to those events go to {@code
+ * $scavenges}. This class runs on the scavenger's event loop. A history event that still cannot be
+ * written after many attempts is dropped, which is safe because the store does not depend on the
+ * history.
  */
 public final class ScavengeHistory {
 
@@ -54,7 +55,9 @@ public final class ScavengeHistory {
   private final String endpoint;
   private final Deque<PendingEvent> waiting = new ArrayDeque<>();
 
-  /** The outcomes of writing the first waiting event. */
+  /**
+   * The outcomes of the attempts to write the first event in {@link #waiting}; true means success.
+   */
   private final Queue<Boolean> outcomes = new ConcurrentLinkedQueue<>();
 
   private boolean writing;

@@ -11,9 +11,10 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's progress in the latest scavenge, stored in a small single-block file that is
- * overwritten in place. Losing the file, or a torn write of it, only costs time: the scavenge
- * restarts and finds most segments already rewritten.
+ * This node's progress in the latest scavenge (cleanup of deleted events). The progress is stored
+ * in a small single-block file that is overwritten in place. If the file is lost or only partly
+ * written, the scavenge starts over. That only costs time, because the segments that were already
+ * rewritten need no further changes.
  *
  * @param run the scavenge id
  * @param entry the last log entry of the last completed segment

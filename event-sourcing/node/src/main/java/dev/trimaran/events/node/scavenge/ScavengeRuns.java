@@ -21,9 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Starts and stops scavenges by writing scavenge points to the log, which all nodes then act on. If
- * two nodes write concurrently, one write is rejected, and that node returns the scavenge that the
- * other node started.
+ * Starts and stops scavenges, which free the disk space of deleted and expired events. It does so
+ * by writing events called <em>scavenge points</em> to the log, and every node acts on those
+ * events. If two nodes start a scavenge concurrently, one write is rejected. The node whose write
+ * was rejected returns the scavenge that the other node started.
  */
 public final class ScavengeRuns implements Scavenging {
 
@@ -106,8 +107,9 @@ public final class ScavengeRuns implements Scavenging {
   }
 
   /**
-   * Returns the last revision of the scavenge point stream. Read it before reading the latest
-   * point, so that any later change causes the write to be rejected.
+   * Returns the last revision of the scavenge point stream. Call this method before reading the
+   * latest scavenge point. If the point changes after that, a write that expects this revision is
+   * rejected.
    */
   private long last() {
     return heads.head(ScavengePoint.STREAM).state().revision();

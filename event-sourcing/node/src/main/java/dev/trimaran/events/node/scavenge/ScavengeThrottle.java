@@ -9,12 +9,14 @@ final class ScavengeThrottle {
 
   private static final long SECOND = 1_000_000_000;
 
-  /** The minimum sleep, in nanoseconds. Shorter delays are accumulated. */
+  /**
+   * The minimum sleep, in nanoseconds. Shorter delays are accumulated until they exceed this value.
+   */
   private static final long MIN_WAIT = 5_000_000;
 
   /**
-   * The maximum length of a single sleep, in nanoseconds, so that this thread does not delay
-   * shutdown.
+   * The maximum length of a single sleep, in nanoseconds. Sleeps are kept short so that the
+   * scavenging thread does not delay shutdown.
    */
   private static final long MAX_WAIT = 50_000_000;
 

@@ -26,11 +26,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes the latest scavenge in the log on this node. A dedicated event loop, which may block on
- * the disk, rewrites the full log segments one at a time without the removed events. A scavenge
- * completes when all full segments up to the scavenge point have been processed. A segment that was
- * not yet full is processed later, when it fills up. After a crash, the scavenger resumes where it
- * left off, and rewriting a segment twice is harmless.
+ * Executes the latest scavenge on this node. A scavenge frees the disk space of the events that
+ * readers could no longer see at the <em>scavenge point</em>, the event in the log that started the
+ * scavenge.
+ *
+ * <p>The scavenger runs on a dedicated event loop, which may block on the disk. It rewrites the
+ * full log segments one at a time, leaving out the data of the removed events. A scavenge completes
+ * when all full segments up to the scavenge point have been processed. A segment that was not yet
+ * full is processed later, when it fills up. After a crash, the scavenger resumes from its saved
+ * progress. It may then rewrite a segment a second time, which is harmless.
  */
 public final class Scavenger implements Poller {
 
@@ -40,8 +44,8 @@ public final class Scavenger implements Poller {
   /**
    * The dependencies of the scavenger.
    *
-   * @param latest supplies the latest scavenge in the log, which must be at least as recent as the
-   *     index
+   * @param latest supplies the latest scavenge in the log. The supplier must not lag behind {@code
+   *     index}
    * @param failed called if writing or syncing a file fails, in which case the node must stop
    */
   public record ScavengerContext(
@@ -66,7 +70,7 @@ public final class Scavenger implements Poller {
   /** The log entry that contains the scavenge point, once it is known. */
   private long until = UNKNOWN;
 
-  /** The last entry of the full segments when they were last listed. */
+  /** The last log entry in a full segment at the time when the segments were last listed. */
   private long listed = UNKNOWN;
 
   private long notBefore = Long.MIN_VALUE;
@@ -101,7 +105,9 @@ public final class Scavenger implements Poller {
                 "event-scavenge",
                 scavenger,
                 cause -> context.failed().accept(new IOException("scavenging failed", cause)));
-    scavenger.wake(); // the work of the first poll may have completed before the loop was set
+    // The first poll may have finished its work, and called wake() in vain, before the loop field
+    // was set.
+    scavenger.wake();
     return scavenger;
   }
 
@@ -213,8 +219,9 @@ public final class Scavenger implements Poller {
   }
 
   /**
-   * Returns the next full segment that starts at or before the scavenge point, or null. The files
-   * are listed again only if a segment may have filled up since the last listing.
+   * Returns the next full segment that starts at or before the scavenge point, or null if there is
+   * none. The segment files are listed again only if a segment may have filled up since the last
+   * listing.
    */
   private @Nullable FullSegment next() throws IOException {
     long full = context.log().lastFull();

@@ -14,9 +14,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes scavenged events from the entries of one log segment, which must be passed in order. The
- * revisions of an entry's events are looked up in the index. Entries without events are left
- * unchanged.
+ * Removes the data of deleted and expired events from the entries of one log segment. The entries
+ * must be passed in log order. The revisions of an entry's events are looked up in the index.
+ * Entries without events are left unchanged.
  */
 final class SegmentCleaner implements UnaryOperator<Entry> {
 

@@ -1,7 +1,8 @@
 /**
- * Frees the disk space of events that are no longer visible to any reader. A scavenge point in the
- * log determines which events are removed. Each node then rewrites its own log, one segment at a
- * time, while it continues to serve clients.
+ * Scavenging, which frees the disk space of events that are no longer visible to any reader. A
+ * scavenge starts with a special event in the log, the <em>scavenge point</em>. It removes the
+ * events that were no longer visible at that point. Each node rewrites its own log, one segment at
+ * a time, while it continues to serve clients.
  *
  * <pre>
  *   ScavengeRuns -> log -> machine -> Scavenger -> SegmentCleaner -> LogRewriter

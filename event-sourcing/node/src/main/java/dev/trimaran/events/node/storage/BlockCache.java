@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A size-limited cache of recently read index blocks. Files are deliberately not memory-mapped: a
- * single system call reads a block from the page cache, and an I/O error surfaces as an exception
- * instead of crashing the process.
+ * A size-limited cache of recently read index blocks. Index files are deliberately not
+ * memory-mapped. Reading a block from the page cache takes only one system call, and an I/O error
+ * then surfaces as an exception instead of crashing the process.
  */
 final class BlockCache {
 

@@ -25,9 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The index of this node's log. One thread adds events and publishes them in batches, and any
- * thread may read the {@link #view}. The writing thread never waits for the disk. Segments that
- * have not been written to a file yet stay in memory, at about 4 MiB each.
+ * The index of this node's log. One thread adds events and <em>publishes</em> them (makes them
+ * visible to readers) in batches. Any thread may read the published events through {@link #view}.
+ * The writing thread never waits for the disk. Index segments that have not been written to a file
+ * yet stay in memory, at about 4 MiB each.
  */
 public final class EventIndex implements IndexSink {
 
@@ -73,15 +74,16 @@ public final class EventIndex implements IndexSink {
   }
 
   /**
-   * Returns the command in a log entry if it is in the cache of recent commands, or null.
-   * Thread-safe.
+   * Returns the command in a log entry from the cache of recent commands, or null if the command is
+   * not cached. Thread-safe.
    */
   public @Nullable ByteBuffer recent(long entry) {
     return recent.get(entry);
   }
 
   /**
-   * Evicts cached commands that a scavenge has rewritten. Thread-safe.
+   * Evicts cached commands after a scavenge has rewritten them to remove deleted events.
+   * Thread-safe.
    *
    * @param last the last entry to evict
    */
@@ -98,7 +100,7 @@ public final class EventIndex implements IndexSink {
   /**
    * Waits until the next position is greater than {@code position}. Thread-safe.
    *
-   * @return true if it is, or false if the wait timed out
+   * @return true if the condition was met, or false if the wait timed out
    * @throws IOException if the index is closed
    */
   public boolean awaitBeyond(long position, Duration timeout)
@@ -201,7 +203,7 @@ public final class EventIndex implements IndexSink {
     removeFrom(0);
   }
 
-  /** Stops sealing and closes the files. */
+  /** Stops writing full segments to files, and closes the files. */
   public void close() {
     newEvents.stop();
     sealer.stop();
@@ -301,7 +303,10 @@ public final class EventIndex implements IndexSink {
     return new IndexView(List.of(new MemorySegment(segment(0))), config.segmentEvents(), 0);
   }
 
-  /** Switches from an in-memory segment, or a corrupt file, to the newly written file. */
+  /**
+   * Replaces an in-memory segment, or a segment whose file was corrupt, with the newly written
+   * file.
+   */
   private void sealed(long first) {
     Segment<IOException> file;
     try {
