@@ -43,7 +43,7 @@ public final class EmbeddedEvents implements EventLog {
   }
 
   /**
-   * Opens the store in a directory, creating it if it does not exist.
+   * Opens the store in a directory. If the directory contains no store, a new store is created.
    *
    * @throws IOException if the directory is in use or corrupt; the message explains how to fix the
    *     problem

@@ -49,9 +49,9 @@ final class EmbeddedNode implements AutoCloseable {
       NodeId self, Set<NodeId> all, Path directory, Network network, String name) {}
 
   /**
-   * Starts the node from the state in its directory. The node is started from a daemon thread so
-   * that all of its threads are daemons, and an application that forgets to close it can still
-   * exit.
+   * Starts the node from the state in its directory. The node is started from a daemon thread, so
+   * that all threads that the node creates are daemon threads too. An application that forgets to
+   * close the node can therefore still exit.
    *
    * @throws IOException if the directory is in use or corrupt; the message explains how to fix the
    *     problem

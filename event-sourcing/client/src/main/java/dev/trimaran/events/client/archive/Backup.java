@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A backup directory, as of the time it was opened. */
+/**
+ * A backup directory, as of the time it was opened. A backup consists of numbered files called
+ * <em>parts</em>, each of which continues the previous part.
+ */
 public final class Backup {
 
   private static final String LOCK = "lock";
@@ -110,7 +113,10 @@ public final class Backup {
     return parts.isEmpty() ? 0 : parts.getLast().header().clusterId();
   }
 
-  /** Returns the resume point to send to the server, or an empty array for an empty backup. */
+  /**
+   * Returns the resume point, an opaque token that tells the server where to continue the backup.
+   * Returns an empty array for an empty backup.
+   */
   public byte[] resume() {
     return parts.isEmpty() ? new byte[0] : parts.getLast().footer().resume();
   }

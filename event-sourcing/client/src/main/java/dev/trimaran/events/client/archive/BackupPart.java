@@ -8,7 +8,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Path;
 
 /**
- * A complete part of a backup.
+ * One completely written file of a backup. A backup consists of a sequence of such parts.
  *
  * @param checksum the checksum of the whole part, as stored after the footer
  */

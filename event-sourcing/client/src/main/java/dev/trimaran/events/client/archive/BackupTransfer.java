@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * Downloads from a node the entries that a backup does not have yet. After an interruption, run it
- * again with the same writer, against the same or another node. It resumes after the last entry
- * received.
+ * Downloads the log entries that a backup does not have yet from a node. If the transfer is
+ * interrupted, call {@link #run} again with the same writer, using the same node or a different
+ * one. The transfer resumes after the last entry that was received.
  */
 public final class BackupTransfer {
 

@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends parts to a backup. If the writer is closed before {@link #finish}, the entries added
- * since the last complete part are discarded, and the next backup run resumes after that part.
+ * Appends log entries to a backup, which consists of files called <em>parts</em>. If the writer is
+ * closed before {@link #finish} is called, the entries added since the last complete part are
+ * discarded. The next backup run then resumes after that part.
  */
 public final class BackupWriter implements AutoCloseable {
 
@@ -35,7 +36,9 @@ public final class BackupWriter implements AutoCloseable {
     return lastIndex;
   }
 
-  /** Returns the resume point to send to the server. */
+  /**
+   * Returns the resume point, an opaque token that tells the server where to continue the backup.
+   */
   public byte[] resume() {
     return resume.clone();
   }

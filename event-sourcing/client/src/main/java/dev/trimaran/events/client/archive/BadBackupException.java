@@ -15,7 +15,7 @@ public final class BadBackupException extends IOException {
     super(file + ": " + what + "; " + remedy);
   }
 
-  /** Creates the exception for a corrupt part. */
+  /** Creates the exception for a corrupt backup file. */
   static BadBackupException damaged(Path part, String what) {
     return new BadBackupException(
         part,

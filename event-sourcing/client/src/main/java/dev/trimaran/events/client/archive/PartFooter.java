@@ -6,11 +6,11 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * The footer of a part. It is 128 bytes, big-endian, and is followed by the checksum of the whole
- * part (u32).
+ * The footer of a part, which is one file of a backup. The footer is 128 bytes, big-endian, and is
+ * followed by the checksum of the whole part (u32).
  *
  * <pre>
- *    0  u32  0xffffffff, in the place of an entry's length
+ *    0  u32  0xffffffff, which distinguishes the footer from an entry's length field
  *    4  u32  1 if this part completed a backup run, otherwise 0
  *    8  u64  index of the last entry
  *   16  u64  position after the last event, if the run completed
@@ -19,7 +19,7 @@ import java.io.IOException;
  * </pre>
  *
  * @param complete whether this part completed a backup run
- * @param resume the resume point to send to the server
+ * @param resume the resume point, an opaque token that tells the server where to continue
  */
 record PartFooter(boolean complete, long lastIndex, long nextPosition, byte[] resume) {
 

@@ -5,7 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * The header of a part. It is 48 bytes, big-endian.
+ * The header of a part, which is one file of a backup. The header is 48 bytes, big-endian.
  *
  * <pre>
  *    0  u64  TRIMBKP1

@@ -11,7 +11,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/** Writes a part, under a temporary name until it is complete and durable. */
+/**
+ * Writes a part, which is one file of a backup. The file has a temporary name until it is complete
+ * and durable.
+ */
 final class PartWriter implements AutoCloseable {
 
   static final String TEMPORARY = "writing.tmp";

@@ -21,15 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the files of sealed segments, keeping only a limited number of them open. Thread-safe.
+ * Manages the files of full index segments, and keeps only a limited number of them open. Each
+ * segment is identified by the position of its first event. Thread-safe.
  */
 final class IndexFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(IndexFiles.class);
 
   /**
-   * The maximum number of attempts per read. Retries are needed because interrupting one thread
-   * closes the channel that all threads share.
+   * The maximum number of attempts per read. A read can fail spuriously, because all threads share
+   * one file channel and interrupting any of those threads closes the channel.
    */
   private static final int ATTEMPTS = 5;
 
@@ -116,8 +117,9 @@ final class IndexFiles {
   }
 
   /**
-   * Deletes a corrupt file exactly once. Other readers may detect the same corruption, possibly
-   * even after a new file has replaced the corrupt one.
+   * Deletes a corrupt file, unless another reader has already done so. Several readers may detect
+   * the same corruption, and a slow reader may report it after a new file has replaced the corrupt
+   * one. The new file must not be deleted.
    */
   private void discard(long first, SharedFile opened) {
     synchronized (this) {
@@ -133,7 +135,7 @@ final class IndexFiles {
     damage.accept(first);
   }
 
-  /** Removes the file of a segment, and closes it. */
+  /** Closes and deletes the file of a segment. */
   void delete(long first) {
     evict(first);
     disk.delete(IndexFileNames.path(first), Disk.IoQueue.BULK, this::check);
@@ -145,7 +147,10 @@ final class IndexFiles {
     }
   }
 
-  /** Closes the file of a segment, because it was replaced. */
+  /**
+   * Closes the file of a segment and clears the block cache. Call this method when the file is
+   * replaced or deleted.
+   */
   synchronized void evict(long first) {
     damaged.remove(first);
     SharedFile opened = open.remove(first);

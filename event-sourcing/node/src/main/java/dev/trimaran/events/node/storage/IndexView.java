@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * An immutable view of the index. The last segment may still grow, but the view ends at {@code
- * next}.
+ * An immutable view of the index. The last segment may still grow, but events at or after position
+ * {@code next} are not part of the view.
  *
  * @param segments the contiguous segments, starting at position 0; all but the last contain {@code
  *     segmentEvents} events
@@ -27,7 +27,8 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
 
   /**
    * Returns a position below which all events were created before the given time. The result is
-   * always a segment boundary, so some later events may be just as old.
+   * rounded down to a segment boundary, so some events after that position may also have been
+   * created before the given time.
    *
    * @param oldest the time, in milliseconds since 1970
    */

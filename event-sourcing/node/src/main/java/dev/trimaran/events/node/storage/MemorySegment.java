@@ -24,7 +24,10 @@ final class MemorySegment implements Segment<IOException> {
     return segment;
   }
 
-  /** Adds events until the segment is full, and returns the index of the next one to add. */
+  /**
+   * Adds events from the batch, starting at index {@code from}, until the segment is full. Returns
+   * the index of the first event that was not added.
+   */
   synchronized int add(List<IndexedEvent> batch, int from) {
     int next = from;
     while (next < batch.size() && !segment.isFull()) {

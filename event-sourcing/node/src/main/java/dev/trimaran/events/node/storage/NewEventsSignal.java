@@ -6,8 +6,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The signal on which caught-up readers wait for new events. Each batch wakes them once, and no
- * wakeup is lost.
+ * The signal on which readers at the end of the log wait for new events. Waiting readers are woken
+ * once for each batch of events, and no wakeup is lost.
  */
 final class NewEventsSignal {
 

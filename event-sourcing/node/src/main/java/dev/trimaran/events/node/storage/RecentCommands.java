@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A size-limited cache of the most recent commands in the log. Subscribers at the end of the log
- * read from it instead of from disk. It holds the byte arrays that were applied, without copying
- * them, and they are decoded only when read.
+ * read from this cache instead of from disk. The cache holds the encoded commands without copying
+ * them. A command is decoded only when it is read.
  */
 final class RecentCommands {
 
@@ -41,7 +41,10 @@ final class RecentCommands {
     }
   }
 
-  /** Returns the command in a log entry, or null if it was evicted or recorded no events. */
+  /**
+   * Returns the command in a log entry, or null if it is not cached. A command is not cached if it
+   * was evicted or if it recorded no events.
+   */
   synchronized @Nullable ByteBuffer get(long entry) {
     int low = 0;
     int high = size;

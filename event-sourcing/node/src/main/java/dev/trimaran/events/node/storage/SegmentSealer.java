@@ -20,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes full segments to files, one at a time, on a dedicated event loop. It writes and syncs a
- * temporary file, renames it, and syncs the directory, so after a crash the file is either complete
- * or absent. While the disk is full, segments stay in memory. Any other failure stops the node.
+ * Writes full index segments to files (<em>seals</em> them), one at a time, on a dedicated event
+ * loop. For each segment, the sealer writes and syncs a temporary file, renames the file, and syncs
+ * the directory. After a crash, the segment's file is therefore either complete or absent. While
+ * the disk is full, segments stay in memory. Any other failure stops the node.
  */
 final class SegmentSealer implements Poller {
 

@@ -2,7 +2,10 @@ package dev.trimaran.events.node.vault;
 
 import javax.crypto.SecretKey;
 
-/** A subject's unwrapped encryption key. */
+/**
+ * The key that encrypts the personal data of one data subject (a person), in usable, decrypted
+ * form.
+ */
 record DataKey(KeyId id, SecretKey key) {
 
   /** Returns a description that omits the key material and is safe to log. */

@@ -18,8 +18,10 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decrypts the events of data subjects as they are read. If the key was deleted, the event has
- * empty data, and its metadata contains {@code "$shredded": true}.
+ * Decrypts events that contain personal data as they are read. Each such event was encrypted with
+ * the key of its data subject, the person named by {@code $subject} in its metadata. If that key
+ * has been deleted, the event is returned with empty data and with {@code "$shredded": true} in its
+ * metadata.
  */
 public final class DecryptingReader implements EventReader, LinkReader, QueryReader {
 
@@ -67,7 +69,7 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
         event.position(), event.stream(), event.revision(), event.created(), opened);
   }
 
-  /** Decrypts the events of a page; returns the same list when none was encrypted. */
+  /** Decrypts the events of a page. Returns the same list if no event was encrypted. */
   private List<RecordedEvent> open(List<RecordedEvent> page) throws IOException {
     List<RecordedEvent> opened = null;
     for (int i = 0; i < page.size(); i++) {
@@ -88,7 +90,8 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   // ---- events
 
   /**
-   * Returns false, because a read may have to wait for a key that this node has not received yet.
+   * Always returns false, because a read may have to wait for an encryption key that this node has
+   * not received yet.
    */
   @Override
   public boolean isReady() {

@@ -15,9 +15,11 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the events of data subjects before they are written. System streams, whose names start
- * with {@code $}, are not encrypted, because the node itself reads them. An append that has a
- * subject blocks the caller while the key is obtained, so that each caller's appends stay in order.
+ * Encrypts events that contain personal data before they are written. An event is encrypted if its
+ * metadata names a data subject (a person) in {@code $subject}; each subject has its own key.
+ * Events in system streams, whose names start with {@code $}, are not encrypted, because the node
+ * itself reads them. If an append needs a key, the caller is blocked while the key is obtained, so
+ * that each caller's appends stay in order.
  */
 public final class EncryptingWriter implements EventWriter {
 
@@ -32,8 +34,8 @@ public final class EncryptingWriter implements EventWriter {
   /**
    * Creates a writer.
    *
-   * @param vault the key store, or null if there is no master key, in which case events with a
-   *     subject are rejected
+   * @param vault the key store, or null if no master key is configured. Without a key store, events
+   *     that name a data subject are rejected
    */
   public EncryptingWriter(EventWriter writer, @Nullable Vault vault) {
     this(writer, source(vault));

@@ -16,8 +16,9 @@ import java.security.GeneralSecurityException;
  *   32       ciphertext, followed by the 16-byte authentication tag
  * </pre>
  *
- * The event id and the subject are used as additional authenticated data, so the ciphertext cannot
- * be decrypted as part of another event.
+ * The event id and the name of the data subject (the person whom the event is about) are used as
+ * additional authenticated data. Decryption therefore fails if the ciphertext is copied to another
+ * event.
  */
 final class Envelope {
 

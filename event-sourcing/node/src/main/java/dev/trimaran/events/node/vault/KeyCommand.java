@@ -6,33 +6,50 @@ import dev.trimaran.base.codec.Encoder;
 import java.nio.ByteBuffer;
 
 /**
- * A command in the key store's log. It is encoded as the version and kind (u8) and the subject
- * (string). Commands that carry a key add its id (two u64) and its bytes.
+ * A command in the Raft log of the key store. The key store holds the keys that encrypt personal
+ * data in events. Each key belongs to a <em>subject</em>, the person whom the data is about. Keys
+ * are stored <em>wrapped</em>, that is, encrypted with a master key.
+ *
+ * <p>An encoded command starts with one byte that holds the format version (high four bits) and the
+ * kind of command (low four bits). The remaining fields depend on the kind:
+ *
+ * <pre>
+ *   Assign, Import, Rewrap   subject (string), key id (two u64), wrapped key (bytes)
+ *   Erase                    subject (string)
+ *   Padding                  filler (bytes)
+ * </pre>
  */
 sealed interface KeyCommand {
 
   /**
-   * The format version. The high four bits of the first byte of each command and snapshot record
-   * hold the version minus one.
+   * The format version of commands and of snapshot records. It is stored in the high four bits of
+   * their first byte as {@code VERSION - 1}, so version 1 is stored as 0.
    */
   int VERSION = 1;
 
-  /** Assigns a key to a subject, unless the subject already has one. */
+  /** Assigns a key to a subject. Has no effect if the subject already has a key. */
   record Assign(String subject, WrappedKey key) implements KeyCommand {}
 
   /**
-   * Adds a key from another cluster. If the subject already has a key, the imported key is used
-   * only for decryption.
+   * Adds a key that was exported from another cluster. If the subject already has a key, new events
+   * are still encrypted with the existing key, and the imported key is used only for decryption.
    */
   record Import(String subject, WrappedKey key) implements KeyCommand {}
 
-  /** Replaces a wrapped key with the same key wrapped by a different master key. */
+  /**
+   * Replaces the stored form of a key after the master key has changed. The key itself stays the
+   * same, but is now wrapped with the new master key.
+   */
   record Rewrap(String subject, WrappedKey key) implements KeyCommand {}
 
   /** Deletes all keys of a subject. */
   record Erase(String subject) implements KeyCommand {}
 
-  /** Fills the current log segment so that earlier entries can be compacted. */
+  /**
+   * Filler that does not change the state. The log is compacted only in whole segment files, so
+   * filler is appended to complete the current segment. Entries that contain deleted keys can then
+   * be removed from the disk.
+   */
   record Padding(int bytes) implements KeyCommand {}
 
   default byte[] encode() {
@@ -62,7 +79,9 @@ sealed interface KeyCommand {
     };
   }
 
-  /** Checks the version of a command or record, and returns its kind. */
+  /**
+   * Reads the first byte of a command or snapshot record, checks its version, and returns its kind.
+   */
   static int kind(Decoder in) throws DecodeException {
     int first = in.u8();
     int version = (first >> 4) + 1;

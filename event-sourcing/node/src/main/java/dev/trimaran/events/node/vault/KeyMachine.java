@@ -19,9 +19,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of the key store. It holds the wrapped keys of all subjects and the ids of
- * deleted keys. A subject normally has one key. After a restore it can have several: the keys
- * imported from the original cluster, and a key that was generated before the import.
+ * The state machine of the key store, which holds the keys that encrypt personal data. Each key
+ * belongs to a <em>subject</em>, the person whom the data is about, and is stored <em>wrapped</em>
+ * (encrypted with a master key). The state machine also remembers the ids of deleted keys.
+ *
+ * <p>A subject normally has one key. After a restore from a backup, a subject can have several: the
+ * keys imported from the original cluster, and a key that this cluster generated before the import.
  */
 final class KeyMachine implements StateMachine {
 
@@ -32,15 +35,16 @@ final class KeyMachine implements StateMachine {
   private final Runnable onDeleted;
 
   /**
-   * Each subject's keys: first the encryption key, then any decrypt-only keys. Lists are never
-   * empty.
+   * Each subject's keys. The first key encrypts new events, and any others are used only for
+   * decryption. The lists are never empty.
    */
   private final Map<String, List<WrappedKey>> keys = new ConcurrentHashMap<>();
 
   private final Set<KeyId> deletedKeys = ConcurrentHashMap.newKeySet();
 
   /**
-   * All subjects that were ever erased, even if they had no key. Some may have a new key by now.
+   * All subjects whose data was ever erased, including subjects that had no key at the time. A
+   * subject stays in this set even if it is later assigned a new key.
    */
   private final Set<String> erasedSubjects = ConcurrentHashMap.newKeySet();
 
@@ -58,14 +62,15 @@ final class KeyMachine implements StateMachine {
   }
 
   /**
-   * Returns the key that encrypts a subject's events, according to this node's state. Thread-safe.
+   * Returns the key that encrypts a subject's new events, or null if this node knows no key for the
+   * subject. Thread-safe.
    */
   @Nullable WrappedKey key(String subject) {
     List<WrappedKey> all = keys.get(subject);
     return all == null ? null : all.getFirst();
   }
 
-  /** Returns the subject's key with the given id, or null. Thread-safe. */
+  /** Returns the subject's key with the given id, or null if there is none. Thread-safe. */
   @Nullable WrappedKey key(String subject, KeyId id) {
     for (WrappedKey key : keys.getOrDefault(subject, List.of())) {
       if (key.id().equals(id)) {
@@ -128,7 +133,8 @@ final class KeyMachine implements StateMachine {
         keys.computeIfPresent(
             subject,
             (_, all) -> all.stream().map(old -> old.id().equals(key.id()) ? key : old).toList());
-        onDeleted.run(); // purge the old copy, which the former master key can unwrap
+        // Purge the old copy from the disk, because the former master key can still unwrap it.
+        onDeleted.run();
         yield KeyOutcome.DONE;
       }
       case KeyCommand.Erase(String subject) -> {
@@ -235,7 +241,7 @@ final class KeyMachine implements StateMachine {
     }
   }
 
-  /** Loads a chunk; returns whether another one follows. */
+  /** Loads a snapshot chunk. Returns whether another chunk follows. */
   private boolean load(Decoder in) throws DecodeException {
     while (in.remaining() > 0) {
       switch (KeyCommand.kind(in)) {

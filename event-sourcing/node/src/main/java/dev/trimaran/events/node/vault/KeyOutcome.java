@@ -3,12 +3,12 @@ package dev.trimaran.events.node.vault;
 import dev.trimaran.raft.node.StateMachine;
 
 /**
- * The result of a key command. It never contains a key, because snapshots retain results for some
- * time.
+ * The result of a {@link KeyCommand}. A result never contains a key. Snapshots retain results for
+ * some time, so a key in a result could outlast its deletion.
  */
 enum KeyOutcome implements StateMachine.Result {
   DONE,
-  /** The subject or key does not exist. */
+  /** The data subject or the key does not exist. */
   ABSENT,
   /** The maximum number of keys is reached. */
   FULL,

@@ -8,11 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Purges deleted keys from this node's disk, where they still exist in old log entries and
- * snapshots. The log is truncated only in whole segments, so the purge fills the current segment
- * with padding commands and then takes a snapshot. It does this twice, because the two most recent
- * snapshots are retained. Each node purges independently, and repeats the purge after a restart
- * because progress is not stored.
+ * Purges deleted encryption keys from this node's disk, where they still exist in old log entries
+ * and snapshots. The log is truncated only in whole segments, so a purge fills the current segment
+ * with padding commands and then takes a snapshot. Both steps are performed twice, because the two
+ * most recent snapshots are retained. Each node purges its own disk independently. A node does not
+ * record that it has finished a purge, so it repeats the purge after every restart.
  */
 final class KeyPurge {
 

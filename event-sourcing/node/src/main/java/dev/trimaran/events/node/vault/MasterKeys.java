@@ -14,9 +14,10 @@ import java.util.Map;
 import javax.crypto.SecretKey;
 
 /**
- * The master keys, which wrap the subjects' encryption keys. The first master key is used for
- * wrapping. The others, whether older or newer, are used only for unwrapping. Master keys are never
- * stored or logged, and messages identify them by fingerprint.
+ * The master keys. A master key <em>wraps</em> (encrypts) the keys that encrypt personal data, of
+ * which there is one for each data subject (person). Only the first master key in the list is used
+ * for wrapping. The other master keys, whether older or newer, are used only for unwrapping. Master
+ * keys are never stored or logged; messages identify them by fingerprint.
  */
 public final class MasterKeys {
 
@@ -74,7 +75,10 @@ public final class MasterKeys {
     return java.util.Objects.requireNonNull(keys.get(first));
   }
 
-  /** Wraps a key for storage: the master key's fingerprint, then the encrypted key. */
+  /**
+   * Wraps a key for storage. The result consists of the master key's fingerprint followed by the
+   * encrypted key.
+   */
   WrappedKey wrap(DataKey key) {
     byte[] wrapped =
         AesGcm.encrypt(current(), key.key().getEncoded(), associatedData(key.id()), ID_BYTES);

@@ -9,7 +9,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the subject from an event's metadata, which is JSON by convention. */
+/**
+ * Reads the data subject from an event's metadata, which is JSON by convention. The data subject is
+ * the person whom the event is about, and is named by the {@code $subject} field.
+ */
 final class SubjectDocument {
 
   static final String SUBJECT = "$subject";
@@ -23,10 +26,12 @@ final class SubjectDocument {
   private SubjectDocument() {}
 
   /**
-   * Returns the subject of an event that is about to be written, or null if it has none.
+   * Returns the subject of an event that is about to be written, or null if the event has no
+   * subject.
    *
-   * @throws IllegalArgumentException if the subject is not a string or the JSON is invalid;
-   *     accepting such an event would store its data unencrypted
+   * @throws IllegalArgumentException if the metadata mentions {@code $subject} but is not valid
+   *     JSON, or if the subject is not a string. Accepting such an event would store its data
+   *     unencrypted
    */
   static @Nullable String subject(byte[] metadata) {
     if (!mentions(metadata)) {
@@ -75,8 +80,8 @@ final class SubjectDocument {
   }
 
   /**
-   * Checks quickly whether the metadata may contain a subject, so that other metadata is not
-   * parsed.
+   * Returns whether the metadata contains the string {@code "$subject"}. This quick check avoids
+   * parsing metadata that cannot name a subject.
    */
   private static boolean mentions(byte[] metadata) {
     for (int at = 0; at < metadata.length - SUBJECT.length(); at++) {
@@ -89,7 +94,7 @@ final class SubjectDocument {
 
   /**
    * Returns whether the JSON string that starts at an offset is {@code $subject}. Each character
-   * may be literal or a Unicode escape; none of these characters has a shorter escape.
+   * may be written literally or as a Unicode escape. JSON has no other escape for these characters.
    */
   private static boolean isSubjectKey(byte[] json, int from) {
     int at = from;

@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The administrator-only service that erases data subjects, and exports and imports their keys for
- * backups.
+ * The administrator-only gRPC service for data subjects, the people whose personal data is
+ * encrypted with a key of their own. The service erases a subject's data by deleting that key. It
+ * also exports and imports the keys for backups.
  */
 public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
 

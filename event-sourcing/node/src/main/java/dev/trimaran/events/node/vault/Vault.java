@@ -26,9 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The key store on this node, which holds the encryption keys of data subjects. The keys are
- * replicated by a Raft group with a short log and small segments, so that deleted keys quickly
- * disappear from the disk. Thread-safe; methods that block say so.
+ * The key store on this node. It holds one encryption key for each data subject, a person whose
+ * personal data is stored in events. Deleting a subject's key makes that data unreadable. Keys are
+ * stored <em>wrapped</em>, that is, encrypted with a master key.
+ *
+ * <p>The keys are replicated by a Raft group with a short log and small segments, so that deleted
+ * keys quickly disappear from the disk. This class is thread-safe. Methods that block are
+ * documented as such.
  */
 public final class Vault implements AutoCloseable {
 
@@ -100,8 +104,9 @@ public final class Vault implements AutoCloseable {
   }
 
   /**
-   * Returns the key that encrypts a subject's events, creating it if necessary. Never returns a key
-   * that was deleted on any node before the call. This method blocks.
+   * Returns the key that encrypts a subject's events, and creates the key if necessary. Never
+   * returns a key that was deleted before the call, even if the deletion was requested on another
+   * node. This method blocks.
    *
    * @throws IllegalArgumentException if the subject name is empty or too long
    * @throws IOException if there are too many subjects, or this node does not have the required
@@ -140,8 +145,8 @@ public final class Vault implements AutoCloseable {
   }
 
   /**
-   * Returns the key that an event was encrypted with, or null if it was deleted. Blocks if this
-   * node has not received the key yet.
+   * Returns the key that an event was encrypted with, or null if the key was deleted. Blocks if
+   * this node has not received the key yet.
    *
    * @throws IOException if this node does not have the required master key
    */
@@ -174,8 +179,8 @@ public final class Vault implements AutoCloseable {
 
   /**
    * Imports a subject's key, unless the key was deleted or the subject was erased in this cluster.
-   * The future yields whether the subject now has the key. If the subject already had a different
-   * key, that key is still used for encryption.
+   * The future yields whether the subject now has the imported key. If the subject already had a
+   * different key, new events are still encrypted with the existing key.
    *
    * @throws IOException if this node does not have the required master key, or the key is corrupt
    */
@@ -210,8 +215,8 @@ public final class Vault implements AutoCloseable {
   }
 
   /**
-   * Rewraps all keys that use another master key. Returns false if there is no leader, for example
-   * while the cluster is starting.
+   * Rewraps every key that is not wrapped with the current master key. Returns false if the attempt
+   * must be repeated, for example because the cluster is starting and has no leader yet.
    */
   private boolean rewrapAll() throws IOException {
     try {
@@ -239,8 +244,8 @@ public final class Vault implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when the Raft group has stopped, exceptionally if an error
-   * stopped it.
+   * Returns a future that completes when the Raft group has stopped. The future completes
+   * exceptionally if an error stopped the group.
    */
   public CompletableFuture<Void> stopped() {
     return raft.stopped();

@@ -1,7 +1,8 @@
 package dev.trimaran.events.node.vault;
 
 /**
- * A subject's key in the encrypted form in which it is replicated and stored.
+ * The encryption key of a data subject (a person), itself encrypted with a master key. Keys are
+ * replicated and stored only in this form.
  *
  * @param bytes the result of {@link MasterKeys#wrap}
  */

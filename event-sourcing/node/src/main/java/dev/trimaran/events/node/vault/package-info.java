@@ -1,8 +1,9 @@
 /**
- * Erasure of personal data by crypto-shredding. An event whose metadata has a {@code $subject} is
- * encrypted with the encryption key of that data subject. These keys are stored in a small,
- * separate Raft group that compacts its log. They are wrapped (encrypted) with a master key, which
- * is never written to any log.
+ * Erasure of personal data by crypto-shredding. A <em>data subject</em> is the person whom the data
+ * is about. If an event's metadata names a data subject in {@code $subject}, the event's data is
+ * encrypted with that subject's own encryption key. The subjects' keys are stored in a small,
+ * separate Raft group that compacts its log. Each key is stored wrapped (encrypted) with a master
+ * key, which is never written to any log.
  *
  * <pre>
  *   client -> EncryptingWriter -> event log (ciphertext) -> DecryptingReader -> client
@@ -10,8 +11,8 @@
  *                  +------------- Vault (group 3) ------------+
  * </pre>
  *
- * A subject is erased by deleting its key. After that, no copy of the subject's data can be
- * decrypted, whether it is in a log, on a follower or in a backup.
+ * A subject is erased by deleting the subject's key. After that, the subject's data cannot be
+ * decrypted anywhere: not in a log, on a follower or in a backup.
  *
  * <p>See {@code docs/internals/events.md}.
  */

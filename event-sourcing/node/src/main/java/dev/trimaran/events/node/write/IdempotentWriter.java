@@ -17,10 +17,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Detects a retried append of any age, provided that it has an exact expected revision. The state
- * machine remembers only recent event ids, so it rejects a retry of an older append as a revision
- * mismatch. This writer then compares the append with the events stored after the expected
- * revision, as KurrentDB does.
+ * Detects a retried append, however long ago the original was written, provided that the append has
+ * an exact expected revision. The state machine remembers only recent event ids, so it rejects a
+ * retry of an older append as a revision mismatch. After such a rejection, this writer compares the
+ * append's event ids with the ids of the events stored after the expected revision, as KurrentDB
+ * does. If they match, the writer returns the original result.
  */
 public final class IdempotentWriter implements EventWriter {
 
@@ -48,8 +49,8 @@ public final class IdempotentWriter implements EventWriter {
   }
 
   /**
-   * Returns whether every stream has at least as many events after the expected revision as the
-   * append writes to it.
+   * Returns whether a rejected append could be a retry. For that, every stream must have at least
+   * as many events after the expected revision as the append writes to that stream.
    */
   private static boolean isLater(
       List<StreamAppend> writes, List<CommandResult.Violation> violations) {
@@ -68,7 +69,10 @@ public final class IdempotentWriter implements EventWriter {
     return true;
   }
 
-  /** Returns the revision that a write expects to follow, where -1 is the start of the stream. */
+  /**
+   * Returns the revision after which a write expects its events to be stored. Returns -1 for the
+   * start of the stream, or {@link #ANYWHERE} if the write expects no particular revision.
+   */
   private static long before(ExpectedRevision expected) {
     return switch (expected) {
       case ExpectedRevision.Exactly(long revision) -> revision;
@@ -107,7 +111,7 @@ public final class IdempotentWriter implements EventWriter {
       for (long next = first; next <= last; ) {
         List<RecordedEvent> events = read(write.stream(), next, (int) (last - next + 1));
         if (events.isEmpty()) {
-          return rejected; // hidden or scavenged by now
+          return rejected; // The events have since been truncated or deleted.
         }
         for (RecordedEvent event : events) {
           ProposedEvent wanted = write.events().get((int) (next - first));

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Edits a stream's metadata, the JSON that clients wrote. */
+/** Edits a stream's metadata, which is a JSON document that clients write. */
 final class MetadataDocument {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -15,7 +15,8 @@ final class MetadataDocument {
   private MetadataDocument() {}
 
   /**
-   * Returns the document with a new {@code $tb}. Metadata that is not a JSON object is replaced.
+   * Returns the document with {@code $tb} (truncate before) set to the given revision. If the
+   * document is not a JSON object, it is replaced with an object that contains only {@code $tb}.
    */
   static byte[] withTruncateBefore(byte[] document, long revision) {
     ObjectNode object = read(document);

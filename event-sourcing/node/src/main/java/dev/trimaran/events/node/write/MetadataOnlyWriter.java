@@ -16,10 +16,12 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Lets a stream that has metadata but no events satisfy the "stream exists" expectation, as in
- * KurrentDB. To the state machine, a stream exists only if it has events, and that rule cannot
- * change because every release must apply the log identically. This writer therefore replaces the
- * expectation with a guard that the stream's metadata is unchanged. If the metadata is unchanged,
- * the stream cannot have been soft-deleted in the meantime.
+ * KurrentDB. The state machine considers a stream to exist only if it has events. That rule cannot
+ * be changed, because every release must apply the log identically.
+ *
+ * <p>This writer therefore replaces the expectation with a <em>guard</em>: a write without events,
+ * which checks that the stream's metadata is unchanged. A soft delete changes the metadata, so a
+ * successful guard proves that the stream has not been soft-deleted since this writer looked it up.
  */
 public final class MetadataOnlyWriter implements EventWriter {
 
@@ -83,8 +85,8 @@ public final class MetadataOnlyWriter implements EventWriter {
 
   /**
    * Returns whether the command was rejected because this node had outdated metadata when it
-   * proposed the command. By now, the node has applied the rejected command and therefore also the
-   * newer metadata.
+   * proposed the command. If so, a retry is worthwhile: the node has since applied the rejected
+   * command, and therefore also the newer metadata.
    */
   private boolean isOutdated(CommandResult.Refused rejected, int own) {
     return rejected.violations().stream().anyMatch(one -> one.index() >= own || isOverlooked(one));
@@ -124,8 +126,8 @@ public final class MetadataOnlyWriter implements EventWriter {
   }
 
   /**
-   * Tombstones a stream. A tombstone command cannot carry a guard, so it applies regardless of
-   * concurrent appends.
+   * Tombstones a stream. A tombstone command cannot carry a guard. A stream that has only metadata
+   * is therefore tombstoned unconditionally, regardless of concurrent appends.
    */
   private CompletableFuture<CommandResult> tombstone(EventCommand.Tombstone requested) {
     var unconditional =
@@ -143,7 +145,8 @@ public final class MetadataOnlyWriter implements EventWriter {
   }
 
   /**
-   * Returns the metadata revision of a stream that has only metadata, or -1 for any other stream.
+   * Returns the revision of the metadata stream if the given stream has metadata but no events.
+   * Returns -1 otherwise.
    */
   private long metadataOnly(String stream) {
     // The revision is read first: if the metadata changes afterwards, the guard fails.

@@ -8,13 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps the commands for each stream in order. While one command is slow to be submitted, later
- * commands for the same stream wait behind it. Thread-safe.
+ * Keeps the commands for each stream in order. If the submission of a command is delayed, later
+ * commands for the same stream wait until that command has been submitted. Thread-safe.
  */
 final class StreamQueue {
 
   /**
-   * For each stream, the last waiting command. Its future completes when the command is submitted.
+   * For each stream, a future for the last command in its queue. The future completes when that
+   * command has been submitted.
    */
   private final Map<String, CompletableFuture<Void>> last = new ConcurrentHashMap<>();
 

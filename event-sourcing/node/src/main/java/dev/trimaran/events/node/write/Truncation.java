@@ -62,8 +62,8 @@ public final class Truncation {
 
   /**
    * Truncates a stream's events before a revision, without affecting events that are written later.
-   * Hidden events stay hidden even if another call truncates or deletes the stream concurrently.
-   * This method blocks.
+   * The truncation point only moves forward: events that are already truncated never become visible
+   * again, even if another call truncates or deletes the stream concurrently. This method blocks.
    *
    * @param created the current time, in milliseconds since 1970
    */
@@ -86,7 +86,7 @@ public final class Truncation {
   }
 
   /**
-   * Writes the metadata and returns the result, or null if another client changed the metadata
+   * Writes the metadata and returns the result. Returns null if another client changed the metadata
    * concurrently.
    */
   private static @Nullable CommandResult write(

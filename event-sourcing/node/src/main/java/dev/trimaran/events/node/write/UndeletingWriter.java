@@ -17,11 +17,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a soft-deleted stream when a client appends to it. The same command also updates the
- * stream's metadata, setting {@code $tb} to the first new revision. Otherwise the metadata would
- * still mark the stream as deleted, and a client that edited it and wrote it back would delete the
- * stream again. Other commands for the stream wait in the meantime, so that each caller's commands
- * stay in order.
+ * Restores a soft-deleted stream when a client appends to it. This writer extends the append so
+ * that it also updates the stream's metadata, setting {@code $tb} (truncate before) to the first
+ * new revision. Without that update, the metadata would still mark the stream as deleted. A client
+ * that edited the metadata and wrote it back would then delete the stream again.
+ *
+ * <p>While the extended append is being written, other commands for the stream wait, so that each
+ * caller's commands stay in order.
  */
 public final class UndeletingWriter implements EventWriter {
 
@@ -112,8 +114,9 @@ public final class UndeletingWriter implements EventWriter {
       return switch (writer.write(command).join()) {
         case CommandResult.Written written -> without(written, added);
         case CommandResult.ConditionFailed failed -> failed;
-        // Either the client's expected revision or the metadata's did not match, or the append is a
-        // retry. Writing the command without the metadata produces the correct result.
+        // Either an expected revision did not match (the client's or the metadata stream's), or the
+        // append is a retry. In each case, writing the command without the metadata update produces
+        // the correct result.
         case CommandResult.Refused _ -> null;
       };
     } catch (IllegalArgumentException e) {
@@ -145,8 +148,8 @@ public final class UndeletingWriter implements EventWriter {
   }
 
   /**
-   * Returns whether a stream is soft-deleted. A stream that was deleted while it had only metadata
-   * is absent, but still marked as deleted.
+   * Returns whether a stream is soft-deleted. If a stream was deleted while it had metadata but no
+   * events, its state is {@code ABSENT}, and only the metadata shows the deletion.
    */
   private boolean isDeleted(String stream) {
     return switch (reader.state(stream).kind()) {
