@@ -55,11 +55,11 @@ sealed interface KeyCommand {
   default byte[] encode() {
     Encoder out = new Encoder(256);
     switch (this) {
-      case Assign(String subject, WrappedKey key) -> key(out.u8(1).string(subject), key);
-      case Rewrap(String subject, WrappedKey key) -> key(out.u8(2).string(subject), key);
+      case Assign(String subject, WrappedKey key) -> writeKey(out.u8(1).string(subject), key);
+      case Rewrap(String subject, WrappedKey key) -> writeKey(out.u8(2).string(subject), key);
       case Erase(String subject) -> out.u8(3).string(subject);
       case Padding(int bytes) -> out.u8(4).bytes(ByteBuffer.allocate(bytes));
-      case Import(String subject, WrappedKey key) -> key(out.u8(5).string(subject), key);
+      case Import(String subject, WrappedKey key) -> writeKey(out.u8(5).string(subject), key);
     }
     byte[] encoded = new byte[out.size()];
     out.toBuffer().get(encoded);
@@ -68,13 +68,13 @@ sealed interface KeyCommand {
 
   static KeyCommand decode(ByteBuffer encoded) throws DecodeException {
     Decoder in = new Decoder(encoded);
-    int kind = kind(in);
+    int kind = readKind(in);
     return switch (kind) {
-      case 1 -> new Assign(in.string(), key(in));
-      case 2 -> new Rewrap(in.string(), key(in));
+      case 1 -> new Assign(in.string(), readKey(in));
+      case 2 -> new Rewrap(in.string(), readKey(in));
       case 3 -> new Erase(in.string());
       case 4 -> new Padding(in.bytes().remaining());
-      case 5 -> new Import(in.string(), key(in));
+      case 5 -> new Import(in.string(), readKey(in));
       default -> throw new DecodeException("unknown kind of command: " + kind, 0);
     };
   }
@@ -82,7 +82,7 @@ sealed interface KeyCommand {
   /**
    * Reads the first byte of a command or snapshot record, checks its version, and returns its kind.
    */
-  static int kind(Decoder in) throws DecodeException {
+  static int readKind(Decoder in) throws DecodeException {
     int first = in.u8();
     int version = (first >> 4) + 1;
     if (version != VERSION) {
@@ -97,11 +97,11 @@ sealed interface KeyCommand {
     return first & 0xf;
   }
 
-  static void key(Encoder out, WrappedKey key) {
+  static void writeKey(Encoder out, WrappedKey key) {
     out.i64(key.id().max()).i64(key.id().min()).bytes(ByteBuffer.wrap(key.bytes()));
   }
 
-  static WrappedKey key(Decoder in) throws DecodeException {
+  static WrappedKey readKey(Decoder in) throws DecodeException {
     KeyId id = new KeyId(in.i64(), in.i64());
     ByteBuffer bytes = in.bytes();
     byte[] key = new byte[bytes.remaining()];

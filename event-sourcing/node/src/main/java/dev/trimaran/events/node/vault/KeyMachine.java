@@ -217,7 +217,7 @@ final class KeyMachine implements StateMachine {
       out.u8(3).string(subject);
     } else if (record instanceof Map.Entry<?, ?> entry
         && entry.getValue() instanceof WrappedKey key) {
-      KeyCommand.key(out.u8(1).string(String.valueOf(entry.getKey())), key);
+      KeyCommand.writeKey(out.u8(1).string(String.valueOf(entry.getKey())), key);
     }
   }
 
@@ -244,11 +244,11 @@ final class KeyMachine implements StateMachine {
   /** Loads a snapshot chunk. Returns whether another chunk follows. */
   private boolean load(Decoder in) throws DecodeException {
     while (in.remaining() > 0) {
-      switch (KeyCommand.kind(in)) {
+      switch (KeyCommand.readKind(in)) {
         case 0 -> {
           return false;
         }
-        case 1 -> put(in.string(), KeyCommand.key(in));
+        case 1 -> put(in.string(), KeyCommand.readKey(in));
         case 2 -> deletedKeys.add(new KeyId(in.i64(), in.i64()));
         case 3 -> erasedSubjects.add(in.string());
         default -> throw new DecodeException("unknown kind of record", 0);
