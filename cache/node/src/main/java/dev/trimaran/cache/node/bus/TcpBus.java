@@ -170,7 +170,8 @@ public final class TcpBus implements Bus {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException e) {
-      Checks.that(loop.isShuttingDown(), "only a stopping event loop rejects tasks");
+      Checks.that(
+          loop.isShuttingDown(), "the event loop must not reject tasks unless it is stopping");
     }
   }
 

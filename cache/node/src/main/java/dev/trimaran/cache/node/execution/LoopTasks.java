@@ -13,7 +13,8 @@ record LoopTasks(EventLoop loop) implements Executor {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException e) {
-      Checks.that(loop.isShuttingDown(), "only a stopping event loop rejects tasks");
+      Checks.that(
+          loop.isShuttingDown(), "the event loop must not reject tasks unless it is stopping");
     }
   }
 }

@@ -105,7 +105,7 @@ final class Lua implements AutoCloseable {
     watch = CApi.callback(lookup, this, "watch", "pp>", arena);
     long allocate = CApi.callback(lookup, this, "allocate", "pppp>p", arena);
     main = CApi.pointer(CApi.NEW_STATE, allocate, 0L);
-    Checks.that(main != 0, "the process has memory for a Lua state");
+    Checks.that(main != 0, "cannot allocate memory for a Lua state");
     thread = main;
   }
 

@@ -94,7 +94,7 @@ final class ReplyPusher {
       } else {
         lua.push(true);
       }
-      Checks.that(lua.type(-2) != Lua.NIL, "no reply has a null map key");
+      Checks.that(lua.type(-2) != Lua.NIL, "a map key in a reply must not be null");
       lua.set(-3);
     }
     lua.setField(isMap ? "map" : "set");

@@ -373,9 +373,16 @@ final class AppendLog {
 
   /** Checks the invariants, once per burst of requests. */
   private void check() {
-    Checks.that(durable <= appended, "durable requests were appended", durable, appended);
     Checks.that(
-        durablePosition <= position, "durable bytes were written", durablePosition, position);
+        durable <= appended,
+        "durable requests must not exceed appended requests",
+        durable,
+        appended);
+    Checks.that(
+        durablePosition <= position,
+        "the durable offset must not exceed the written offset",
+        durablePosition,
+        position);
   }
 
   private void markDurable(long upTo) {
