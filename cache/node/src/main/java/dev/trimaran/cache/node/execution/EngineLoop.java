@@ -51,8 +51,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the engine on the event loop. Its inputs are requests from connections and in-process
- * clients, replayed requests, and timers.
+ * Drives the {@link CacheEngine}, which holds the data and executes commands, on the event loop.
+ * The inputs are requests from connections and in-process clients, requests replayed from disk at
+ * startup, and timers. A script is called <em>busy</em> once it has exceeded its time limit.
  */
 public final class EngineLoop implements RequestHandler {
 
@@ -241,7 +242,8 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /**
-   * Returns whether the log's base snapshot is still being written. The log is unusable without it.
+   * Returns whether a new append-only log is still waiting for its base snapshot, which holds the
+   * data from before the log was started. The log cannot be replayed without that snapshot.
    *
    * @throws IOException if the snapshot failed
    */
@@ -303,9 +305,9 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /**
-   * Returns whether a connection must be suspended while a script is busy. That applies to the
-   * script's own connection, and to any whose replies wait for the log, which cannot record half a
-   * script.
+   * Returns whether a connection must be suspended while a script is busy. The script's own
+   * connection is suspended. So is any connection whose replies wait for the append-only log,
+   * because writing the log now would record only part of the script's changes.
    */
   private boolean mustFreeze(Connection connection) {
     return connection == requester()
@@ -438,7 +440,10 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  /** Called after a cluster flush, which may have written replies or added keys with a TTL. */
+  /**
+   * Called after the cluster node has processed its input, which may have produced replies or added
+   * keys with a TTL.
+   */
   private void flushed() {
     if (!process.isReplaying()) {
       settle();
@@ -545,7 +550,9 @@ public final class EngineLoop implements RequestHandler {
       script.abort(() -> close(consistent && !isHalfWritten, done));
       return;
     }
-    closed = true; // A later write would be missing from the log and from the last snapshot.
+    // Reject further requests, because their changes would be missing from the log and the final
+    // snapshot.
+    closed = true;
     for (CompletableFuture<byte[]> waiting : List.copyOf(blocked)) {
       waiting.completeExceptionally(new IllegalStateException("the cache is closed"));
     }

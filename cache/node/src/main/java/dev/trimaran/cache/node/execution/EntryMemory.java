@@ -12,7 +12,10 @@ import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Limits the entries to their share of the heap, and logs a warning when they reach it. */
+/**
+ * Limits the memory of the cache's entries to their {@link HeapShare share of the heap}, and logs a
+ * warning when they reach that limit.
+ */
 final class EntryMemory {
 
   private static final Logger LOG = LoggerFactory.getLogger(EntryMemory.class);
@@ -46,7 +49,10 @@ final class EntryMemory {
     return config(new CacheConfig.Memory(0, memory.policy(), memory.databases()));
   }
 
-  /** Sets the limit; call this after the replay. */
+  /**
+   * Applies the limit. Call this after the stored data has been loaded, because loading must not be
+   * limited.
+   */
   void limit() {
     databases.memory(heap.forEntries(), region());
     long wanted = databases.maxBytes();
@@ -89,7 +95,7 @@ final class EntryMemory {
     }
   }
 
-  /** Stops a replay that would fill the heap. */
+  /** Throws if the data that is being loaded at startup is about to exhaust the heap. */
   void check() {
     if (databases.usedBytes() > Runtime.getRuntime().maxMemory() / 16 * 15) {
       throw new IllegalStateException(

@@ -43,8 +43,8 @@ public final class Inside implements AutoCloseable {
     }
 
     /**
-     * Returns the last reply. If it is an error, returns the first error instead, which explains
-     * why {@code EXEC} aborted.
+     * Returns the reply to the last request. If that reply is an error, returns the first error of
+     * this exchange instead, because the first error explains why {@code EXEC} aborted.
      */
     byte[] result(Reply reply) {
       if (reply.hasOverflowed()) {
@@ -69,7 +69,7 @@ public final class Inside implements AutoCloseable {
 
   final LocalOutbox outbox = new LocalOutbox();
 
-  /** The head of the queue is running or blocked, and the other exchanges wait for it. */
+  /** The queued calls. The first is running or blocked, and the others wait for it. */
   private final ArrayDeque<Exchange> exchanges = new ArrayDeque<>(1);
 
   /** Opened on the event loop by the first request. */

@@ -6,7 +6,10 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.session.Identity;
 import dev.trimaran.cache.core.session.Outbox;
 
-/** The outbox of a client without a connection. It retains the last reply. */
+/**
+ * The outbox (reply destination) of an in-process client, which has no connection. It retains the
+ * last reply.
+ */
 final class LocalOutbox implements Outbox {
 
   private final Reply reply = new Reply();

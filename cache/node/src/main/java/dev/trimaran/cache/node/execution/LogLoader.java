@@ -19,9 +19,9 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Implements {@code DEBUG LOADAOF} by replaying the files of a running cache on a separate engine.
- * That engine uses the log's timestamps and has no blocked or subscribed clients. A corrupt file
- * does not affect the running cache.
+ * Implements {@code DEBUG LOADAOF} by replaying the snapshot and append-only log of a running cache
+ * on a separate engine. A separate engine can run at the log's timestamps and has no blocked or
+ * subscribed clients to notify. It also keeps a corrupt file from affecting the running cache.
  */
 final class LogLoader {
 

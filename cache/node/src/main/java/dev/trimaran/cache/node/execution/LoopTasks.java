@@ -5,7 +5,10 @@ import io.netty.channel.EventLoop;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Runs disk completions on the event loop, and drops them once the event loop has stopped. */
+/**
+ * Runs the completion callbacks of disk operations on the event loop. Callbacks that arrive after
+ * the event loop has stopped are dropped.
+ */
 record LoopTasks(EventLoop loop) implements Executor {
 
   @Override

@@ -9,7 +9,8 @@ import dev.trimaran.base.port.Clock;
 final class Microseconds {
 
   /**
-   * The two clocks are compared only if they were read within this many microseconds of each other.
+   * The offset between the two clocks is updated only if both were read within this many
+   * microseconds of each other. A longer gap means that the thread was paused between the reads.
    */
   private static final long TOGETHER_MICROS = 100;
 

@@ -47,7 +47,10 @@ final class NodeParameters {
     password(config);
   }
 
-  /** Gives the default user the configured password, overriding any password from a saved file. */
+  /**
+   * Gives the default user the configured password, overriding any password that was loaded from a
+   * saved file.
+   */
   void password(CacheConfig config) {
     config.password().ifPresent(password -> settings.set("requirepass", password));
   }
@@ -59,7 +62,7 @@ final class NodeParameters {
     settings.fixed("aclfile", place + "/" + Users.FILE);
   }
 
-  /** Passes the parameters of connections to the listener. */
+  /** Updates the listener's client limits whenever one of the connection parameters changes. */
   void follow(CacheListener listener) {
     for (String name :
         List.of(

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of {@code INFO} for snapshots and the append log. */
+/** The {@code INFO} fields for snapshots and the append-only log. */
 final class PersistenceInfo {
 
   private final Persistence persistence;

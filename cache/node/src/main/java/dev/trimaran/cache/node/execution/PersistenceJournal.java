@@ -9,8 +9,9 @@ import dev.trimaran.cache.node.persistence.Persistence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards changes to {@link Persistence} once it is attached. It is attached only after the
- * replay, because replayed requests are already in the log.
+ * Forwards the engine's changes to {@link Persistence}. Changes are ignored until a {@code
+ * Persistence} is attached. That happens only after the stored requests have been replayed at
+ * startup, because replayed requests are already in the log.
  */
 final class PersistenceJournal implements Journal {
 
@@ -32,8 +33,9 @@ final class PersistenceJournal implements Journal {
   }
 
   /**
-   * Marks the start of a unit. One request's changes always share a frame, so only {@link #abandon}
-   * needs the mark.
+   * Marks the start of a transaction or script, so that {@link #abandon} can discard its changes.
+   * The mark is not needed for atomicity, because all changes of one request are always written in
+   * the same frame of the log.
    */
   @Override
   public void begin() {
@@ -58,7 +60,11 @@ final class PersistenceJournal implements Journal {
     }
   }
 
-  /** Treats each argument as a key; MOVE and COPY may change any database. */
+  /**
+   * Lets a running snapshot save the entries that a command is about to change. Every argument is
+   * treated as a possible key. For MOVE and COPY, the keys are looked up in all databases, because
+   * these commands can change any database.
+   */
   @Override
   public void changing(CommandSpec spec, int database, Arguments request) {
     Persistence active = persistence;

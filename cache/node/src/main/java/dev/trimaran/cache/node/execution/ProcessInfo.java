@@ -15,8 +15,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code INFO} fields that describe the process. Some require Linux's {@code /proc}. This class
- * must be called on the event loop, which corresponds to Redis's main thread.
+ * The {@code INFO} fields that describe the process. Some of them require Linux's {@code /proc}.
+ * This class must be called on the event loop, because the {@code main_thread} fields report the
+ * CPU time of the calling thread.
  */
 final class ProcessInfo {
 
@@ -24,8 +25,8 @@ final class ProcessInfo {
   private static final Path STATUS = Path.of("/proc/self/status");
 
   /**
-   * Clock ticks per second in {@code /proc/self/stat}, which is the same on every Linux (proc(5),
-   * USER_HZ).
+   * The clock ticks per second in {@code /proc/self/stat}. The value is the same on every Linux
+   * system; see USER_HZ in proc(5).
    */
   private static final double TICKS = 100;
 
@@ -110,8 +111,8 @@ final class ProcessInfo {
   }
 
   /**
-   * Returns a CPU time field in seconds. Fields are counted from after the program name, which may
-   * contain spaces.
+   * Returns a CPU time from {@code /proc/self/stat}, in seconds. The field index is counted from
+   * the end of the program name, because the name may contain spaces.
    */
   private static @Nullable String ticks(int place) {
     List<String> lines = lines(STAT);

@@ -84,7 +84,7 @@ final class TextFiles {
   /**
    * Loads the saved users and parameters into an engine.
    *
-   * @throws IOException when a file is malformed; the message names file and line
+   * @throws IOException if a file is malformed; the message names the file and the line
    */
   void restore(CacheEngine engine) throws IOException {
     if (read(Users.FILE) != null) {

@@ -8,15 +8,18 @@ import java.util.function.LongSupplier;
 
 /**
  * Busy-polls the sockets briefly before the event loop sleeps, because under load the next request
- * often arrives faster than a thread can sleep and wake up. After an unsuccessful poll, the next
- * poll is skipped, and the number of skipped polls roughly doubles with each further failure. An
- * idle server therefore uses no CPU.
+ * often arrives faster than a thread can sleep and wake up. If a poll finds nothing, the event loop
+ * next sleeps without polling. The number of skipped polls roughly doubles with each further
+ * unsuccessful poll, so an idle server uses no CPU.
  */
 public final class BusyPolling implements SelectStrategy {
 
   static final long LINGER_NANOS = 50_000;
 
-  /** The cap on counted unsuccessful polls. At the cap, 127 polls are skipped between attempts. */
+  /**
+   * The maximum count of consecutive unsuccessful polls. At this count, 127 polls are skipped
+   * between attempts.
+   */
   static final int MAX_FAILED_POLLS = 7;
 
   private final LongSupplier nanoTime;

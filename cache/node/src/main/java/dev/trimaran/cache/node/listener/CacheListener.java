@@ -95,7 +95,8 @@ public final class CacheListener {
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true) // Connection closes it
+            // the Connection class closes the socket itself
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, OUTPUT_MARKS)
             .childOption(
                 ChannelOption.RECVBUF_ALLOCATOR,
@@ -180,8 +181,8 @@ public final class CacheListener {
   }
 
   /**
-   * Resumes the connections that have an out-of-band message to send or are no longer blocked. Call
-   * this only when no request is running.
+   * Resumes the connections that are no longer blocked, or that have a message to send that is not
+   * a reply, such as a Pub/Sub message. Call this only when no request is running.
    */
   public void catchUp() {
     if (catchingUp) {
@@ -195,9 +196,10 @@ public final class CacheListener {
   }
 
   /**
-   * Schedules {@link #catchUp} for after the event loop has served all ready sockets. Replies to
-   * many clients are then sent back to back, as in Redis. A client program with many connections
-   * wakes up once for all of them and sends its next requests together.
+   * Schedules {@link #catchUp} to run after the event loop has served all ready sockets. Replies to
+   * many clients are then sent back to back, as in Redis. This improves throughput, because a
+   * client program with many connections wakes up once for all of them and sends its next requests
+   * together.
    */
   void catchUpSoon() {
     if (!catchingUpSoon) {
@@ -230,9 +232,9 @@ public final class CacheListener {
   }
 
   /**
-   * Serves ready sockets and runs pending tasks from within a {@linkplain
-   * RequestHandler#mayTakeLong long-running} request. The connection of that request must be
-   * {@linkplain Connection#freeze frozen} first.
+   * Serves ready sockets and runs pending tasks. This method is called from within a {@linkplain
+   * RequestHandler#mayTakeLong long-running} request, so that other clients still get replies. The
+   * connection of that request must be {@linkplain Connection#freeze frozen} first.
    */
   public void serveMeanwhile() {
     boolean wasCatchingUp = catchingUp;

@@ -8,17 +8,18 @@ import dev.trimaran.cache.core.resp.RequestLimits;
  * @param clients the maximum number of concurrent connections ({@code maxclients}); any further
  *     client gets an error and is disconnected
  * @param request the limits for a single request
- * @param queryBytes the maximum bytes of requests received but not yet executed ({@code
- *     client-query-buffer-limit})
+ * @param queryBytes the maximum size of a client's requests that have been received but not yet
+ *     executed ({@code client-query-buffer-limit})
  * @param idleSeconds the idle time after which a client is disconnected ({@code timeout}), or 0 to
  *     disable
  * @param keepAliveSeconds the idle time after which TCP keepalive probes are sent ({@code
  *     tcp-keepalive}), or 0 to disable
  * @param frameSeconds the time allowed for receiving the rest of a partial request, or 0 for no
  *     limit
- * @param waitingBytes the limit on unsent reply bytes across all clients; above it, the listener
- *     stops reading from clients with a large backlog
- * @param stuckSeconds the time within which such a client must read some of its replies
+ * @param waitingBytes the limit on the total size of all clients' unsent replies. Above this limit,
+ *     the listener pauses clients that have many unsent replies
+ * @param stuckSeconds the time within which a paused client must read some of its replies to avoid
+ *     being disconnected
  * @param normal the output buffer limit for normal clients
  * @param pubsub the output buffer limit for Pub/Sub subscribers
  */

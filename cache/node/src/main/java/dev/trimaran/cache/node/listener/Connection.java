@@ -22,9 +22,11 @@ import org.jspecify.annotations.Nullable;
  * A client connection, with its unexecuted requests and unsent replies. All methods must be called
  * on the listener's event loop.
  *
- * <p>Requests are executed in order. Execution pauses while a reply has to wait (for a blocking
- * command, a sync of the append-only log, or a client pause) and while too many replies are unsent.
- * If input accumulates during a pause, the connection also stops reading from the socket.
+ * <p>Requests are executed in order. The requests from one socket read form a <em>burst</em>, and
+ * their replies are sent together. Execution pauses while a reply has to wait (for a blocking
+ * command, a sync of the append-only log, or {@code CLIENT PAUSE}). It also pauses while too many
+ * replies are unsent. If input accumulates during a pause, the connection also stops reading from
+ * the socket.
  */
 public final class Connection extends ChannelInboundHandlerAdapter {
 
@@ -42,7 +44,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   /** The next request, if it was postponed until the event loop finishes its reads. */
   private @Nullable Arguments postponed;
 
-  /** The data read while the connection is frozen, or null if it is not frozen. */
+  /**
+   * The data that was read while the connection was {@linkplain #freeze frozen}, or null if the
+   * connection is not frozen.
+   */
   private @Nullable List<ByteBuf> frozen;
 
   private boolean halted;
@@ -62,7 +67,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     reply = new Reply(listener.heap().forClient(), listener.heap()::hasRoom);
   }
 
-  /** Returns the reply buffer. See {@link #wrote}. */
+  /**
+   * Returns the reply buffer. Code that writes to it outside a request must call {@link #wrote}.
+   */
   public Reply reply() {
     return reply;
   }
@@ -77,7 +84,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Sets whether the client has yet to authenticate. Smaller request limits apply until it does.
+   * Sets whether the client still has to authenticate. Until it has authenticated, smaller request
+   * limits apply.
    */
   public void unauthenticated(boolean is) {
     parser.unauthenticated(is);
@@ -157,8 +165,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Suspends the connection and leaves its buffers untouched until {@link #thaw}, because an
-   * unfinished request may still be using them.
+   * Suspends the connection until {@link #thaw} is called. Its buffers are left untouched, because
+   * a long-running request may still be using them.
    */
   public void freeze() {
     frozen = new ArrayList<>();
@@ -192,7 +200,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     channel().close();
   }
 
-  /** Returns whether the connection is being closed, which is not instantaneous with TLS. */
+  /** Returns whether the connection is being closed. With TLS, closing takes some time. */
   public boolean isClosing() {
     return closing;
   }
@@ -449,8 +457,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Returns whether a partial request has exceeded its timeout, which is extended by one second per
-   * KiB received.
+   * Returns whether a partially received request has exceeded its timeout. The timeout is extended
+   * by one second for each KiB received.
    */
   private boolean isTrickling(long nowNanos, ClientLimits limits) {
     if (partialSinceNanos == 0 || limits.frameSeconds() == 0) {

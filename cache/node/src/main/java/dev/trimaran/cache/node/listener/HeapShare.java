@@ -4,9 +4,9 @@ import java.util.function.LongSupplier;
 
 /**
  * The share of the JVM's heap that the cache may use. Exhausting the heap would crash the process,
- * including everything else that runs in it. Entries are therefore limited to a fixed fraction,
- * even if {@code maxmemory} is higher, and no client can make the process allocate more than the
- * remainder.
+ * including everything else that runs in it. The cache's entries are therefore limited to three
+ * quarters of the share, even if {@code maxmemory} is higher. No client can make the process
+ * allocate more than the remaining quarter.
  *
  * <pre>
  *   | entries: up to 3/4          | request buffers, replies, temporary copies |
@@ -47,9 +47,9 @@ public final class HeapShare {
   }
 
   /**
-   * Returns the maximum number of bytes that one client can make the process hold in queued
-   * requests, a reply, or a growing string. This is also the limit on the unsent replies of all
-   * clients combined.
+   * Returns the maximum number of bytes that one client can make the process allocate for its
+   * queued requests, for one reply, or for one string value. The same limit applies to the unsent
+   * replies of all clients combined.
    */
   public long forClient() {
     return bytes / 4;

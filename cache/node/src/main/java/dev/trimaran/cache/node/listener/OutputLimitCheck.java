@@ -1,8 +1,8 @@
 package dev.trimaran.cache.node.listener;
 
 /**
- * Enforces {@code client-output-buffer-limit} for one client, tracking how long it has been over
- * the soft limit.
+ * Enforces {@code client-output-buffer-limit} for one client. The client's <em>backlog</em> is the
+ * size of its unsent replies. This class tracks how long the backlog has been over the soft limit.
  */
 final class OutputLimitCheck {
 

@@ -21,16 +21,17 @@ public interface RequestHandler {
   boolean request(Connection connection, Arguments arguments);
 
   /**
-   * Returns whether a request may run for an unbounded time. Such a request is executed at a point
-   * where it can call {@link CacheListener#serveMeanwhile}.
+   * Returns whether a request may run for an unbounded time. Such a request is run from an event
+   * loop task instead of from a socket read, so that it can call {@link
+   * CacheListener#serveMeanwhile}.
    */
   default boolean mayTakeLong(Connection connection, Arguments arguments) {
     return false;
   }
 
   /**
-   * Prefetches data for upcoming requests, which will probably access these keys, or these members
-   * of a single key.
+   * Hints that upcoming requests will probably access the given keys, or the given members of a
+   * single key, so that the handler can prefetch their data.
    */
   default void ahead(Connection connection, Arguments keys, Arguments members) {}
 
@@ -44,7 +45,8 @@ public interface RequestHandler {
   boolean burstEnds(Connection connection);
 
   /**
-   * Returns whether replies are still outstanding, so that a half-closed connection must stay open.
+   * Returns whether the client is still waiting for replies. If so, its connection must stay open
+   * even if the client has closed its sending side.
    */
   default boolean owesReplies(Connection connection) {
     return false;

@@ -9,12 +9,16 @@ import java.util.concurrent.ThreadFactory;
 
 /**
  * The cache's event loop, which alternates between reading ready sockets and running tasks. A
- * long-running task can call {@link #turn} to run a nested iteration. Code called from a socket
- * read cannot, because Netty's list of ready sockets is in use at that point.
+ * long-running task can call {@link #turn} to run a nested iteration. Code that runs during a
+ * socket read must not call that method, because Netty is still iterating over its list of ready
+ * sockets.
  */
 public final class SocketLoop extends SingleThreadIoEventLoop {
 
-  /** Scripts run on this stack. The operating system commits only the pages that are used. */
+  /**
+   * The thread's stack size. It is large because Lua scripts run on this stack. The operating
+   * system commits only the pages that are used.
+   */
   private static final long STACK_BYTES = 32L << 20;
 
   private boolean reading;

@@ -7,10 +7,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 
 /**
- * Tracks the replies that a client has not read yet. The client's requests continue to run, because
- * a client may write a whole pipeline before it reads anything. Replies are therefore buffered
- * until the total across all clients exceeds its limit. From then on, a client with a large backlog
- * is paused until it reads some of its replies.
+ * Tracks the replies that a client has not read yet. The server keeps executing the client's
+ * requests, because a client may write a whole pipeline before it reads anything. Replies are
+ * therefore buffered until the total across all clients exceeds its limit. Above that limit, a
+ * client with many unsent replies is paused until it reads some of them.
  */
 final class UnsentReplies {
 
@@ -89,8 +89,9 @@ final class UnsentReplies {
   }
 
   /**
-   * Returns whether the client has read nothing for too long while its requests are paused. Client
-   * and server would otherwise wait for each other forever.
+   * Returns whether the client should be disconnected because it has read nothing for too long
+   * while its requests are paused. Without this check, the client and the server could wait for
+   * each other forever.
    *
    * @param hasRequests whether the client has unexecuted requests
    */
@@ -116,8 +117,8 @@ final class UnsentReplies {
   }
 
   /**
-   * Resets the soft limit timer if the client is back within the limit. Call this before sending
-   * more.
+   * Resets the soft limit timer if the client's unsent replies are back within the soft limit. Call
+   * this before sending more replies.
    */
   void waits() {
     backlog.waits(limit(), bytes());

@@ -22,7 +22,8 @@ import java.util.Arrays;
  * NativeLibrary#load} has succeeded.
  *
  * <p>Each method handle is a constant and is invoked through the helper method that matches its
- * signature. The JIT compiler inlines both, so a call costs a few nanoseconds.
+ * signature. The JIT compiler inlines both the helper and the handle, so a call costs a few
+ * nanoseconds.
  */
 final class CApi {
 
@@ -32,7 +33,8 @@ final class CApi {
   /** The entire address space of the process. */
   static final MemorySegment MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
 
-  // These never allocate, so they never call back into Java.
+  // These functions never allocate Lua memory, so they never call the allocator, which is written
+  // in Java.
   static final MethodHandle GET_TOP = leaf("lua_gettop", "p>i");
   static final MethodHandle SET_TOP = leaf("lua_settop", "pi>");
   static final MethodHandle PUSH_VALUE = leaf("lua_pushvalue", "pi>");
@@ -53,7 +55,7 @@ final class CApi {
   static final MethodHandle REALLOCATE = leaf("realloc", "pp>p");
   static final MethodHandle FREE = leaf("free", "p>");
 
-  // These may allocate.
+  // These functions may allocate Lua memory, and may therefore call back into Java.
   static final MethodHandle NEW_STATE = full("lua_newstate", "pp>p");
   static final MethodHandle CLOSE = full("lua_close", "p>");
   static final MethodHandle CHECK_STACK = full("lua_checkstack", "pi>i");
@@ -74,8 +76,8 @@ final class CApi {
   private static final MethodHandle USE_LOCALE = full("uselocale", "p>p");
 
   /**
-   * The mask of the six locale categories of POSIX. Their bits differ between Linux and macOS, but
-   * are the lowest six on both. On macOS a category outside the mask keeps the process's locale.
+   * The bit mask for the six POSIX locale categories. Linux and macOS assign the bits differently,
+   * but both use the lowest six. On macOS, a category outside the mask keeps the process's locale.
    */
   private static final int ALL_CATEGORIES = 0x3F;
 
@@ -95,8 +97,8 @@ final class CApi {
   }
 
   /**
-   * Parses a signature: one letter per parameter, then {@code >} and the result. {@code p} is a
-   * pointer or size.
+   * Parses a signature, which has one letter per parameter, then {@code >}, and then a letter for
+   * the result, if any. {@code p} is a pointer or size, {@code i} an int, and {@code d} a double.
    */
   private static FunctionDescriptor descriptor(String signature) {
     MemoryLayout[] layouts =
@@ -112,8 +114,8 @@ final class CApi {
   }
 
   /**
-   * Returns a C function pointer that calls a method and is valid while the arena is open. The
-   * method must not throw.
+   * Returns a C function pointer that calls a Java method. The pointer is valid while the arena is
+   * open. The method must not throw.
    */
   static long callback(
       MethodHandles.Lookup lookup, Object target, String method, String signature, Arena arena) {

@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Implements {@code cjson.decode}. A general JSON library cannot be used, for two reasons. Scripts
- * pass the errors on, so the messages must name tokens as Lua CJSON does. Lua strings are also
- * bytes, not Unicode text.
+ * Implements {@code cjson.decode}. A general-purpose JSON library cannot be used, for two reasons.
+ * First, scripts return parse errors to clients, so the error messages must match those of Lua
+ * CJSON. Second, Lua strings are bytes, not Unicode text.
  */
 final class JsonDecoder {
 
@@ -55,8 +55,10 @@ final class JsonDecoder {
   private String text = "";
   private int at;
 
-  // The start offset of the last token, and the expected token for error messages.
+  // The start offset of the last token.
   private int begin;
+
+  /** A description of the expected token, for error messages. */
   private String expected = "";
 
   JsonDecoder(Lua lua, JsonSettings settings) {
@@ -81,7 +83,10 @@ final class JsonDecoder {
     return 1;
   }
 
-  /** Leaves the value on top of the stack. {@link #next} has already pushed a scalar value. */
+  /**
+   * Parses the value that starts with the given token, and leaves it on top of the Lua stack. For a
+   * scalar there is nothing to do, because {@link #next} has already pushed it.
+   */
   private void value(Token token, int depth) {
     switch (token) {
       case T_OBJ_BEGIN -> object(descend(depth));

@@ -92,8 +92,8 @@ final class JsonSettings {
   }
 
   /**
-   * Defines a function that updates each setting whose argument is not nil and returns all the
-   * settings.
+   * Defines a Lua function for a group of settings. The function takes one argument per setting,
+   * updates the settings whose argument is not nil, and returns the current values of the group.
    */
   private static void setting(Lua table, String name, int values, Consumer<Lua> change) {
     table.define(

@@ -14,13 +14,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Lua state, including its stack, its memory and the calls from Lua to Java. Stack indexes
- * follow the C API: 1 is the bottom and -1 is the top. Java strings hold one byte per character.
+ * One Lua state, including its stack, its memory and the calls from Lua to Java (<em>host
+ * functions</em>). Stack indexes follow the C API: 1 is the bottom and -1 is the top. Java strings
+ * hold one byte per character. The <em>watchdog</em> is a callback that can abort a script.
  *
- * <p>Only C code may raise a Lua error, and this project has no C code. However, {@code lua_error}
- * can be installed as a debug hook. A host function fails by pushing its error and installing
- * {@code lua_error} as the return hook. A script is aborted by installing it as a per-instruction
- * hook.
+ * <p>Only C code may raise a Lua error, and this project has no C code. As a workaround, the C
+ * function {@code lua_error} is installed as a debug hook. To fail, a host function pushes its
+ * error and installs that hook to run on return. To abort a script, the hook is installed to run on
+ * every instruction.
  */
 final class Lua implements AutoCloseable {
 
@@ -33,7 +34,7 @@ final class Lua implements AutoCloseable {
   static final int TABLE = 5;
   static final int FUNCTION = 6;
 
-  /** Status codes of {@link #call} and {@link #load}. Other codes indicate other errors. */
+  /** The status of a successful {@link #call} or {@link #load}. Any other status is an error. */
   static final int OK = 0;
 
   static final int OUT_OF_MEMORY = 4;
@@ -62,8 +63,9 @@ final class Lua implements AutoCloseable {
   private static final int SCRATCH_BYTES = 16 << 10;
 
   /**
-   * Padding for every block that could be a stack. Lua 5.1 writes up to 200 slots of 16 bytes past
-   * its stack if a vararg function with many parameters gets few arguments (CVE-2014-5461).
+   * Padding that is added to every allocation that could be a Lua stack. Lua 5.1 writes up to 200
+   * slots of 16 bytes past the end of its stack if a vararg function with many parameters is called
+   * with few arguments (CVE-2014-5461).
    */
   private static final long STACK_MARGIN = 4096;
 
@@ -111,7 +113,7 @@ final class Lua implements AutoCloseable {
 
   // Calls from C.
 
-  /** {@code lua_Alloc}. */
+  /** Implements the allocator callback, {@code lua_Alloc}. */
   @SuppressWarnings("unused")
   private long allocate(long unused, long block, long oldSize, long newSize) {
     long size = withMargin(newSize);
@@ -138,9 +140,10 @@ final class Lua implements AutoCloseable {
   }
 
   /**
-   * Makes the hook run before the main coroutine's next instruction. A C function or another
-   * coroutine may allocate much more before then, so each further step of growth makes Lua's own
-   * collector run a full cycle. These calls only set fields of the Lua state.
+   * Requests a garbage collection, which cannot run inside the allocator. The hook performs it
+   * before the main coroutine's next instruction. A C function or another coroutine may allocate
+   * much more before then, so continued growth also makes Lua's own collector run a full cycle. The
+   * calls made here are safe in the allocator because they only set fields of the Lua state.
    */
   private void requestCollection(long more) {
     if (overdueBytes < 0) {
@@ -171,7 +174,10 @@ final class Lua implements AutoCloseable {
     return size >= SMALLEST_STACK && size % 16 == 0 ? size + STACK_MARGIN : size;
   }
 
-  /** Checks the watchdog by allocation, because instruction counts miss C calls and coroutines. */
+  /**
+   * Polls the watchdog after enough allocation, because the instruction hook does not run during C
+   * calls or in other coroutines. Returns whether the script may continue.
+   */
   private boolean goesOnAfter(long bytes) {
     unwatchedBytes += bytes;
     return unwatchedBytes < ALLOCATED_BYTES || goesOn();
@@ -187,7 +193,7 @@ final class Lua implements AutoCloseable {
     return !ended;
   }
 
-  /** {@code lua_Hook}. */
+  /** Implements the instruction hook, {@code lua_Hook}. */
   @SuppressWarnings("unused")
   private void watch(long caller, long unused) {
     try {
@@ -202,7 +208,7 @@ final class Lua implements AutoCloseable {
     hook(caller);
   }
 
-  /** {@code lua_CFunction}; its upvalue is the number of the function. */
+  /** Implements {@code lua_CFunction}. The closure's upvalue selects the host function to call. */
   @SuppressWarnings("unused")
   private int dispatch(long caller) {
     boolean wasInLua = inLua;
@@ -380,7 +386,9 @@ final class Lua implements AutoCloseable {
     return CApi.number(CApi.TO_NUMBER, thread, index);
   }
 
-  /** Returns the address of a string's bytes and sets {@link #length}. Strings only. */
+  /**
+   * Returns the address of a string's bytes and sets {@link #length}. The value must be a string.
+   */
   long stringAt(int index) {
     return CApi.pointer(CApi.STRING_AT, thread, index, lengthOut);
   }
@@ -490,7 +498,7 @@ final class Lua implements AutoCloseable {
     set(-3);
   }
 
-  // Tables; no metamethod is called.
+  // Table access. These methods never call metamethods.
 
   void newTable(int elements, int fields) {
     checkRoom(16L * elements + 40L * fields);
@@ -510,17 +518,17 @@ final class Lua implements AutoCloseable {
     return type(-1);
   }
 
-  /** Pops a value and its key into a table; the key must be neither nil nor NaN. */
+  /** Pops a value and a key, and stores them in a table. The key must not be nil or NaN. */
   void set(int table) {
     CApi.run(CApi.RAW_SET, thread, table);
   }
 
-  /** Pops a value into an element. */
+  /** Pops a value and stores it in a table at the given position. */
   void setElement(int table, int position) {
     CApi.run(CApi.RAW_SET_AT, thread, table, position);
   }
 
-  /** Pops a value into a field of the table below it. */
+  /** Pops a value and stores it in a field of the table that is then on top of the stack. */
   void setField(String name) {
     pushName(name);
     insert(-2);

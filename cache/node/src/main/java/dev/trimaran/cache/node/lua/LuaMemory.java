@@ -6,8 +6,8 @@ import java.util.function.LongPredicate;
  * Accounts for the off-heap memory of all Lua states of a cache.
  *
  * <p>The limit applies to live values, not to garbage. Lua 5.1 cannot collect garbage inside its
- * allocator, so the allocator lets usage grow to twice the limit, and {@link Lua} calls {@link
- * #fits} at the next point where a collection is safe.
+ * allocator, so the allocator lets usage grow to twice the limit. At the next point where a
+ * collection is safe, {@link Lua} calls {@link #fits} to collect the garbage and enforce the limit.
  */
 final class LuaMemory {
 
@@ -51,16 +51,16 @@ final class LuaMemory {
   }
 
   /**
-   * Returns the minimum growth between two full collections. Without it, a script that uses almost
-   * the whole limit would trigger a collection on every allocation.
+   * Returns the minimum growth, in bytes, between two full collections. Without this minimum, a
+   * script that uses almost the whole limit would trigger a collection on every allocation.
    */
   long stepBytes() {
     return maxBytes / STEPS;
   }
 
   /**
-   * Returns whether {@code more} bytes would double the usage since the last collection or exceed
-   * the limit.
+   * Returns whether a collection is due. It is due if allocating {@code more} bytes would roughly
+   * double the usage since the last collection, or exceed the limit.
    */
   boolean needsCollection(long more) {
     long live = Math.min(liveBytes, maxBytes);
@@ -70,7 +70,8 @@ final class LuaMemory {
   /** Collects all garbage, and returns whether {@code more} bytes then fit within the limit. */
   boolean fits(long more) {
     long before;
-    do { // Each collection only halves Lua's concatenation buffer and its string table.
+    // Repeat, because each collection only halves Lua's concatenation buffer and its string table.
+    do {
       before = usedBytes;
       collectAll.run();
     } while (!hasRoom(more) && before - usedBytes > stepBytes() / 2);

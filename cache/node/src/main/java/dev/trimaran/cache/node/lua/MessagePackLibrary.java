@@ -147,7 +147,8 @@ final class MessagePackLibrary {
   }
 
   /**
-   * Unpacks values. If a limit or offset is given, the next offset is returned before the values.
+   * Unpacks values and returns them to Lua. If a limit or offset is given, the first result is the
+   * offset of the next value.
    */
   private int unpack(long limit, long offset) {
     in = lua.stringArgument(1);

@@ -18,9 +18,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads Lua's native library from the class path, once for the process. The dynamic linker needs a
- * file, and the temporary directory may be read-only or mounted {@code noexec}. The alternatives
- * are a file in memory, which only Linux has, and the user's home directory.
+ * Loads Lua's native library from the class path, once per process. The dynamic linker can only
+ * load a file, so the library is first copied to the temporary directory. That directory may be
+ * read-only or mounted {@code noexec}. The fallbacks are an in-memory file (Linux only) and the
+ * user's home directory.
  */
 final class NativeLibrary {
 
@@ -131,8 +132,9 @@ final class NativeLibrary {
   }
 
   /**
-   * Loads from an anonymous file in memory. Its descriptor stays open, because the dynamic linker
-   * knows a library by its path, and another library could get the same descriptor later.
+   * Loads the library from an anonymous in-memory file. The file descriptor is deliberately left
+   * open. The dynamic linker identifies a library by its path, which contains the descriptor
+   * number, so that number must not be reused for another library.
    */
   static SymbolLookup fromMemory(String name, byte[] library) throws IOException {
     Linker linker = Linker.nativeLinker();

@@ -34,7 +34,10 @@ final class RedisLibrary {
     replies = new ReplyPusher(lua);
   }
 
-  /** Sets the host for the script that is about to run, or null when the script ends. */
+  /**
+   * Sets the object through which the next script accesses the cache. Pass null when the script
+   * ends.
+   */
   void host(@Nullable ScriptHost next) {
     host = next;
     bytes.clear();
@@ -191,8 +194,8 @@ final class RedisLibrary {
   }
 
   /**
-   * Implements {@code redis.error_reply}. A single word is treated as a message and gets the prefix
-   * ERR.
+   * Implements {@code redis.error_reply}. The first word of the text is the error code. If the text
+   * is a single word, it is treated as the message, and the code is ERR.
    */
   private static int errorReply(Lua lua) {
     if (lua.top() != 1 || lua.type(1) != Lua.STRING) {
@@ -220,8 +223,9 @@ final class RedisLibrary {
   }
 
   /**
-   * Implements {@code redis.set_repl}, which only validates its argument. Omitting effects from the
-   * log would make a replay produce a different state.
+   * Implements {@code redis.set_repl}, which only validates its argument. The setting is ignored,
+   * because omitting a script's changes from the append-only log would make a replay produce a
+   * different state.
    */
   private static int setTargets(Lua lua) {
     if (lua.top() != 1) {

@@ -10,7 +10,10 @@ final class ResultWriter {
   private static final byte[] LINE_END = {'\r', '\n'};
   private static final int FORMAT_BYTES = 3;
 
-  /** The amount of work reported to the watchdog for each table. */
+  /**
+   * The work that converting one table counts as, in bytes. Reporting work lets an overlong
+   * conversion be aborted.
+   */
   private static final int TABLE_WORK = 64;
 
   private final Lua lua;
@@ -75,7 +78,7 @@ final class ResultWriter {
   private void table(Reply reply, int table) {
     lua.worked(TABLE_WORK);
     if (reply.hasOverflowed()) {
-      return; // A table that contains itself twice would take exponential time.
+      return; // Stop early, because a table that contains itself twice would take exponential time.
     }
     if (!lua.reserve(12)) {
       reply.error("ERR reached lua stack limit");
@@ -86,8 +89,8 @@ final class ResultWriter {
   }
 
   /**
-   * Writes a table that represents a reply type other than an array. Returns false for any other
-   * table.
+   * Writes a table that represents a special reply type, such as an error, a map or a set. Returns
+   * false, without writing anything, for an ordinary table.
    */
   private boolean special(Reply reply, int table) {
     if (lua.field(table, "err") == Lua.STRING) {

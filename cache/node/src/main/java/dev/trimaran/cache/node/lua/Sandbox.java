@@ -101,7 +101,10 @@ final class Sandbox implements AutoCloseable {
     }
   }
 
-  /** Called by Lua when an error is caught. The outermost handler passes the error's position. */
+  /**
+   * Called from Lua whenever an error is caught. The outermost error handler passes the error's
+   * source position as an argument.
+   */
   private int caught(Lua caller) {
     caller.caught();
     if (caller.top() > 0) {
@@ -182,7 +185,7 @@ final class Sandbox implements AutoCloseable {
         lua.pushKept(reference);
         pushArguments(request, keys);
         int status = lua.call(isFunction ? 2 : 0, 1, HANDLER, host::mayContinue);
-        mark = reply.length(); // The script may have published to its own client.
+        mark = reply.length(); // Keep any Pub/Sub messages that the script sent to its own client.
         if (status == Lua.OK && !lua.isEnded()) {
           results.write(reply, host.resp3());
         } else {
@@ -239,8 +242,8 @@ final class Sandbox implements AutoCloseable {
   }
 
   /**
-   * Returns the error reply for the error on top of the stack, or {@code killed} if the watchdog
-   * aborted the call.
+   * Returns the error reply for the error on top of the stack. Returns {@code killed} if the call
+   * was aborted by a timeout or a kill command.
    */
   private String error(int status, String killed) {
     if (lua.isEnded()) {

@@ -101,7 +101,7 @@ final class StructLibrary {
 
   private int pack(Lua lua) {
     Format format = new Format(lua);
-    lua.pushNil(); // The first value that is missing is nil.
+    lua.pushNil(); // As in the C library, the first missing argument is reported as nil.
     out.clear();
     int argument = 2;
     while (format.next()) {
@@ -176,8 +176,8 @@ final class StructLibrary {
   }
 
   /**
-   * Unpacks a fixed-length string. {@code c0} takes its length from the previous value and replaces
-   * that value.
+   * Unpacks a fixed-length string. For the format {@code c0}, the previously unpacked value is the
+   * length, and the string replaces that value in the results.
    */
   private static int unpackCounted(Lua lua, Format format, byte[] data, int at) {
     long size = format.size;

@@ -10,11 +10,11 @@
  * </pre>
  *
  * <p>Lua raises errors with {@code longjmp}, which must never cross a Java stack frame. Java
- * therefore calls only C API functions that cannot raise an error. It uses raw table access, and
- * {@link dev.trimaran.cache.node.lua.LuaMemory} never denies an allocation that Java initiates. A
- * host function (a function written in Java) reports failure by throwing a {@link
- * dev.trimaran.cache.node.lua.LuaError}, and {@link dev.trimaran.cache.node.lua.Lua} has the
- * interpreter raise it after the function returns.
+ * therefore calls only C API functions that cannot raise an error. For example, tables are accessed
+ * without metamethods, and {@link dev.trimaran.cache.node.lua.LuaMemory} never denies an allocation
+ * that Java initiates. A host function (a function written in Java) reports failure by throwing a
+ * {@link dev.trimaran.cache.node.lua.LuaError}. {@link dev.trimaran.cache.node.lua.Lua} catches
+ * that exception and makes the interpreter raise the error after the function has returned.
  *
  * <p>Everything in this package runs on the cache's event loop. See {@code docs/internals/cache.md}
  * for details.

@@ -17,15 +17,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the append-only log. Disk operations run as a sequence of steps, one at a time. With
- * {@link SyncPolicy#ALWAYS}, a step is a write followed by a sync. All requests appended during one
- * step are written by the next step, so they share a sync (group commit).
+ * Writes the append-only log, which consists of files that are numbered by <em>generation</em>.
+ * Disk operations are grouped into <em>steps</em>, which run one at a time. With {@link
+ * SyncPolicy#ALWAYS}, a step is a write followed by a sync. All requests appended during one step
+ * are written by the next step, so they share a sync (group commit).
  *
- * <p>Nothing is written to a file until all earlier files are durable. A log without a seal (the
- * frame that marks a file as complete) is therefore always the last log.
+ * <p>A finished file is <em>sealed</em> with a final frame that marks it as complete. Nothing is
+ * written to a file until all earlier files are sealed and durable, so only the last file can be
+ * unsealed.
  *
  * <p>A step that fails because the disk is full is retried every second, and its requests stay in
- * memory. All methods and completions run on the cache's event loop.
+ * memory until it succeeds. All methods and completions run on the cache's event loop.
  */
 final class AppendLog {
 
@@ -45,14 +47,14 @@ final class AppendLog {
   private long lastTimeMs;
   private long firstTimeMs;
 
-  /** The end offset of all submitted writes: durablePosition <= position. */
+  /** The end offset of all submitted writes. Invariant: durablePosition <= position. */
   private long position;
 
   private long durablePosition;
   private boolean syncing;
   private boolean dirty;
 
-  /** Request counts: 0 <= durable <= appended. */
+  /** The number of requests appended so far. Invariant: 0 <= durable <= appended. */
   private long appended;
 
   private long durable;
@@ -98,7 +100,10 @@ final class AppendLog {
     return new LogState(position, filling.isEmpty() ? 0 : filling.length(), syncing);
   }
 
-  /** Returns the number of requests appended so far. {@link #rewriteUnsynced} counts as one. */
+  /**
+   * Returns the number of requests appended so far. A call to {@link #rewriteUnsynced} counts as
+   * one request.
+   */
   long appended() {
     return appended;
   }
@@ -111,12 +116,14 @@ final class AppendLog {
   }
 
   /**
-   * Makes the logs read at startup durable. The previous process may have been killed during a
-   * sync, or stopped because a sync failed. After a failed sync, another sync can succeed without
-   * storing anything, so this method rewrites all data that is not known to be durable.
+   * Makes the log files that were read at startup durable. They may not be durable yet, because the
+   * previous process may have been killed during a sync, or may have stopped because a sync failed.
+   * Syncing again is not enough: after a failed sync, a second sync can succeed without storing
+   * anything. This method therefore rewrites all data that is not known to be durable.
    *
-   * <p>The rewrite counts as an appended request, so replies that depend on the data wait for it as
-   * the sync policy requires. Call this before {@link #resume} and {@link #begin}.
+   * <p>The rewrite counts as an appended request. If the sync policy makes replies wait for the
+   * log, they therefore also wait for the rewrite. Call this method before {@link #resume} and
+   * {@link #begin}.
    */
   void rewriteUnsynced(List<Recovery.Log> found) {
     if (found.isEmpty()) {
@@ -170,7 +177,8 @@ final class AppendLog {
    * Seals the current file, if any, and starts a new file for later requests. Blocks while the file
    * is created.
    *
-   * @param continued the log that the new log continues; see {@link Layout}
+   * @param continued identifies the log or snapshot that precedes the new file; see {@link
+   *     Layout.FileHeader}
    */
   void begin(long generation, long continued, long nowMs) throws IOException {
     LogFile next = new LogFile(disk, generation);
@@ -193,7 +201,10 @@ final class AppendLog {
     steps.runNext();
   }
 
-  /** Runs a task once the files read at startup may be deleted. */
+  /**
+   * Runs a task once no pending step needs the files that were read at startup, so that the task
+   * can delete them.
+   */
   void afterStart(Runnable task) {
     if (pendingRecoverySteps == 0) {
       task.run();
@@ -273,7 +284,7 @@ final class AppendLog {
     appended++;
   }
 
-  /** Appends a cluster record, which carries its own timestamp. */
+  /** Appends a replication record of a cache cluster. The record carries its own timestamp. */
   void appendRecord(byte[] record, int offset, int length) {
     StoredRecords.write(record, offset, length, filling);
     appended++;
@@ -281,8 +292,8 @@ final class AppendLog {
 
   /**
    * Starts writing the appended requests, unless a step is already running. While the disk is full,
-   * replies do not wait: the cache rejects writes, and data that clients read may be lost in a
-   * crash.
+   * replies are sent without waiting for the log. The cache rejects new writes in that state, but
+   * clients may read data that would be lost in a crash.
    *
    * @return true if replies may be sent now, or false if they must wait until {@link #durable}
    *     reaches the current value of {@link #appended}
@@ -371,7 +382,7 @@ final class AppendLog {
         });
   }
 
-  /** Checks the invariants, once per burst of requests. */
+  /** Checks the invariants. Runs once per socket read rather than once per request. */
   private void check() {
     Checks.that(
         durable <= appended,

@@ -7,8 +7,9 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Collects the requests of one frame in a reusable array. A request is added either with {@link
- * #add}, or piecewise by calling {@link #begin} and then {@link #argument} for each argument.
+ * Collects the requests of one frame (a checksummed block of a log or snapshot file) in a reusable
+ * array. A request is added either with {@link #add}, or piecewise by calling {@link #begin} and
+ * then {@link #argument} for each argument.
  */
 final class Batch implements EntryRequests.Sink {
 

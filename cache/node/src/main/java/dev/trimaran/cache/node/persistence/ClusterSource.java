@@ -10,8 +10,8 @@ import dev.trimaran.cache.core.replication.StoredRecords;
 import dev.trimaran.cache.core.store.VNodeStore;
 
 /**
- * The snapshot source for a cluster node. Each entry is written as a record with its virtual node
- * and version.
+ * The snapshot source for a cluster node. Each entry is written as a record that includes the
+ * entry's virtual node (its shard) and version.
  */
 public final class ClusterSource implements SnapshotSource {
 
@@ -42,8 +42,9 @@ public final class ClusterSource implements SnapshotSource {
   }
 
   /**
-   * Also writes the function libraries. The cluster table stores them, but a snapshot must work as
-   * a backup too.
+   * Starts the snapshot and writes the function libraries. The node does not need them for a
+   * restart, because the cluster's shared table stores them. They are included so that the snapshot
+   * also works as a backup.
    */
   @Override
   public Moment begin(EntryRequests.Sink sink) {

@@ -5,8 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines several operations on the same {@link Disk.IoQueue I/O queue}, which complete in order,
- * into one completion that reports the first failure.
+ * Combines several disk operations into one completion, which reports the first failure. The
+ * operations must be on the same {@link Disk.IoQueue I/O queue}, so that they complete in order.
  */
 final class CombinedCompletion {
 

@@ -7,7 +7,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the frames of one file in order. All methods block. */
+/**
+ * Reads the frames of a log or snapshot file in order. A frame is a checksummed block of requests;
+ * see {@link Layout}. All methods block.
+ */
 final class FrameReader {
 
   private static final int WINDOW_BYTES = 1024 * 1024;
@@ -69,10 +72,11 @@ final class FrameReader {
   }
 
   /**
-   * Searches past an unreadable offset for an intact frame that was written after that offset had
-   * been synced. Such a frame proves that the file is corrupt, rather than ending in a torn write.
+   * Determines whether an unreadable frame is corruption or just a torn write at the end of the
+   * file. Searches the rest of the file for an intact frame which records that the unreadable
+   * offset had already been synced. Such a frame proves corruption.
    *
-   * @return the offset of the frame, or -1 if there is none
+   * @return the offset of that frame, or -1 if there is none
    */
   long laterDurableFrame(long unreadable) throws IOException {
     for (long at = unreadable + 1; at <= size - Layout.FRAME_HEADER_BYTES; at++) {
@@ -88,7 +92,10 @@ final class FrameReader {
     return -1;
   }
 
-  /** Reads {@code length} bytes at {@code position} into the window; returns their offset in it. */
+  /**
+   * Reads {@code length} bytes at {@code position} into the window buffer, and returns their offset
+   * in the buffer.
+   */
   private int load(long position, int length) throws IOException {
     if (position >= windowStart && position + length <= windowStart + windowLength) {
       return (int) (position - windowStart);

@@ -6,7 +6,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file format. Sizes are in bytes, and numbers are big-endian.
+ * The format of log and snapshot files. A file consists of a header followed by frames, and each
+ * frame holds requests. Files are numbered by <em>generation</em>, and each snapshot starts a new
+ * generation. Sizes are in bytes, and numbers are big-endian.
  *
  * <pre>
  *   file    magic 8 | version 4 | kind 4 | generation 8 | continued 8 | created ms 8 | crc 4
@@ -22,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * covers the length and everything after the checksum, including the requests.
  *
  * <p>{@code synced} is the number of bytes of the file that were durable when the frame was
- * written. If a frame is unreadable and a later frame shows that it had been synced, the file is
- * corrupt. Otherwise the file merely ends in a torn write.
+ * written. If a frame is unreadable although a later frame's {@code synced} value covers it, the
+ * file is corrupt. Otherwise the file merely ends in a torn write.
  */
 final class Layout {
 
@@ -44,10 +46,13 @@ final class Layout {
   /** The frame that marks a file as complete. */
   static final int SEAL = 2;
 
-  /** The log has no predecessor, because the cache was empty. */
+  /** The {@code continued} value of a log that has no predecessor, because the cache was empty. */
   static final long FROM_NOTHING = -1;
 
-  /** The log was started together with a snapshot and is unusable without it. */
+  /**
+   * The {@code continued} value of a log that was started together with a snapshot and is unusable
+   * without that snapshot.
+   */
   static final long WITH_SNAPSHOT = 0;
 
   static final int LOG = 1;
@@ -90,8 +95,8 @@ final class Layout {
    *
    * @param kind {@link #LOG} or {@link #SNAPSHOT}
    * @param generation the generation that the file belongs to
-   * @param continued for a log, the generation of the preceding log, or {@link #FROM_NOTHING},
-   *     {@link #WITH_SNAPSHOT} or a value from {@link #afterSnapshot}
+   * @param continued for a log, identifies what precedes it: the generation of the preceding log,
+   *     {@link #FROM_NOTHING}, {@link #WITH_SNAPSHOT} or a value from {@link #afterSnapshot}
    * @param createdMs the creation time in milliseconds since the epoch
    */
   record FileHeader(int version, int kind, long generation, long continued, long createdMs) {

@@ -11,7 +11,10 @@ record ObsoleteFiles(Disk disk) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ObsoleteFiles.class);
 
-  /** Deletes the files of earlier generations. */
+  /**
+   * Deletes the log and snapshot files whose generation (sequence number) is lower than the given
+   * one.
+   */
   void before(long generation) {
     try {
       for (String name : disk.list("")) {
@@ -25,8 +28,8 @@ record ObsoleteFiles(Disk disk) {
   }
 
   /**
-   * Deletes files that recovery found to be obsolete. It first syncs the directory, so that the
-   * files that replace them are durable.
+   * Deletes files that recovery found to be obsolete. The directory is synced first, so that the
+   * newer files that supersede them are durable before anything is deleted.
    */
   void delete(List<String> obsolete) {
     if (obsolete.isEmpty()) {

@@ -18,15 +18,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Persists the cache: writes the append-only log, writes snapshots in the background, and reads
- * both at startup. All methods must be called on the cache's event loop.
+ * both at startup. Files are numbered by <em>generation</em>, and each snapshot starts a new
+ * generation. A log's <em>base snapshot</em> holds the data from before the log was started. All
+ * methods must be called on the cache's event loop.
  */
 public final class Persistence {
 
   private static final Logger LOG = LoggerFactory.getLogger(Persistence.class);
 
   /**
-   * Writes are rejected when free disk space falls below this reserve. The reserve absorbs the
-   * requests that arrive before the next check, and the keys that expire in the meantime.
+   * Writes are rejected when free disk space falls below this reserve. The reserve leaves room to
+   * log the requests that arrive before the next check, and the expiration of keys, which continues
+   * while writes are rejected.
    */
   private static final long RESERVE_BYTES = 64L << 20;
 
@@ -59,8 +62,9 @@ public final class Persistence {
   /**
    * Creates the persistence layer.
    *
-   * @param context its {@code onFailure} is called if the log cannot be written, and must stop the
-   *     node; its {@code onProgress} is called when {@link #durable} increases
+   * @param context the dependencies. Its {@code onFailure} callback is called if the log cannot be
+   *     written, and must stop the node. Its {@code onProgress} callback is called when {@link
+   *     #durable} increases
    */
   public Persistence(
       Disk disk, Durability durability, SnapshotSource source, PersistenceContext context) {
@@ -106,7 +110,8 @@ public final class Persistence {
     if (durability.appendOnly() && !ofRedis) {
       continueLog(found);
     } else if (durability.appendOnly() || found.log() != null) {
-      // Without a new snapshot the next start would replay this log over later changes.
+      // Take a snapshot, because the next startup would otherwise replay the old log over later
+      // changes.
       snapshot();
     }
   }
@@ -158,22 +163,25 @@ public final class Persistence {
     log.rewind();
   }
 
-  /** Returns whether replies written before {@link #beginUnit} must wait for the log. */
+  /**
+   * Returns whether replies from before the last call to {@link #beginUnit} are still waiting for
+   * the log to be synced.
+   */
   public boolean holdsReplies() {
     return log.isOpen() && log.isAwaited();
   }
 
   /**
-   * Lets a running snapshot save an entry before it changes. Must be called while {@link
-   * #isWalking} is true.
+   * Lets a running snapshot save an entry before the entry changes. While {@link #isWalking} is
+   * true, this method must be called before every change.
    */
   public void changing(Keyspace keys, byte[] key, int offset, int length) {
     run.changing(keys, key, offset, length);
   }
 
   /**
-   * Returns whether a snapshot is scanning the keys, in which case {@link #changing} must be
-   * called.
+   * Returns whether a snapshot is scanning the keys. During the scan, {@link #changing} must be
+   * called before every change.
    */
   public boolean isWalking() {
     return run.isWalking();
@@ -294,8 +302,8 @@ public final class Persistence {
   }
 
   /**
-   * Starts a snapshot of the current state, and a new log with it. Returns false if a snapshot is
-   * already running.
+   * Starts a snapshot of the current state. If the append-only log is enabled, also starts a new
+   * log file. Returns false if a snapshot is already running.
    */
   public boolean snapshot() {
     if (run.isActive()) {
@@ -425,8 +433,8 @@ public final class Persistence {
   }
 
   /**
-   * Sets the callback that runs on the event loop when a snapshot succeeds or fails, or a log is
-   * sealed.
+   * Sets the callback that runs on the event loop when a snapshot succeeds or fails, or when the
+   * log has been turned off and is durable.
    */
   public void whenSaved(Runnable listener) {
     onSaved = listener;

@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.persistence;
 /**
  * The progress of a snapshot.
  *
- * @param keys the number of keys written so far; a key may be counted twice
+ * @param keys the number of keys written so far; a key that was written twice is counted twice
  * @param all the number of keys when the snapshot started
  */
 public record Progress(long keys, long all) {

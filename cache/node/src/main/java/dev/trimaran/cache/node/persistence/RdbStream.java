@@ -31,9 +31,10 @@ final class RdbStream {
   private static final int INFORMATION = 0xFA;
   private static final int SIZES = 0xFB;
 
-  /** Value types that the cache does not support. */
+  /** The type code of a module value, which the cache does not support. */
   private static final int MODULE_VALUE = 7;
 
+  /** The type code of a listpack-encoded hash with field TTLs, which the cache does not support. */
   private static final int HASH_LISTPACK_WITH_TTL = 25;
 
   private static final int WINDOW_BYTES = 1 << 20;

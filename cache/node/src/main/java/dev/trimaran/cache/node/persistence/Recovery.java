@@ -13,8 +13,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the stored files at startup. It detects a torn write at the end of the log and rejects
- * corrupt files. All methods block.
+ * Reads the latest snapshot and the logs that follow it at startup. Detects a torn write at the end
+ * of the last log, and rejects corrupt files. All methods block.
+ *
+ * <p>Files are numbered by <em>generation</em> and consist of checksummed <em>frames</em>. A
+ * complete file is <em>sealed</em> with a final frame. See {@link Layout} for the format.
  */
 final class Recovery {
 
@@ -50,7 +53,7 @@ final class Recovery {
   }
 
   /**
-   * A log that was read: 0 <= synced <= end.
+   * A log file that was read. Invariant: 0 <= synced <= end.
    *
    * @param synced the number of bytes known to be durable when the last frame was written
    * @param end the end offset of the last intact frame
@@ -165,7 +168,7 @@ final class Recovery {
         FrameReader reader = new FrameReader(file);
         FileHeader header = reader.header();
         if (header == null && reader.laterDurableFrame(0) < 0) {
-          // A header that never reached the disk: nothing in the log was acknowledged.
+          // The header never reached the disk, so nothing in this log was acknowledged.
           obsolete.add(name);
           continue;
         }
@@ -203,7 +206,8 @@ final class Recovery {
       return true;
     }
     if (header.continued() == Layout.WITH_SNAPSHOT) {
-      // Its base snapshot was never completed, so the log was never in effect.
+      // The snapshot that this log was started with was never completed, so the log never took
+      // effect.
       return false;
     }
     long expected =
@@ -239,7 +243,8 @@ final class Recovery {
       if (frame == null) {
         return new Log(generation, synced, position, false);
       }
-      // The sync of the header may have failed: only a later frame shows that it is durable.
+      // Do not assume that the file header is durable, because its sync may have failed. It counts
+      // as durable only once a frame records a sync beyond the header.
       synced = frame.synced() > Layout.FILE_HEADER_BYTES ? frame.synced() : 0;
       if (frame.kind() == Layout.SEAL) {
         return new Log(generation, synced, frame.end(), true);

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Imports a Redis {@code dump.rdb} from the cache's directory if the cache has no files of its own.
- * The file may also be a renamed copy of one of the cache's own snapshots. It is never modified.
+ * The file {@code dump.rdb} may also be a renamed copy of one of the cache's own snapshots. The
+ * file is never modified.
  */
 final class RedisFile {
 

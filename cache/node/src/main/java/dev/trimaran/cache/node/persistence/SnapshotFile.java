@@ -52,7 +52,10 @@ final class SnapshotFile {
     file.write(0, header.encode(), this::unlessFailed);
   }
 
-  /** The generation number of a snapshot, and the point in time that it captures. */
+  /**
+   * The sequence number of a snapshot, which is part of its file name, and the point in time that
+   * the snapshot captures.
+   */
   record Generation(long number, long nowMs) {}
 
   /** Returns the batch to add requests to. Call {@link #cut} after each entry. */
@@ -67,7 +70,9 @@ final class SnapshotFile {
     }
   }
 
-  /** Returns whether so many writes are pending that the scan should pause. */
+  /**
+   * Returns whether so many writes are pending that the caller should stop adding entries for now.
+   */
   boolean isFull() {
     return writes >= MAX_WRITES;
   }
@@ -76,7 +81,10 @@ final class SnapshotFile {
     return position + (filling.isEmpty() ? 0 : filling.length());
   }
 
-  /** Seals the complete file, syncs it, and gives it its final name. */
+  /**
+   * Writes the remaining requests and a final frame that marks the file as complete. Then syncs the
+   * file and gives it its final name.
+   */
   void finish() {
     if (!filling.isEmpty()) {
       submit(Layout.REQUESTS);

@@ -7,11 +7,12 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Writes a point-in-time snapshot while the cache continues to change. An entry whose version is
- * not newer than the start of the snapshot still has its original value. The scan writes such an
- * entry when it reaches it, and {@link #changing} writes it earlier if a command is about to modify
- * it. Writing an entry twice is harmless, because the requests are identical. Entries created or
- * changed after the start are skipped, because the log records those changes.
+ * Writes a point-in-time snapshot while the cache continues to change. Every entry has a version
+ * that increases when the entry changes. If an entry's version is not newer than the start of the
+ * snapshot, the entry still has its original value and must be written. Normally the scan writes
+ * the entry. If a command is about to modify the entry first, {@link #changing} writes it. Writing
+ * an entry twice is harmless, because the requests are identical. Entries created or changed after
+ * the start are skipped, because the append-only log records those changes.
  *
  * <p>Redis gets a consistent view by calling {@code fork}, which a JVM cannot do. Simply writing
  * each entry as the scan finds it would be wrong: the log starts at one point in time, and requests

@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the disk operations of the append-only log as a sequence of steps. Each step starts when the
- * previous step has succeeded. A step that fails because the disk is full is retried by {@link
- * #retry}. After any other failure, no further step runs. All methods must be called on the cache's
- * event loop.
+ * Runs the disk operations of the append-only log as a sequence of steps. A <em>step</em> is a
+ * group of operations, such as a write followed by a sync. Each step starts when the previous step
+ * has succeeded. A step that fails because the disk is full is retried by {@link #retry}. After any
+ * other failure, no further step runs. All methods must be called on the cache's event loop.
  */
 final class Steps {
 
@@ -42,8 +42,8 @@ final class Steps {
   /**
    * Creates an empty sequence.
    *
-   * @param onIdle called when no step is queued, so that it can add one
-   * @param onProgress called when a step has succeeded
+   * @param onIdle a callback that runs when no step is queued, and may add a step
+   * @param onProgress a callback that runs when a step has succeeded
    */
   Steps(Executor loop, Runnable onIdle, Consumer<IOException> onFailure, Runnable onProgress) {
     this.loop = loop;
@@ -55,8 +55,9 @@ final class Steps {
   /**
    * Queues a step.
    *
-   * @param file the file that the step writes, which is reopened after a disk-full error, or null
-   * @param then runs on the event loop when the step has succeeded
+   * @param file the file that the step writes, or null if there is none. The file is reopened after
+   *     a disk-full error
+   * @param then a callback that runs on the event loop when the step has succeeded
    */
   void add(@Nullable LogFile file, Action action, Runnable then) {
     waiting.add(new Step(file, action, then));
@@ -104,7 +105,7 @@ final class Steps {
   /** Runs all steps and reports the result. From this point, a full disk counts as a failure. */
   void close(Completion done) {
     if (failed) {
-      done.done(null); // onFailure has reported it.
+      done.done(null); // The failure has already been reported through onFailure.
       return;
     }
     closing = done;
@@ -135,7 +136,7 @@ final class Steps {
 
   private void ended(Step step, @Nullable IOException failure) {
     if (running != step) {
-      return; // finish() has handled it.
+      return; // finish() has already handled this step.
     }
     running = null;
     if (failure instanceof DiskFullException && closing == null) {

@@ -1,7 +1,8 @@
 /**
  * Persists a cache with an append-only log of requests and with snapshots. A snapshot is itself a
  * list of requests that rebuilds the state from an empty cache. Both kinds of file consist of
- * checksummed frames, and each frame holds the requests of one disk write.
+ * checksummed frames, and each frame holds the requests of one disk write. Files are numbered by
+ * <em>generation</em>, and each snapshot starts a new generation.
  *
  * <pre>
  *   cache-0000000000000007.snapshot   the state at the start of generation 7
@@ -12,7 +13,7 @@
  *
  * <p>A snapshot gets its final name only when it is complete and durable, and only then are the
  * files of earlier generations deleted. A crash at any point therefore leaves the latest complete
- * snapshot, if there is one, and every log written since.
+ * snapshot, if there is one, and every log written since that snapshot.
  *
  * <p>{@link dev.trimaran.cache.node.persistence.Persistence} is the entry point. {@link
  * dev.trimaran.cache.node.persistence.AppendLog} writes the log, {@link
