@@ -175,8 +175,8 @@ final class Lua implements AutoCloseable {
   }
 
   /**
-   * Polls the watchdog after enough allocation, because the instruction hook does not run during C
-   * calls or in other coroutines. Returns whether the script may continue.
+   * Polls the watchdog after enough allocation, because counting instructions misses the work done
+   * in C calls and coroutines. Returns whether the script may continue.
    */
   private boolean goesOnAfter(long bytes) {
     unwatchedBytes += bytes;
