@@ -20,14 +20,16 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "check",
-    description = "Compiles your class and grades it, stopping at the first failing step.",
+    description =
+        "Compiles your solution and grades it step by step, stopping at the first step that fails.",
     footer = {"%nExample:", "  trimaran learn check --week 1 --step split-vote"})
 final class CheckCommand extends ProjectSubcommand {
 
   @Option(
       names = "--week",
       paramLabel = "N",
-      description = "Week to grade. Default: the week of the most recent init.")
+      description =
+          "Week to grade. Default: the week that you last set up with 'trimaran learn init'.")
   private @Nullable Integer number;
 
   @Option(
@@ -39,7 +41,8 @@ final class CheckCommand extends ProjectSubcommand {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Runs only this seed of the step given by --step, to replay a failure.")
+      description =
+          "Runs the step given by --step with only this random seed, to replay a failure.")
   private @Nullable Long seed;
 
   @Override

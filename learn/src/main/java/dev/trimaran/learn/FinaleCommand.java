@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "finale",
     description =
-        "Runs your Raft as the leader of two production nodes, in real processes that are killed"
-            + " and restarted.",
+        "Runs the final test of week 4: your Raft implementation leads two Trimaran nodes, in real"
+            + " processes that are killed and restarted.",
     footer = {"%nExample:", "  trimaran learn finale --dir ~/lab"})
 final class FinaleCommand extends ProjectSubcommand {
 

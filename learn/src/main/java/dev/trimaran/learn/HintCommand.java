@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(name = "hint", description = "Shows the next of three hints for the most recent failure.")
 final class HintCommand extends ProjectSubcommand {
 
-  private static final List<String> KINDS = List.of("Ask yourself", "Look at", "Read");
+  private static final List<String> KINDS = List.of("Ask yourself", "Where to look", "Read");
 
   @Override
   public Integer call() throws IOException {

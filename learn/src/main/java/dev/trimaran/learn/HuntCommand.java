@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "hunt",
-    description = "Shows the trace of a Raft cluster with one planted bug for you to find.",
+    description =
+        "Shows a puzzle: the trace of a Raft cluster that has one deliberate bug for you to find.",
     footer = {
       "%nExamples:",
       "  trimaran learn hunt 1",

@@ -8,25 +8,30 @@ final class CodeRules {
   static final Rule SHAPE =
       new Rule(
           "Shape",
-          "The class must keep the skeleton's name, interface and constructor.",
+          "Your class must keep the name, interface and constructor of the generated skeleton.",
           "Have you changed the class declaration or the constructor of the skeleton?",
-          "Run `trimaran learn init` in a new directory, and compare your class with the skeleton.",
+          "Run `trimaran learn init` in a new directory, and compare your class with the skeleton"
+              + " that it generates.",
           SOURCE);
 
   static final Rule NO_EXCEPTION =
       new Rule(
           "No Exception",
           "Your code must not throw an unexpected exception, because that would crash a real node.",
-          "Which values can reach that line, and which values did you expect?",
+          "Which values can reach the line that threw the exception, and which values did you"
+              + " expect?",
           "Read the Javadoc of the call that failed, then the last lines of the trace.",
           SOURCE);
 
   static final Rule ENDS =
       new Rule(
           "Every Call Ends",
-          "Every method must return. No message or timer is delivered while it runs.",
-          "What must change for that loop to end, and which code could change it?",
-          "Don't wait for a message or a timer. Return instead, and a later call will deliver it.",
+          "Every method must return, because no message or timer is delivered while a method is"
+              + " running.",
+          "If your code is stuck in a loop, what must change for the loop to end? Which code could"
+              + " make that change?",
+          "Don't wait for a message or a timer. Return from the method instead. The message or"
+              + " timer will arrive in a later call.",
           SOURCE);
 
   static final Rule MEMORY =
@@ -41,9 +46,10 @@ final class CodeRules {
       new Rule(
           "Determinism",
           "The same seed must produce the same run, so that a failure can be replayed.",
-          "What does your class use besides its own fields and its arguments?",
-          "A static field is shared by all nodes. Set.of and Map.of iterate in a different order in"
-              + " each run.",
+          "Does your class depend on anything other than its own fields and the arguments of its"
+              + " methods?",
+          "Check for static fields, which all simulated nodes share. Also check for loops over"
+              + " Set.of() or Map.of(), whose order differs in each run.",
           SOURCE);
 
   private CodeRules() {}

@@ -74,10 +74,9 @@ public final class Hunts {
               Setup.SCRIPTED,
               cluster -> oldLeaderReads(cluster, () -> cluster.pause(1, 35)),
               List.of(
-                  "This leader relies on a lease: by its own tick count, it has just heard from a"
-                      + " majority.",
-                  "But a paused process counts no ticks. For all other nodes, the lease expired"
-                      + " long ago."),
+                  "This leader relies on a lease: according to its own tick count, it has just"
+                      + " heard from a majority.",
+                  "But a paused process counts no ticks, so the lease actually expired long ago."),
               "Raft paper, end of section 8."),
           new Hunt(
               "A leader in a hurry",
@@ -98,8 +97,8 @@ public final class Hunts {
               List.of(
                   "This leader commits an entry from an earlier term because a majority has stored"
                       + " it.",
-                  "But n3 has a later term at that index, so n3 could still win and overwrite the"
-                      + " entry."),
+                  "But n3 has an entry of a later term at that index, so n3 could still win and"
+                      + " overwrite it."),
               "Raft paper, section 5.4.2 and figure 8."),
           new Hunt(
               "The leader loses power",
@@ -109,8 +108,9 @@ public final class Hunts {
               List.of(
                   "The Raft logic is correct, but the log reports a write as durable before it is"
                       + " synced.",
-                  "The leader counts its own replica, then loses it, and a node without the entry"
-                      + " wins."),
+                  "The leader counts its own unsynced copy toward the majority, and loses that copy"
+                      + " in the crash.",
+                  "A node without the committed entry then wins the election."),
               "Raft paper, section 5.3; Ongaro's dissertation, section 10.2.1."));
 
   private Hunts() {}

@@ -31,8 +31,8 @@ final class AggregateWeek {
           "A command either produces the events described in the Javadoc of ShowCommand, or is"
               + " rejected.",
           "Which facts from the past does this decision need? Does your state contain them?",
-          "decide can use only what evolve has stored in the state. Check evolve for every event"
-              + " type.",
+          "decide() can use only the information that evolve() has stored in the state. Check that"
+              + " evolve() handles every event type.",
           "The Javadoc of this command in ShowCommand.");
 
   private static final Rule PURE =
@@ -40,9 +40,9 @@ final class AggregateWeek {
           "States Don't Change",
           "States are immutable: evolve returns a new state, and neither evolve nor decide modifies"
               + " an existing state.",
-          "A snapshot, or a writer that lost a race, may still hold an old state. Does that state"
-              + " share a collection with a newer state?",
-          "In evolve, copy a collection before you change it. Don't keep state in the decider's"
+          "A snapshot or a concurrent writer may still be using an old state object. Does that"
+              + " object share a collection with a newer state?",
+          "In evolve(), copy a collection before you change it. Don't keep state in the decider's"
               + " fields.",
           SOURCE);
 
@@ -51,8 +51,9 @@ final class AggregateWeek {
           "Events Are Facts",
           "evolve must accept every stored event, even an event that today's rules would not"
               + " allow.",
-          "The event was stored years ago. What would rejecting it achieve now?",
-          "Validate in decide, never in evolve.",
+          "Suppose that the event was stored years ago, under different rules. What would rejecting"
+              + " it achieve now?",
+          "Validate in decide(), and never in evolve().",
           SOURCE);
 
   private record Action(ShowCommand command, int lookBack) {}

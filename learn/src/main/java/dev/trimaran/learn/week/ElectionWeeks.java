@@ -35,18 +35,18 @@ final class ElectionWeeks {
           "After an election timeout, a node increments its term, becomes a candidate, and requests"
               + " votes from all other nodes.",
           "What are the four things that a node does when it becomes a candidate?",
-          "In onElectionTimeout, use node.peers() to find the other nodes, and node.send to send"
-              + " each a RequestVote.",
+          "In onElectionTimeout(), use node.peers() to find the other nodes, and node.send() to"
+              + " send a RequestVote to each of them.",
           "Raft paper, figure 2, rules for candidates.");
 
   private static final Rule HEARTBEATS =
       new Rule(
           "Heartbeats",
-          "A leader sends AppendEntries regularly. A node that receives it follows that leader and"
-              + " does not start an election.",
+          "A leader sends AppendEntries regularly. A node that receives these messages follows that"
+              + " leader and does not start an election.",
           "How does a follower know that there is a leader, and that the leader is still alive?",
-          "Send heartbeats in onHeartbeatTimer. In onAppendEntries, update the role, the leader and"
-              + " the election timer.",
+          "Send heartbeats in onHeartbeatTimer(). In onAppendEntries(), update the node's role,"
+              + " record the leader, and reset the election timer.",
           "Raft paper, section 5.2: the first paragraph, and the paragraph on a candidate that is"
               + " waiting for votes.");
 
@@ -55,9 +55,10 @@ final class ElectionWeeks {
           "Election Timer",
           "A node resets its election timer when it starts an election, grants a vote, or hears"
               + " from its leader.",
-          "A candidate that can't win keeps requesting votes. When does a node that could win get"
-              + " to start an election?",
-          "Look at each call of resetElectionTimer. Can a rejected request reach any of them?",
+          "Suppose that a candidate with a stale log keeps requesting votes. If each request resets"
+              + " the other nodes' timers, when can one of them start an election?",
+          "Check each call to resetElectionTimer(). Do you reset the timer for a request that you"
+              + " reject?",
           "Raft paper, figure 2, rules for followers.");
 
   private static final List<Kind> NETWORK =
@@ -147,7 +148,7 @@ final class ElectionWeeks {
     bench.expectState(MAJORITY, Role.CANDIDATE, 1);
     bench.voteReply(4, 1, true);
     bench.expectState(MAJORITY, Role.LEADER, 1);
-    MAJORITY.expect("the leader in its status", new NodeId(1), bench.view().leader());
+    MAJORITY.expect("the leader returned by status()", new NodeId(1), bench.view().leader());
 
     bench = Bench.candidate(attempt, 1);
     bench.voteReply(2, 1, true);
@@ -173,7 +174,7 @@ final class ElectionWeeks {
     bench.expectState(TERMS, Role.CANDIDATE, 2);
     HEARTBEATS.expect("success for the leader of this term", true, bench.heartbeat(2, 2).success());
     bench.expectState(HEARTBEATS, Role.FOLLOWER, 2);
-    HEARTBEATS.expect("the leader in its status", new NodeId(2), bench.view().leader());
+    HEARTBEATS.expect("the leader returned by status()", new NodeId(2), bench.view().leader());
     ONE_VOTE.expect("a second vote in term 2", false, bench.requestVote(3, 2, 0, 0).granted());
     bench.voteReply(4, 2, true);
     bench.voteReply(5, 2, true);
@@ -285,8 +286,8 @@ final class ElectionWeeks {
 
     bench = Bench.candidate(attempt, 8, Figure7.leader());
     for (Message.VoteRequest request : bench.sent(Message.VoteRequest.class).values()) {
-      UP_TO_DATE.expect("lastLogIndex in its request", 10L, request.lastIndex());
-      UP_TO_DATE.expect("lastLogTerm in its request", 6L, request.lastTerm());
+      UP_TO_DATE.expect("lastLogIndex in the vote request", 10L, request.lastIndex());
+      UP_TO_DATE.expect("lastLogTerm in the vote request", 6L, request.lastTerm());
     }
   }
 
@@ -300,7 +301,8 @@ final class ElectionWeeks {
     }
     TIMER.require(
         stood,
-        "the node received only requests that it rejected for 2 s, but never started an election");
+        "for 2 s, the node rejected every request that it received, but it never started an"
+            + " election");
 
     Bench voter = Bench.impatient(attempt, 2);
     for (long term = 3; term < 23; term++) {

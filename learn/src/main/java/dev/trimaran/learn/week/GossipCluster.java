@@ -32,38 +32,41 @@ final class GossipCluster {
   static final Rule NEWER_WINS =
       new Rule(
           "Newer Rumour Wins",
-          "A higher incarnation wins. Within one incarnation, DEAD overrides SUSPECT, and SUSPECT"
-              + " overrides ALIVE.",
-          "An ALIVE rumour that was sent before the suspicion may arrive after it. How can you tell"
-              + " that it is outdated?",
+          "The rumour with the higher incarnation wins. For equal incarnations, DEAD overrides"
+              + " SUSPECT, and SUSPECT overrides ALIVE.",
+          "An old ALIVE rumour may arrive after a newer SUSPECT rumour. How can you tell that the"
+              + " ALIVE rumour is outdated?",
           "Write one method that chooses between two rumours, and use it for every update.",
           "SWIM paper, section 4.2, the order of preference.");
 
   static final Rule REFUTE =
       new Rule(
           "Refutation",
-          "A member refutes a rumour of its own failure by increasing its incarnation. No other"
-              + " member may increase it.",
-          "Which rumour would override the rumour that this member has heard about itself?",
-          "In onMessage, handle a rumour about node.self() as a special case.",
+          "A member refutes a rumour of its own failure by increasing its incarnation. No member"
+              + " may increase the incarnation of another member.",
+          "This member has heard a rumour that it has failed. Which rumour could it send to"
+              + " override that one?",
+          "In onMessage(), handle a rumour about node.self() as a special case.",
           "SWIM paper, section 4.2, incarnation numbers.");
 
   static final Rule NO_FALSE_DEATH =
       new Rule(
           "No False Death",
-          "A lost message or a short pause must not get a live member declared dead.",
-          "How long was the member suspected? Did it have time to learn of the suspicion and refute"
-              + " it?",
-          "In onPeriod, count suspicionPeriods() from the start of the current suspicion.",
+          "A live member must not be declared dead because of a lost message or a short pause.",
+          "How long was the member suspected? Did the member have time to learn of the suspicion"
+              + " and refute it?",
+          "In onPeriod(), wait for node.suspicionPeriods() periods before you declare a member"
+              + " dead. Count from the start of the current suspicion, not an earlier one.",
           "SWIM paper, section 4.2.");
 
   static final Rule LOAD =
       new Rule(
           "Constant Load",
           "A member sends only a few messages per period, regardless of the size of the group.",
-          "How many members must a member ping in each period? When does it need relays?",
-          "onPeriod pings one member. onAckTimeout asks up to three relays, and only if no ack has"
-              + " arrived.",
+          "How many members must one member ping in each period? When does it need to ask other"
+              + " members to relay a ping?",
+          "onPeriod() should ping one member. onAckTimeout() should ask up to three members to"
+              + " relay the ping, and only if no ack has arrived.",
           "SWIM paper, section 3.1.");
 
   private static final int MAX_MESSAGES_PER_MEMBER = 200;

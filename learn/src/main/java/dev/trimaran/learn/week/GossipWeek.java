@@ -30,8 +30,9 @@ final class GossipWeek {
           "Probe Path",
           "The target answers a ping with an ack. A relay forwards a ping request as a ping, and"
               + " forwards the ack to the prober.",
-          "Is this member the prober, the target, or a relay between them?",
-          "Compare onMessage with the diagram in the Javadoc of Probe, which shows all four"
+          "For this message, is your member the prober (which started the probe), the target, or a"
+              + " relay between the two?",
+          "Compare onMessage() with the diagram in the Javadoc of Probe, which shows all four"
               + " messages.",
           "SWIM paper, section 3.1 and figure 1.");
 
@@ -39,10 +40,10 @@ final class GossipWeek {
       new Rule(
           "Second Opinion",
           "A member must not be suspected while other members can reach it.",
-          "Your ping got no ack. Did the target fail, or only the link to it? Which members could"
-              + " find out?",
-          "Send PING_REQUEST in onAckTimeout. Suspect a member only if the period ends without an"
-              + " ack.",
+          "Your ping got no ack. Did the target fail, or only your link to the target? Which"
+              + " members could find out?",
+          "In onAckTimeout(), send a PING_REQUEST to other members. Suspect the target only if the"
+              + " period ends without an ack.",
           "SWIM paper, section 3.1.");
 
   private static final Rule TRUTH =
@@ -52,8 +53,8 @@ final class GossipWeek {
               + " dead.",
           "Which member still has a wrong belief? Which message could correct it, and who would"
               + " send that message?",
-          "In onPeriod, check which members you suspect, which you declare dead, and whether you"
-              + " ever ping a dead member.",
+          "In onPeriod(), check which members you suspect and which you declare dead. Do you ever"
+              + " ping a member that you believe to be dead?",
           "SWIM paper, sections 4.1 and 4.3. The lesson covers members that were wrongly declared"
               + " dead.");
 

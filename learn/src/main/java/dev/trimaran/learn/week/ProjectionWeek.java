@@ -25,20 +25,20 @@ final class ProjectionWeek {
       new Rule(
           "Table Equals Fold",
           "The table reflects exactly the events up to the checkpoint.",
-          "Which number does this event change, and by how much? Does the event alone tell you?",
-          "In handle, note that Resized carries the new size, not the difference. You may use"
-              + " additional tables.",
+          "How does this event change the number of free seats? Can you tell from the event alone?",
+          "In handle(), note that a Resized event carries the new total number of seats, not the"
+              + " difference. You may store more data in additional tables.",
           "docs/events/read-models.md, on projections into SQL tables.");
 
   private static final Rule ONCE =
       new Rule(
           "Each Event Once",
-          "Only the event that directly follows the checkpoint changes the tables, and it advances"
-              + " the checkpoint.",
-          "Events are delivered at least once. How can you tell the next event from a duplicate or"
-              + " an early event?",
-          "In handle, compare the position with the checkpoint. An event can be too early or too"
-              + " late.",
+          "Only the event that directly follows the checkpoint may change the tables. Applying that"
+              + " event advances the checkpoint.",
+          "An event can be delivered more than once, or out of order. How can you recognize the"
+              + " event that you need next?",
+          "In handle(), compare the event's position with the checkpoint. Ignore events that you"
+              + " have already applied, and events that would leave a gap.",
           SOURCE);
 
   private static final Rule TOGETHER =
@@ -47,7 +47,8 @@ final class ProjectionWeek {
           "The rows and the checkpoint must stay consistent, no matter when an outage occurs.",
           "What does the database contain if the process crashes between two commits, or if a"
               + " commit fails?",
-          "Count the commits in handle. Does any of your fields get ahead of the database?",
+          "Count the calls to commit() in handle(). If a commit fails, does one of your fields keep"
+              + " a value that the database does not have?",
           SOURCE);
 
   private enum Kind {

@@ -28,9 +28,9 @@ final class QuorumWeek {
           "Write Quorum",
           "A put is sent to all three replicas, and succeeds if and only if at least two"
               + " acknowledge it.",
-          "How many replicas acknowledged the write? Did you send it to all of them?",
-          "In put, count the calls of write that return true. Don't stop at the first failure, or"
-              + " after two successes.",
+          "How many replicas acknowledged the write? Did you send the write to all three replicas?",
+          "In put(), count the write() calls that return true. Always call write() for all three"
+              + " replicas, even after a failure or after two successes.",
           "Dynamo paper, section 4.5.");
 
   private static final Rule READ_QUORUM =
@@ -38,10 +38,10 @@ final class QuorumWeek {
           "Read Quorum",
           "A get succeeds if and only if at least two replicas respond, and returns the newest of"
               + " their values.",
-          "Two replicas have the write, and two respond to the read. Why must one replica be in"
-              + " both groups?",
-          "In get, a replica that has no value still counts as a response. The first response may"
-              + " not be the newest.",
+          "Two of the three replicas acknowledged a write, and two respond to a later read. Why"
+              + " must at least one of the responses contain that write?",
+          "In get(), a replica that returns Versioned.NONE still counts as a response. Compare all"
+              + " responses, because the first one may not have the newest value.",
           "Dynamo paper, section 4.5: R + W > N.");
 
   private static final Rule READ_REPAIR =
@@ -49,18 +49,21 @@ final class QuorumWeek {
           "Read Repair",
           "A get writes its result to each replica that responded with an older value, and to no"
               + " other replica.",
-          "The read has found that a replica is stale. If the read does not repair it, what will?",
-          "In get, keep each replica's response until you know the newest value.",
+          "A read has found that a replica has an outdated value. If get() does not update that"
+              + " replica, what else will?",
+          "In get(), remember each replica's response. Once you know the newest value, write it"
+              + " only to the replicas that returned an older value.",
           "Dynamo paper, section 5, on read repair.");
 
   private static final Rule HINTS =
       new Rule(
           "Hinted Handoff",
-          "The coordinator later delivers each write that a replica missed, and then discards its"
-              + " hint.",
-          "What must you store to deliver the write later? What if the replica is still unreachable"
-              + " then?",
-          "In put and handOff, two hints for the same replica and key can arrive in either order.",
+          "If a replica misses a write, the coordinator stores the write as a hint. It delivers the"
+              + " hint later, and then discards the hint.",
+          "What must you store so that you can deliver the write later? What should happen to the"
+              + " hint if the replica is still unreachable?",
+          "Check put() and handOff(). A replica can miss two writes to the same key, and the older"
+              + " write may come second. Which value does your hint keep?",
           "Dynamo paper, section 4.6.");
 
   private static final List<String> NODES = List.of("a", "b", "c", "d");
@@ -253,9 +256,9 @@ final class QuorumWeek {
     side.handOff();
     side.reach();
     side.handOff();
-    HINTS.expect("x on c", "green", side.held("c", "x").value());
-    HINTS.expect("y on c", "blue", side.held("c", "y").value());
-    HINTS.expect("the number of writes in a second handOff", 0, side.handOff());
+    HINTS.expect("the value of key x on node c", "green", side.held("c", "x").value());
+    HINTS.expect("the value of key y on node c", "blue", side.held("c", "y").value());
+    HINTS.expect("the number of writes after all hints were delivered", 0, side.handOff());
   }
 
   /** Even a correct coordinator loses an increment here, which is the point of this step. */
@@ -325,7 +328,12 @@ final class QuorumWeek {
       for (String node : sides.getFirst().of(key)) {
         Versioned held = sides.getFirst().held(node, key);
         HINTS.require(
-            !value.isNewerThan(held), "%s on %s is %s instead of %s", key, node, held, value);
+            !value.isNewerThan(held),
+            "key %s on node %s has the value %s instead of %s",
+            key,
+            node,
+            held,
+            value);
       }
     });
   }

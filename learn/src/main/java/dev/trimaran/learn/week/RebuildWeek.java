@@ -28,27 +28,27 @@ final class RebuildWeek {
           "True as of Its Position",
           "An answer may be stale, but it must reflect exactly the events up to its position.",
           "Do the count and the position come from the same table, and from the same commit?",
-          "In work, each table needs its own checkpoint, which is committed together with its"
-              + " rows.",
+          "In work(), keep a separate checkpoint for each table, and commit the checkpoint together"
+              + " with that table's rows.",
           SOURCE);
 
   private static final Rule OWN_WRITES =
       new Rule(
           "Read Your Writes",
-          "A query never returns an answer that is older than the position that it requests.",
-          "A client has just reserved a seat. How does it avoid reading a table that does not"
-              + " include that reservation?",
-          "In query, compare atLeast with the checkpoint.",
+          "A query never returns an answer from before the position that the client requests.",
+          "A client has just reserved a seat. How can the client avoid an answer that does not"
+              + " include that reservation yet?",
+          "In query(), compare the parameter atLeast with the checkpoint of the active table.",
           VOGELS);
 
   private static final Rule MONOTONIC =
       new Rule(
           "Monotonic Reads",
           "Answers never go back in time: their position never decreases.",
-          "Which table serves queries during a rebuild? How far has the new table got when it takes"
-              + " over?",
-          "rebuild must not touch the active table. work must swap the tables in one commit, and"
-              + " only after the new table has caught up.",
+          "Which table serves queries during a rebuild? Which position has the new table reached"
+              + " when it starts to serve queries?",
+          "rebuild() must not modify the active table. work() must swap the tables in one commit,"
+              + " and only after the new table has caught up.",
           VOGELS);
 
   private static final Rule EVENTUALLY =
@@ -56,15 +56,15 @@ final class RebuildWeek {
           "Eventually Consistent",
           "The active table keeps processing new events, even during a rebuild.",
           "Suppose the rebuild takes an hour. Do clients see new reservations during that time?",
-          "During a rebuild, work must advance both tables.",
+          "During a rebuild, work() must apply events to both the active table and the new table.",
           VOGELS);
 
   private static final Rule SMALL_STEPS =
       new Rule(
           "Small Steps",
-          "work reads at most two pages per call. query and rebuild read no pages.",
+          "work() reads at most two pages per call. query() and rebuild() read no pages.",
           "Suppose there are a billion events. How long would one call take?",
-          "Look for a loop that calls page.",
+          "Look for a loop that calls page().",
           SOURCE);
 
   private static final Rule REBUILT =
@@ -203,8 +203,8 @@ final class RebuildWeek {
           return;
         }
       }
-      EVENTUALLY.expect("the position after many calls of work", season.size() - 1L, seen);
-      REBUILT.require(done, "the counts are still wrong after many calls of work");
+      EVENTUALLY.expect("the position after many calls to work()", season.size() - 1L, seen);
+      REBUILT.require(done, "the counts are still wrong after many calls to work()");
       throw new Violation(REBUILT, "more than one table of counts remains: " + sold());
     }
   }

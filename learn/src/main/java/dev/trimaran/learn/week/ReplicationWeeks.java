@@ -38,21 +38,21 @@ final class ReplicationWeeks {
           "Append",
           "A follower appends the entries that it is missing, and replies with the last index at"
               + " which the logs match.",
-          "Given prevLogIndex and the number of entries in the request, what is the index of its"
-              + " last entry?",
-          "In onAppendEntries, use node.log().append. The Javadoc of AppendReply explains which"
+          "Given prevLogIndex and the number of entries in the request, what is the index of the"
+              + " request's last entry?",
+          "In onAppendEntries(), use node.log().append(). The Javadoc of AppendReply explains which"
               + " index to return.",
           "Raft paper, figure 2, AppendEntries RPC, step 4.");
 
   private static final Rule SEND =
       new Rule(
           "Send Entries",
-          "A leader sends each follower the entries starting at its nextIndex, with the index and"
-              + " term of the preceding entry.",
-          "What is the initial nextIndex of a new leader? Which entry does prevLogIndex refer to"
-              + " then?",
-          "onNewEntries and onHeartbeatTimer can share one method. Use Log.entriesFrom and"
-              + " Log.termAt.",
+          "A leader sends each follower the entries from that follower's nextIndex onward, together"
+              + " with the index and term of the preceding entry.",
+          "To which value does a new leader initialize nextIndex? Which entry does prevLogIndex"
+              + " then refer to?",
+          "onNewEntries() and onHeartbeatTimer() can share one method that sends entries. Use"
+              + " Log.entriesFrom() and Log.termAt().",
           "Raft paper, figure 2, volatile state on leaders and rules for leaders.");
 
   private static final int MIXED_SEEDS = 200;
@@ -136,7 +136,9 @@ final class ReplicationWeeks {
         bench.expectLog(ACKNOWLEDGED, Figure7.follower(i));
       }
       RaftRules.TERMS.expect(
-          "the leader in its status, even after a rejection", new NodeId(2), bench.view().leader());
+          "the leader returned by status(), even after a rejection",
+          new NodeId(2),
+          bench.view().leader());
     }
   }
 

@@ -36,8 +36,8 @@ final class RingWeeks {
               + " end of the ring.",
           "Draw the positions on a circle. Which virtual node do you reach first when you walk"
               + " clockwise from the key?",
-          "In owner, a TreeMap can find the next position. What if there is no next position, or if"
-              + " it equals the key's position?",
+          "In owner(), you can use a TreeMap to find the next position. What if there is no larger"
+              + " position? What if a virtual node has exactly the key's position?",
           PARTITIONING);
 
   private static final Rule SAME_VIEW =
@@ -47,15 +47,18 @@ final class RingWeeks {
               + " members joined and left.",
           "Two virtual nodes can have the same position. What happens to the virtual node that was"
               + " added first?",
-          "In add and remove, can one member overwrite or delete another member's virtual node?",
+          "In add() and remove(), can one member overwrite or delete another member's virtual node"
+              + " at the same position?",
           "The Javadoc of Ring has the rule for equal positions.");
 
   private static final Rule MINIMAL_MOVES =
       new Rule(
           "Minimal Moves",
-          "Keys move only to a member that joins, or from one that leaves.",
+          "When a member joins, keys move only to that member. When a member leaves, only that"
+              + " member's keys move.",
           "Does the owner of a key depend on how many members there are?",
-          "remove must delete all virtual nodes of that member, and no others.",
+          "remove() must delete all virtual nodes of the member, and no virtual nodes of other"
+              + " members.",
           PARTITIONING);
 
   private static final Rule BALANCE =
@@ -64,7 +67,8 @@ final class RingWeeks {
           "With 256 virtual nodes per unit of weight, every member is within 25% of its fair share"
               + " of the keys.",
           "How many positions does each member have on your ring?",
-          "In add, each virtual node has its own number and therefore its own position.",
+          "In add(), create one virtual node for each number from 0 to virtualNodes() - 1. Each"
+              + " number gives a different position.",
           PARTITIONING);
 
   private static final Rule REPLICAS =
@@ -74,7 +78,8 @@ final class RingWeeks {
               + " possible.",
           "What do you do if the next virtual node belongs to a member or a zone that you have"
               + " already selected?",
-          "The Javadoc of replicas describes two passes around the ring. When does each pass end?",
+          "The Javadoc of replicas() describes two passes around the ring. When does each pass"
+              + " end?",
           "Dynamo paper, sections 4.3 and 4.6.");
 
   private static final Rule COPIES =
@@ -82,9 +87,10 @@ final class RingWeeks {
           "Copies Follow the Ring",
           "Each new replica receives the key exactly once, from a member that has the key and is"
               + " still in the ring.",
-          "Which replicas are missing the key? Which of the previous replicas can still send it?",
-          "In transfers, compare the old and new replica lists. The first old replica may be the"
-              + " member that left.",
+          "Which of the new replicas do not have the key yet? Which of the previous replicas can"
+              + " still send the key?",
+          "In transfers(), compare the old and new lists of replicas. Remember that the first"
+              + " member in the old list may be the member that left.",
           "Dynamo paper, section 4.9.");
 
   private static final int KEYS = 40;

@@ -28,8 +28,8 @@ final class StoreWeek {
               + " at 0 and have no gaps, and reads return events in that order.",
           "Which position and revision does the next event get? What does a read beyond the end of"
               + " a stream return?",
-          "append assigns the numbers. The constructor must recover the same numbers from the"
-              + " journal.",
+          "append() assigns the positions and revisions. After a restart, the constructor must"
+              + " recover the same numbers from the journal.",
           "docs/events/README.md, \"Appending and reading events\".");
 
   private static final Rule EXPECTED =
@@ -37,35 +37,36 @@ final class StoreWeek {
           "Expected Revision",
           "An append succeeds if and only if the stream is at the revision that the writer"
               + " expects.",
-          "Two writers have read the same revision. What does the second writer not know when it"
-              + " appends?",
-          "In append, compare the revisions before you write. An empty stream is at revision -1.",
+          "Two writers have read a stream at the same revision, and the first one has appended."
+              + " Which information is the second writer missing when it appends?",
+          "In append(), compare the expected revision with the stream's revision before you write."
+              + " An empty stream is at revision -1.",
           SOURCE);
 
   private static final Rule IDEMPOTENT =
       new Rule(
           "Idempotent Append",
           "A retried append writes nothing, and returns the same result as the original append.",
-          "The client never received the result. Which revision does its retry expect, and what is"
-              + " the stream's revision now?",
-          "In append, which check must come first? Does the store still know the IDs after a"
-              + " restart?",
+          "A client never received the result of its append, and retries. Which revision does the"
+              + " retry expect, and what is the stream's revision now?",
+          "In append(), should you check the event IDs or the expected revision first? Does the"
+              + " store still know the IDs after a restart?",
           SOURCE);
 
   private static final Rule DURABLE =
       new Rule(
           "Acknowledged Is Durable",
-          "Once append has returned, its events survive a crash.",
-          "Where is a frame after write, and where is it after sync?",
-          "Look at the last call that append makes to the journal.",
+          "Once append() has returned, the appended events survive a crash.",
+          "Is a frame already on disk after journal.write(), or only after journal.sync()?",
+          "Check the last call that append() makes to the journal.",
           "The Javadoc of Journal; ARCHITECTURE.md, design rule 2.");
 
   private static final Rule ATOMIC =
       new Rule(
           "All or Nothing",
-          "After a crash, the store has all events of an append or none.",
+          "After a crash, the store has either all events of an append or none of them.",
           "What is the largest unit that the journal writes atomically?",
-          "Count the calls of write in append.",
+          "Count the calls to journal.write() in append().",
           "The Javadoc of Journal.");
 
   private enum Kind {
