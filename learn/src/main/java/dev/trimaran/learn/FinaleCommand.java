@@ -31,7 +31,9 @@ final class FinaleCommand extends ProjectSubcommand {
     Path classes = project.output().resolve("finale");
     Compilation.compile(project.sources(), classes, List.of(CONSENSUS)).close();
     boolean passed = Finale.run(launcher(), CONSENSUS, classes, this::print);
-    project = project(); // reload, because a check may have run in the meantime
+    // Reload the project, because a check may have changed its progress file while the finale was
+    // running.
+    project = project();
     project.set("finale", passed ? 1 : 0);
     project.save();
     print("%nNext: %s", passed ? next(project, 4) : command("check", project) + " --week 4");

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /**
- * Runs each check in a separate process, so that an endless loop in the learner's code stops with
- * it.
+ * Runs each check in a separate process, so that an endless loop in the learner's code is stopped
+ * when that process exits.
  */
 @Command(
     name = "watch",

@@ -26,8 +26,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes each input either to the learner's Raft or to a helper for a feature that the course
- * omits.
+ * Adapts a learner's Raft to the {@link Consensus} interface. Each input goes either to the
+ * learner's class, or to a helper that implements a feature that the course omits, such as
+ * snapshots.
  */
 final class Adapter implements Consensus {
 
@@ -85,14 +86,16 @@ final class Adapter implements Consensus {
       case Input.SnapshotChunkWritten i -> install.written(i);
       case Input.SnapshotInstalled i -> install.installed(i.meta());
       case Input.EntriesRead _, Input.EntriesUnreadable _, Input.Unreachable _ -> {
-        // The first two occur only with an uncompacted log, and the last is only a hint.
+        // Ignored. Entries are read from disk only if the log is never compacted, which this
+        // adapter does not support. Unreachable is only a hint.
       }
     }
   }
 
   /**
-   * Returns why a leadership transfer fails, or null. A learner's node can receive leadership, but
-   * cannot transfer it.
+   * Returns the reason why a leadership transfer fails, or null if this node is already the target
+   * and the leader. A learner's node can receive leadership, but cannot transfer it to another
+   * node.
    */
   private @Nullable Refusal transferFailure(NodeId target) {
     if (!leads()) {
@@ -115,7 +118,8 @@ final class Adapter implements Consensus {
     node.catchUp.clear();
     node.emit(new Effect.RoleChanged(now.role(), now.term(), now.leader()));
     if (guarded && leads()) {
-      // Section 8: this entry commits those of earlier terms, which reads wait for.
+      // Append a no-op entry (Raft paper, section 8). Committing it also commits the entries of
+      // earlier terms, and reads cannot be served until then.
       node.log().append(Entry.noop(node.log().lastIndex() + 1, now.term()));
       raft.onNewEntries();
     }
@@ -125,7 +129,9 @@ final class Adapter implements Consensus {
     reads.tick();
     node.catchUp.tick();
     if (guards.tick(status) && guarded) {
-      raft = factory.apply(node); // in figure 2, only a restart makes this leader step down
+      // This leader has lost its majority. Figure 2 has no rule for stepping down in this case, so
+      // simulate a restart.
+      raft = factory.apply(node);
       return;
     }
     if (node.tickTimer()) {
@@ -172,7 +178,7 @@ final class Adapter implements Consensus {
         }
       }
       case Message.RejoinResponse _ -> {
-        // The driver handles it.
+        // The node that runs this adapter handles this message.
       }
     }
   }
@@ -223,8 +229,8 @@ final class Adapter implements Consensus {
   }
 
   /**
-   * Removes the entries that the snapshot covers from a request. They are committed, so they are
-   * known to match.
+   * Removes the entries that the snapshot covers from a request. These entries are committed, so
+   * they are known to match the leader's log.
    */
   private AppendEntries trimmed(Message.AppendRequest request) {
     long base = node.stored.snapshotIndex();

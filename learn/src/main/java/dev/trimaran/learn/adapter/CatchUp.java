@@ -13,12 +13,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the followers that a learner's leader cannot serve with figure 2 alone.
+ * Brings followers up to date in two cases that figure 2 of the Raft paper, and therefore the
+ * learner's leader, does not cover.
  *
- * <p>A follower that needs compacted entries is sent the snapshot (section 7). A follower that lost
- * its disk is sent the log by this class, because the learner's matchIndex never decreases. That
- * follower's replies are hidden from the learner until it has the barrier entry ({@link
- * dev.trimaran.raft.core.replication.Rejoin}).
+ * <p>If a follower needs entries that have been compacted, this class sends the snapshot (section
+ * 7).
+ *
+ * <p>If a follower has lost its disk, this class sends the log again. The learner's code cannot do
+ * so, because its matchIndex never decreases. This class also appends a <em>barrier</em>: a new
+ * entry that the follower must store before it counts toward a majority again. Until the barrier is
+ * stored and committed, the follower's replies are hidden from the learner's code. See {@link
+ * dev.trimaran.raft.core.replication.Rejoin}.
  */
 final class CatchUp {
 

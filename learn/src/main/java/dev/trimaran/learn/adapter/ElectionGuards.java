@@ -8,9 +8,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Adds pre-vote (Raft dissertation, section 9.6) and check-quorum (section 6.2). The learner's
- * election timeout fires only when a majority would vote for it, and a leader that hears from no
- * majority steps down.
+ * Adds pre-vote (Raft dissertation, section 9.6) and check-quorum (section 6.2) to a learner's
+ * Raft. With pre-vote, the learner's election timeout fires only if a majority would vote for this
+ * node. With check-quorum, a leader steps down if it stops hearing from a majority.
  */
 final class ElectionGuards {
 

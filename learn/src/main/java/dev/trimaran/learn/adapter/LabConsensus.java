@@ -33,8 +33,9 @@ public class LabConsensus implements ConsensusFactory {
   }
 
   /**
-   * Returns a factory for figure 2 alone, without pre-vote, check-quorum or a no-op entry at the
-   * start of a term. Those features would hide mistakes from the grader.
+   * Returns a factory that runs only the rules in figure 2 of the Raft paper, without pre-vote,
+   * check-quorum or a no-op entry at the start of a term. Those features would hide mistakes from
+   * the grader.
    */
   public static LabConsensus bare(Function<Node, Raft> raft) {
     return new LabConsensus(raft, false);

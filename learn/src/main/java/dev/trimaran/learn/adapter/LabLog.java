@@ -7,9 +7,9 @@ import dev.trimaran.raft.core.model.RaftLimits;
 import java.util.List;
 
 /**
- * The learner's view of the production log. It hides compaction: an entry before {@link #base}
- * appears to have the term of the base entry, and {@link CatchUp} replaces any request that refers
- * to such an entry.
+ * The learner's view of the production log. This view hides compaction: an entry before {@link
+ * #base} appears to have the same term as the entry at {@link #base}. That term may be wrong, so
+ * {@link CatchUp} replaces any request that refers to such an entry.
  */
 final class LabLog implements Log {
 

@@ -20,12 +20,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the learner's calls into effects. Disk writes appear synchronous to the learner, because
- * each message is held here until all earlier writes are durable.
+ * Implements the {@link Node} that the learner's code calls, and converts each call into an {@link
+ * Effect}, which is an instruction for the surrounding server or simulator. Disk writes appear
+ * synchronous to the learner, because each message is held here until all earlier writes are
+ * durable.
  */
 final class LabNode implements Node {
 
-  /** The maximum number of messages in one step. More than that indicates an endless loop. */
+  /**
+   * The maximum number of messages that may be sent in response to one input. Exceeding it
+   * indicates an endless loop.
+   */
   private static final int MAX_EFFECTS = 100_000;
 
   private record Held(long sequence, Effect.Send send) {}
@@ -153,7 +158,10 @@ final class LabNode implements Node {
     return was;
   }
 
-  /** Runs an election for a leadership transfer, so that even voters with a live leader respond. */
+  /**
+   * Runs an election that is marked as a leadership transfer. Voters respond to such an election
+   * even if they have recently heard from a leader.
+   */
   void asTransfer(Runnable election) {
     transfer = true;
     election.run();
@@ -191,7 +199,8 @@ final class LabNode implements Node {
   }
 
   /**
-   * Releases the messages that were waiting for these writes, and drops any from an earlier term.
+   * Sends the messages that were waiting for the writes up to {@code sequence} to become durable.
+   * Messages from an earlier term are dropped.
    */
   void persisted(long sequence) {
     stored.persisted(sequence);

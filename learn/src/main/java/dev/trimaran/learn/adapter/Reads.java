@@ -22,7 +22,8 @@ final class Reads {
 
   Reads(LabNode node) {
     this.node = node;
-    // Random, so that a reply to a request from before a restart cannot match a new request.
+    // Start at a random value, so that a reply to a request from before a restart cannot match a
+    // new request.
     context = node.randomness.nextLong();
   }
 
@@ -78,7 +79,10 @@ final class Reads {
     answer(node.rounds.takeAll(), -1);
   }
 
-  /** Starts the next round of heartbeats, or forwards the next batch. */
+  /**
+   * On the leader, starts the next round of heartbeats that confirms pending reads. On a follower,
+   * forwards the next batch of reads to the leader.
+   */
   void flush(Status status) {
     NodeId leader = status.leader();
     if (status.role() == Role.LEADER && node.rounds.canStart()) {

@@ -8,8 +8,8 @@ import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.state.IncomingSnapshot;
 
 /**
- * The follower's side of InstallSnapshot (Raft paper, figure 13). The learner sees each chunk only
- * as a heartbeat.
+ * The follower's side of InstallSnapshot (Raft paper, figure 13). The learner's code never sees
+ * snapshot chunks, and receives a heartbeat in place of each chunk.
  */
 final class SnapshotInstall {
 
@@ -72,7 +72,10 @@ final class SnapshotInstall {
     }
   }
 
-  /** Installs a complete snapshot once the state machine is idle, unless the term has changed. */
+  /**
+   * Installs a fully received snapshot once the state machine is idle. The snapshot is discarded if
+   * the term has changed.
+   */
   void flush(long currentTerm) {
     SnapshotMeta meta = incoming.meta();
     if (meta == null || incoming.phase() != IncomingSnapshot.Phase.COMPLETE) {

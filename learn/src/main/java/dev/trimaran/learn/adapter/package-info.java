@@ -1,7 +1,7 @@
 /**
  * Extends a learner's implementation of figure 2 of the Raft paper to a complete consensus
- * implementation. The result runs wherever the production core runs, and can share a cluster with
- * it.
+ * implementation. The result can run wherever Trimaran's own Raft implementation runs, and the two
+ * implementations can form one cluster.
  *
  * <pre>
  *   Input -> Adapter -+-> the learner's Raft -> LabNode -> Effects

@@ -55,8 +55,8 @@ public final class Finale {
   }
 
   /**
-   * Runs the finale and returns whether it passed. The servers are always stopped, and their files
-   * are kept only after a failure.
+   * Runs the finale and returns whether it passed. The servers are always stopped afterwards. Their
+   * files are deleted unless the finale failed.
    *
    * @param consensus the class name of a {@link ConsensusFactory} in {@code classes}
    */
@@ -155,7 +155,8 @@ public final class Finale {
   }
 
   /**
-   * Makes n1 the leader, and retries until it has led for a whole stage of writes within one term.
+   * Makes n1 the leader and runs one stage of writes. The stage is repeated if n1 loses its
+   * leadership during the stage.
    */
   private void lead(Writers writers, String stage) throws InterruptedException {
     for (int tries = 0; tries < 5; tries++) {
@@ -179,9 +180,7 @@ public final class Finale {
         .orElse(0L);
   }
 
-  /**
-   * Asks a production leader to transfer leadership to n1, and returns whether n1 is the leader.
-   */
+  /** Asks the current leader to transfer leadership to n1, and returns whether n1 is the leader. */
   private boolean handOver() {
     Optional<StatusResponse> learner = probes.getFirst().status();
     for (int node = 1; node < servers.size() && learner.isPresent(); node++) {

@@ -2,13 +2,14 @@ package dev.trimaran.learn.gossip;
 
 /**
  * The failure detector of one member. Your class needs a public constructor that takes a {@link
- * GossipNode}. Initially, it considers all members alive, with incarnation 0.
+ * GossipNode}. A new instance must consider all members alive, with incarnation 0 (see {@link
+ * Rumour}).
  */
 public interface Gossip {
 
   /**
-   * Returns this member's current belief about a member, which may be itself. It must not change
-   * any state.
+   * Returns this member's current belief about the given member. The argument may also be this
+   * member's own name. This method must not change any state.
    */
   Rumour about(String member);
 

@@ -3,8 +3,9 @@ package dev.trimaran.learn.gossip;
 import java.util.List;
 
 /**
- * The only message type of the protocol. The prober, target and sequence number stay the same on
- * every hop, so a member that relays a probe needs no state:
+ * The only message type of the protocol. The <em>prober</em> checks whether the <em>target</em> is
+ * alive, either directly or through another member, the <em>relay</em>. The prober, target and
+ * sequence number stay the same on every hop, so a relay needs no state:
  *
  * <pre>
  *   prober --PING_REQUEST--&gt; relay --PING--&gt; target

@@ -11,7 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * One run of one step. It creates instances of the learner's class and collects the step's output.
+ * One run of one graded step. An attempt creates instances of the learner's class and collects the
+ * step's output in a {@link Story}.
  */
 public final class Attempt {
 
@@ -73,7 +74,7 @@ public final class Attempt {
     return story;
   }
 
-  /** Records a measurement that is printed next to the step if it passes. */
+  /** Records a measurement, which is printed next to the step's name if the step passes. */
   public void note(String format, Object... arguments) {
     note = String.format(Locale.ROOT, format, arguments);
   }

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Scans the learner's class files and rejects code that a seed cannot replay: clocks, threads,
- * random numbers, files, and mutable static fields. It guards against mistakes and is not a
- * sandbox.
+ * Scans the learner's class files and rejects code that would make a run impossible to replay from
+ * its seed. Such code uses clocks, threads, unseeded random numbers, files or mutable static
+ * fields. This check guards against mistakes and is not a sandbox.
  */
 final class Determinism {
 

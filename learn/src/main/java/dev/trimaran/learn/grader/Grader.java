@@ -13,20 +13,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs a step on its own thread, under a watchdog. A thread in an endless loop cannot be stopped,
- * so it is a daemon thread, and the process should exit soon after such a verdict.
+ * Runs a step on its own thread, under a watchdog that detects endless loops. A thread in an
+ * endless loop cannot be stopped. The thread is therefore a daemon, and the process should exit
+ * soon after the watchdog has reported a loop.
  */
 public final class Grader {
 
   /**
-   * The CPU time limit for one seed or story, which normally takes milliseconds. CPU time does not
-   * grow on a busy machine.
+   * The CPU time limit for one seed or scripted scenario, which normally takes milliseconds. The
+   * limit applies to CPU time so that a busy machine cannot cause a timeout.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   /**
-   * A thread that is found waiting in more than this many consecutive polls is considered blocked
-   * forever.
+   * The number of consecutive polls in which the learner's thread may be blocked. After that, the
+   * thread is considered to be blocked forever.
    */
   private static final int MAX_WAITING = 20;
 
@@ -35,7 +36,8 @@ public final class Grader {
   private Grader() {}
 
   /**
-   * Grades one step. While it runs, everything that this process prints is added to the story.
+   * Grades one step. While the step runs, everything that this process prints is added to the
+   * step's {@link Story}.
    *
    * @param onlySeed a single seed to run instead of the step's own seeds
    */
@@ -86,7 +88,8 @@ public final class Grader {
           return failed(attempt, new Violation(CodeRules.ENDS, detail), Story.silent());
         }
       } catch (OutOfMemoryError _) {
-        thread.join(POLL_MILLIS); // the learner's thread fails next, which frees the heap
+        // Wait for the learner's thread, which will also run out of memory and then free the heap.
+        thread.join(POLL_MILLIS);
       }
     }
   }

@@ -9,9 +9,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Runs a test with many seeds. Each seed generates a plan of actions, such as faults and requests.
- * When a plan fails, it is shrunk by removing actions for as long as the same rule is still
- * violated. The shrunk plan is then replayed to record the story.
+ * Runs a test with many random seeds. Each seed generates a plan, which is a list of actions such
+ * as faults and requests. A plan that fails is shrunk by removing actions for as long as the same
+ * rule is still violated. The shrunk plan is then replayed to record a {@link Story} for the
+ * learner.
  */
 public final class Seeds {
 

@@ -43,7 +43,9 @@ public final class Story {
     }
   }
 
-  /** Marks the last line as having changed no state, so that a shortened story omits it first. */
+  /**
+   * Marks the last line as one that changed no state. {@link #shortened} omits such lines first.
+   */
   public void markMinor() {
     minor.set(lines.size() - 1);
   }
@@ -68,7 +70,7 @@ public final class Story {
     micros = atMicros;
   }
 
-  /** Discards everything, before the next case of a table-driven step. */
+  /** Discards all lines. A step with several test cases calls this method before each case. */
   public void clear() {
     lines.clear();
     minor.clear();

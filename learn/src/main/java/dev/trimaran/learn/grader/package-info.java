@@ -1,7 +1,7 @@
 /**
  * The grader that all weeks share. A week is a sequence of steps. Each step runs the learner's
- * class in virtual time, and either passes or reports the violated rule with the trace (the
- * <em>story</em>) that led to it.
+ * class in virtual time. A step that fails reports the violated rule, together with a
+ * <em>story</em>: a readable trace of the events that led to the violation.
  *
  * <pre>
  *   Step ──► Grader ──► Attempt ──► the learner's class

@@ -8,8 +8,8 @@ import dev.trimaran.raft.core.model.PlantedBug;
 import java.util.List;
 
 /**
- * The bug hunts, easiest first. The answers are not stored here, because the invariant checks find
- * them in each run.
+ * The bug hunts (puzzles in which the learner finds a planted bug), easiest first. The answers are
+ * not stored here, because the simulator's invariant checks find the first violation in each run.
  */
 public final class Hunts {
 

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /**
  * Serves client requests by contacting a key's three replicas. There are several coordinators, and
- * they do not know about each other. Your class needs a public constructor that takes {@link
- * Replicas}.
+ * they do not know about each other. Your class needs a public constructor that takes a {@link
+ * Replicas} object.
  */
 public interface Coordinator {
 
@@ -16,9 +16,9 @@ public interface Coordinator {
   boolean put(String key, Versioned value);
 
   /**
-   * Reads from all replicas of the key and returns the newest value, or empty if fewer than two
-   * replicas respond. Before it returns a value, it writes that value to each replica that
-   * responded with an older one (read repair).
+   * Reads from all replicas of the key and returns the newest value. Returns empty if fewer than
+   * two replicas respond. Before returning a value, this method writes the value to each replica
+   * that responded with an older value (read repair).
    */
   Optional<Versioned> get(String key);
 

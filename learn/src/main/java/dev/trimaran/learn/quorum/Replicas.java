@@ -10,7 +10,8 @@ public interface Replicas {
   List<String> of(String key);
 
   /**
-   * Sends a value to a node. The node stores it only if it is newer than the node's current value.
+   * Sends a value to a node. The node stores the value only if it is newer than the node's current
+   * value.
    *
    * @return whether the node acknowledged the write; an unacknowledged write may or may not have
    *     arrived
@@ -18,8 +19,8 @@ public interface Replicas {
   boolean write(String node, String key, Versioned value);
 
   /**
-   * Returns a node's value, {@link Versioned#NONE} if it has no value, or empty if the node does
-   * not respond.
+   * Returns the value that a node stores for a key. The result is {@link Versioned#NONE} if the
+   * node has no value, and empty if the node does not respond.
    */
   Optional<Versioned> read(String node, String key);
 }

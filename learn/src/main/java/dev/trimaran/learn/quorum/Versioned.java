@@ -1,8 +1,8 @@
 package dev.trimaran.learn.quorum;
 
 /**
- * A value with its version. Conflicts are resolved by "last writer wins": the larger timestamp
- * wins, and a tie goes to the larger writer name.
+ * A value with its version. Conflicts are resolved by "last writer wins": the value with the larger
+ * timestamp wins. If the timestamps are equal, the value whose writer name sorts last wins.
  *
  * @param timestamp the time of the write, according to the writer's clock
  */

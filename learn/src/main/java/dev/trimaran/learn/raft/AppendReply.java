@@ -1,8 +1,8 @@
 package dev.trimaran.learn.raft;
 
 /**
- * The reply to {@link AppendEntries}. The paper's RPCs pair each reply with its request. Plain
- * messages have no such pairing, so this reply also carries an index.
+ * The reply to {@link AppendEntries}. In the Raft paper, the leader always knows which request a
+ * reply belongs to. Here, replies are independent messages, so each reply also carries a log index.
  *
  * @param term the follower's current term
  * @param index on success, the last index that the request has proven to match the leader's log; on

@@ -40,8 +40,8 @@ public interface Log {
   void truncateFrom(long index);
 
   /**
-   * Returns the index of the last entry that this node knows to be committed. It is not saved
-   * across a restart.
+   * Returns the index of the last entry that this node knows to be committed. The commit index is
+   * not saved across a restart.
    */
   long commitIndex();
 

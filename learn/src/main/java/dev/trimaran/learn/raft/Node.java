@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The environment of one Raft node: its disk, network, election timer and source of random numbers.
- * A message is sent only after everything that was saved or appended <em>before</em> it has reached
- * the disk.
+ * When you send a message, it is held back until everything that you saved or appended
+ * <em>before</em> sending it has reached the disk.
  */
 public interface Node {
 
@@ -18,8 +18,7 @@ public interface Node {
   List<NodeId> peers();
 
   /**
-   * Returns the number of nodes that form a majority of the cluster. The cluster includes this
-   * node.
+   * Returns the number of nodes that form a majority. This node counts as a member of the cluster.
    */
   int majority();
 

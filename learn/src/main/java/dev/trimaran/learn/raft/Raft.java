@@ -4,9 +4,9 @@ import dev.trimaran.base.NodeId;
 
 /**
  * One Raft node's implementation of the rules in figure 2 of the Raft paper. Your class needs a
- * public constructor that takes a {@link Node}. Its methods are called from a single thread, one at
- * a time. After a crash, a new instance is created, which has access only to the saved term and
- * vote and to the log.
+ * public constructor that takes a {@link Node}. The methods are called from a single thread, one at
+ * a time. After a crash, a new instance is created. Only the saved term, the saved vote and the log
+ * survive the crash.
  */
 public interface Raft {
 

@@ -3,19 +3,20 @@ package dev.trimaran.learn.ring;
 import java.util.List;
 
 /**
- * A consistent hashing ring, which determines the members that store a key. Your class needs a
- * public constructor that takes {@link Positions}.
+ * A consistent hashing ring, which determines which members (servers) store a key. Your class needs
+ * a public constructor that takes a {@link Positions} object.
  *
- * <p>Every virtual node and every key has a position. Clockwise means toward larger numbers,
- * wrapping around from the largest to the smallest. If several virtual nodes have the same
- * position, they are ordered by member name.
+ * <p>The ring is the range of all {@code long} values, with the largest value followed by the
+ * smallest. <em>Clockwise</em> means toward larger values. Each key has one position on the ring.
+ * Each member has several positions, called its <em>virtual nodes</em>. If several virtual nodes
+ * have the same position, they are ordered by member name.
  */
 public interface Ring {
 
-  /** Adds a member whose name is not in the ring. */
+  /** Adds a member. You can assume that no member with the same name is in the ring. */
   void add(Member member);
 
-  /** Removes a member that is in the ring. */
+  /** Removes a member. You can assume that the member is in the ring. */
   void remove(String name);
 
   /**
@@ -25,18 +26,23 @@ public interface Ring {
   String owner(String key);
 
   /**
-   * Returns the {@code count} distinct members that store a key, or all members if there are fewer
-   * (week 6). Walk clockwise from the key, and select each member whose zone is not represented
-   * yet. If one full circle yields too few members, go around again and select each member that is
-   * not selected yet.
+   * Returns the names of the {@code count} distinct members that store a key. If the ring has fewer
+   * than {@code count} members, returns all members. You implement this method in week 6.
+   *
+   * <p>Select the members in two passes, and stop as soon as you have enough. In the first pass,
+   * walk clockwise once around the ring, starting at the key. Select a member only if you have not
+   * yet selected a member from the same zone. In the second pass, walk around the ring again, and
+   * select the members that you skipped.
    */
   List<String> replicas(String key, int count);
 
   /**
-   * Returns the transfers that bring a key to all of its replicas after one member has joined or
-   * left (week 6). A member that has left cannot send anything.
+   * Returns the data transfers that are needed after one member has joined or left, so that every
+   * current replica of the key has the data. Each sender must already have the data and must still
+   * be in the ring. You implement this method in week 6.
    *
-   * @param holders the key's replicas before the change; at least one of them is still in the ring
+   * @param holders the members that stored the key before the change; at least one of them is still
+   *     in the ring
    */
   List<Transfer> transfers(String key, int count, List<String> holders);
 }

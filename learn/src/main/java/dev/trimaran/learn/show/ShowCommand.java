@@ -1,8 +1,9 @@
 package dev.trimaran.learn.show;
 
 /**
- * A command for one show. To reject a command, throw {@link Refused}. Reject every command with
- * fewer than one seat, and every command except {@link Open} while the sale has not been opened.
+ * A command for one show. To reject a command, throw {@link Refused}. Two rules apply to all
+ * commands. Reject a command whose number of seats is less than one. Until the sale has been
+ * opened, reject every command except {@link Open}.
  */
 public sealed interface ShowCommand {
 
@@ -10,9 +11,10 @@ public sealed interface ShowCommand {
   record Open(int seats) implements ShowCommand {}
 
   /**
-   * Reserves seats. It is rejected if too few seats are free. If the ID was already used with the
-   * same number of seats, the command is a retry and produces no event, even after a cancellation.
-   * If the ID was used with a different number of seats, the command is rejected.
+   * Reserves seats. The command is rejected if too few seats are free. If the ID was already used
+   * with the same number of seats, the command is a retry and produces no event, even if that
+   * reservation has been canceled. If the ID was used with a different number of seats, the command
+   * is rejected.
    */
   record Reserve(String id, int seats) implements ShowCommand {}
 
@@ -23,8 +25,8 @@ public sealed interface ShowCommand {
   record Cancel(String id) implements ShowCommand {}
 
   /**
-   * Changes the total number of seats. It is rejected if more seats than that are reserved.
-   * Resizing to the current size produces no event.
+   * Changes the total number of seats. The command is rejected if the new total is less than the
+   * number of reserved seats. Resizing to the current size produces no event.
    */
   record Resize(int seats) implements ShowCommand {}
 }

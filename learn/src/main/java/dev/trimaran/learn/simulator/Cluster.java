@@ -132,7 +132,10 @@ public final class Cluster {
     machine.log.addAll(machine.disk);
   }
 
-  /** Disables a rule that a later week teaches, for a run in which violating it is harmless. */
+  /**
+   * Disables a rule that is taught in a later week. Use this only for a run in which violating the
+   * rule is harmless.
+   */
   public Cluster allow(Rule rule) {
     invariants.allow(rule);
     return this;
@@ -199,7 +202,7 @@ public final class Cluster {
     narrate("the disk of n" + node + " takes " + millis + " ms per sync");
   }
 
-  /** Pauses a node. It counts no ticks, and messages to it are lost. */
+  /** Pauses a node. While it is paused, the node receives no ticks, and messages to it are lost. */
   public void pause(int node, int millis) {
     machine(node).pausedUntil = now + millis;
     narrate("n" + node + " is paused for " + millis + " ms");
@@ -228,8 +231,8 @@ public final class Cluster {
   }
 
   /**
-   * Returns the messages sent since the last call. They are collected only with {@link
-   * Setup.Judging#NONE}.
+   * Returns the messages sent since the last call. Messages are collected only if the setup uses
+   * {@link Setup.Judging#NONE}.
    */
   public List<Effect.Send> takeSent() {
     List<Effect.Send> taken = List.copyOf(sent);
@@ -291,7 +294,8 @@ public final class Cluster {
   }
 
   /**
-   * Runs until the condition holds, but for at most {@code millis}, and returns whether it holds.
+   * Runs the simulation until the condition is true or {@code millis} have passed. Returns whether
+   * the condition became true.
    */
   public boolean runUntil(int millis, BooleanSupplier condition) {
     int end = now + millis;
@@ -324,8 +328,8 @@ public final class Cluster {
   }
 
   /**
-   * Processes one input and any instant syncs that it causes. Together they form one line of the
-   * story.
+   * Processes one input, together with any disk syncs that it causes and that complete immediately.
+   * The story shows all of this as one line.
    */
   private void turn(Machine machine, Input input) {
     if (!machine.isUp() || (now < machine.pausedUntil && !(input instanceof Input.Persisted))) {
@@ -369,7 +373,10 @@ public final class Cluster {
     }
   }
 
-  /** Executes one step, and returns the input that follows immediately, or null. */
+  /**
+   * Passes one input to a node's consensus. Returns the next input if a disk sync completes
+   * immediately, and null otherwise.
+   */
   private @Nullable Input step(Machine machine, Input input, @Nullable List<Effect> recorded) {
     Consensus consensus = requireNonNull(machine.consensus);
     View before = machine.view();

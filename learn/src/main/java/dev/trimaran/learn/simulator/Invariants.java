@@ -200,7 +200,7 @@ final class Invariants {
   private void written(Machine node, List<Entry> entries) {
     for (Entry entry : entries) {
       if (Machine.termAt(node.log, entry.index()) != entry.term()) {
-        continue; // the same step has replaced it
+        continue; // A later write in the same step has replaced this entry.
       }
       long before = Machine.termAt(node.log, entry.index() - 1);
       Long elsewhere = termsBefore.putIfAbsent(new Slot(entry.index(), entry.term()), before);
@@ -316,7 +316,8 @@ final class Invariants {
       }
     }
     Entry last = node.log.get((int) now.committed() - 1);
-    // An old entry that every node has is safe too (section 5.4.2).
+    // Committing an entry from an earlier term is safe if every node has that entry (Raft paper,
+    // section 5.4.2).
     if (now.role() == Role.LEADER
         && last.index() > known
         && last.term() != now.term()

@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One simulated node: its consensus while it runs, its disk, and the log in its memory. */
+/**
+ * One simulated node: its consensus instance (null while the node is down), its disk, and its
+ * in-memory log.
+ */
 final class Machine {
 
   final int number;

@@ -23,8 +23,8 @@ final class Narration {
   private Narration() {}
 
   /**
-   * Returns whether a step is worth showing, because it changes the node's state or involves more
-   * than heartbeats.
+   * Returns whether a step is worth showing to the learner. This is the case if the step changes
+   * the node's state or involves messages other than heartbeats.
    */
   static boolean matters(View before, View after, Input input, List<Effect> effects) {
     boolean routine =
@@ -63,8 +63,8 @@ final class Narration {
   }
 
   /**
-   * Describes a node's input and its reaction. AppendEntries requests are shown only where they are
-   * received.
+   * Describes a node's input and its reaction. An AppendEntries request is shown only for the node
+   * that receives it, and not for the sender.
    */
   static String turn(Input input, List<Effect> effects) {
     boolean stands =

@@ -15,8 +15,8 @@ public interface EventStorage {
   long ANY = -2;
 
   /**
-   * Appends events atomically. If the IDs are already stored, the call is a client's retry. It must
-   * then write nothing and return the same result as the original call.
+   * Appends events atomically. If events with these IDs are already stored, the call is a client's
+   * retry. The method must then write nothing and return the same result as the original call.
    *
    * @param expected the revision of the stream's last event, {@link #NO_STREAM} or {@link #ANY}
    * @param ids the events, at least one; in this exercise, an event consists only of its ID

@@ -3,9 +3,10 @@ package dev.trimaran.learn.store;
 import java.util.List;
 
 /**
- * An append-only file of frames. Every synced frame survives a crash. Of the unsynced frames, the
- * first few may survive, but a frame never survives in part. The grader simulates a crash by
- * throwing an exception from these methods, so do not catch it.
+ * An append-only file. Each write appends one <em>frame</em>, which is a list of events. Every
+ * synced frame survives a crash. Of the frames written after the last sync, the oldest few may also
+ * survive. A frame always survives completely or not at all. The grader simulates a crash by
+ * throwing an exception from these methods, so do not catch exceptions from them.
  */
 public interface Journal {
 

@@ -32,15 +32,16 @@ public interface ReadSide {
   record Answer(long sold, long position) {}
 
   /**
-   * Performs one small unit of work: one page of events for the active table, and one page for the
-   * table being rebuilt, if any. Once the rebuilt table has caught up with the active table, it
-   * replaces the active table, which is then dropped.
+   * Performs one small unit of work. The method applies one page of events to the active table,
+   * which is the table that serves queries. During a rebuild, it also applies one page to the new
+   * table. Once the new table has caught up with the active table, the new table becomes active and
+   * the old table is dropped.
    */
   void work();
 
   /**
-   * Starts building a new table from the first event, because the active table is wrong. It may be
-   * called during a rebuild, which must then start over.
+   * Starts building a new table from the first event, because the active table contains wrong data.
+   * If this method is called during a rebuild, the rebuild must start over.
    */
   void rebuild();
 

@@ -11,8 +11,9 @@ public interface SeatProjection {
   long checkpoint();
 
   /**
-   * Applies an event if it directly follows the checkpoint. Any other event must be ignored: an
-   * earlier event is a duplicate, and a later event will be delivered again in its turn.
+   * Applies an event if it directly follows the checkpoint. Any other event must be ignored. An
+   * earlier event is a duplicate, and a later event will be delivered again after the events before
+   * it.
    */
   void handle(Recorded recorded);
 }

@@ -19,7 +19,7 @@ public interface Tables {
 
   /**
    * Applies the changes atomically. The grader simulates a database outage or a crash by throwing
-   * an exception from this method, so do not catch it.
+   * an exception from this method, so do not catch exceptions from it.
    */
   void commit(List<Change> changes);
 }

@@ -65,7 +65,8 @@ final class AggregateWeek {
     private final List<ShowEvent> stream = new ArrayList<>();
     private final List<Object> states = new ArrayList<>();
 
-    @SuppressWarnings("unchecked") // the state's type is the learner's, and only passed through
+    // The learner chooses the state type, and this class never inspects a state.
+    @SuppressWarnings("unchecked")
     Run(Attempt attempt, Story story) {
       this.decider = attempt.create(Decider.class);
       this.story = story;

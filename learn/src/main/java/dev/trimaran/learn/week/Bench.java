@@ -48,7 +48,8 @@ final class Bench {
 
   /** Creates a candidate in the given term. */
   static Bench candidate(Attempt attempt, long term, long... log) {
-    // In week 1, the node does not read its disk yet, so it reaches its term through timeouts.
+    // In week 1, the learner's node does not read its saved term yet, so it must reach the
+    // requested term through repeated election timeouts.
     long first = log.length == 0 ? 0 : term - 1;
     Bench bench = follower(attempt, first, log);
     for (long i = first; i < term; i++) {

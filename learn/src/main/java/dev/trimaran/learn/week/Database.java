@@ -54,7 +54,9 @@ final class Database implements Tables {
   }
 
   /**
-   * Runs a call in which the n-th commit throws, either before or after it takes effect.
+   * Runs {@code call}, and makes the n-th commit in it throw an exception, where n is {@code
+   * commit}. If {@code afterwards} is true, that commit takes effect before the exception is
+   * thrown.
    *
    * @return whether the call reached that commit
    */

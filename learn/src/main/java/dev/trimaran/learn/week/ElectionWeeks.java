@@ -206,7 +206,10 @@ final class ElectionWeeks {
     }
   }
 
-  /** All nodes tick in lockstep here, so identical timeouts would split the vote forever. */
+  /**
+   * Forces a split vote. All nodes tick in lockstep here, so without random timeouts the vote would
+   * be split forever.
+   */
   private static void splitVote(Attempt attempt) {
     Cluster cluster = RaftRuns.forgetful(attempt).startAll();
     for (int node = 1; node <= 3; node++) {
@@ -271,7 +274,10 @@ final class ElectionWeeks {
         "the saved term and vote", new HardState(8, new NodeId(1)), bench.cluster.stored(1));
   }
 
-  /** The candidate has the leader's log of figure 7; the voters have the logs (a) to (f). */
+  /**
+   * Checks votes with the logs in figure 7 of the Raft paper. The candidate has the leader's log,
+   * and the voters have the logs (a) to (f).
+   */
   private static void upToDate(Attempt attempt) {
     List<Boolean> grants = List.of(true, true, false, false, true, true);
     for (int i = 0; i < grants.size(); i++) {

@@ -156,7 +156,10 @@ final class GossipCluster {
     return members.get(member);
   }
 
-  /** Removes and returns the undelivered messages, for an example that acts as the network. */
+  /**
+   * Removes and returns the undelivered messages. Tests that deliver messages by hand use this
+   * method.
+   */
   List<Sent> takeSent() {
     List<Sent> sent = List.copyOf(network);
     network.clear();
@@ -206,7 +209,8 @@ final class GossipCluster {
   }
 
   /**
-   * Runs until the condition holds, but for at most {@code periods}, and returns whether it holds.
+   * Runs the simulation until the condition is true or {@code periods} have passed. Returns whether
+   * the condition became true.
    */
   boolean runUntil(int periods, BooleanSupplier condition) {
     for (int i = 0; i < periods && !condition.getAsBoolean(); i++) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The grader's reference model of one show. It keeps no state, and computes every answer from the
- * full history.
+ * The grader's reference model of one show. The model computes every answer from the full event
+ * history.
  */
 record Hall(List<ShowEvent> history) {
 
@@ -41,8 +41,8 @@ record Hall(List<ShowEvent> history) {
   }
 
   /**
-   * Returns the number of seats that were reserved under an ID, even if canceled since, or 0 for an
-   * unknown ID.
+   * Returns the number of seats that were reserved under an ID, even if the reservation has been
+   * canceled. Returns 0 for an unknown ID.
    */
   private int seatsOf(String id) {
     for (ShowEvent event : history) {
@@ -77,7 +77,8 @@ record Hall(List<ShowEvent> history) {
   }
 
   /**
-   * Returns a random command. Its numbers are small, so that it often hits limits and reuses IDs.
+   * Returns a random command. The seat counts and the set of IDs are small, so that commands often
+   * hit limits and reuse IDs.
    */
   static ShowCommand draw(Randomness random) {
     String id = "r" + random.nextInt(8);

@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Week 8: a leaderless store. */
+/**
+ * The graded steps of week 8, in which the learner writes the coordinator of a leaderless store.
+ * Each key has three replicas, and a read or write needs a quorum of two.
+ */
 final class QuorumWeek {
 
   private static final Rule WRITE_QUORUM =
@@ -81,8 +84,9 @@ final class QuorumWeek {
   private record Action(Kind kind, int side, String key, String node, int timestamp) {}
 
   /**
-   * One coordinator and its links to the nodes. Each result is checked against the nodes' actual
-   * state.
+   * One of the learner's coordinators, together with its simulated network links to the storage
+   * nodes. This class checks each result of the coordinator against the data that the nodes
+   * actually store.
    */
   private static final class Side implements Replicas {
     final Set<String> away = new HashSet<>();
@@ -164,7 +168,8 @@ final class QuorumWeek {
     }
 
     /**
-     * Reads a key and checks the result. If {@code repairs} is true, it also checks read repair.
+     * Reads a key and checks the result. If {@code repairs} is true, also checks that the
+     * coordinator has updated the stale replicas.
      */
     Optional<Versioned> get(String key, boolean repairs) {
       List<Versioned> answers = reachable(key).stream().map(node -> held(node, key)).toList();
@@ -186,7 +191,10 @@ final class QuorumWeek {
       return result;
     }
 
-    /** Runs hinted handoff, and returns the number of writes that it sent. */
+    /**
+     * Calls the coordinator's {@code handOff()}, and returns the number of writes that the
+     * coordinator sent.
+     */
     int handOff() {
       writes = 0;
       story.add("%s: handOff", name);
@@ -261,7 +269,10 @@ final class QuorumWeek {
     HINTS.expect("the number of writes after all hints were delivered", 0, side.handOff());
   }
 
-  /** Even a correct coordinator loses an increment here, which is the point of this step. */
+  /**
+   * Lets two coordinators increment the same counter concurrently. One increment is lost even if
+   * the learner's code is correct, which shows that quorums do not prevent lost updates.
+   */
   private static void lostUpdate(Attempt attempt) {
     List<Side> sides = sides(attempt, attempt.story());
     Side p = sides.getFirst();
@@ -291,7 +302,8 @@ final class QuorumWeek {
                         random.nextInt(2),
                         KEYS.get(random.nextInt(KEYS.size())),
                         NODES.get(random.nextInt(NODES.size())),
-                        100 * (time + random.nextInt(8)) + time)) // clocks jump back and forth
+                        // The timestamps are not monotonic, to simulate clock skew.
+                        100 * (time + random.nextInt(8)) + time))
                 .toList(),
         (_, plan, story) -> play(sides(attempt, story), plan, story));
   }

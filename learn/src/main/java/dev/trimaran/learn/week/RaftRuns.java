@@ -22,7 +22,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /**
- * Helpers for the whole-cluster stories of weeks 1 to 4, and for their runs under random faults.
+ * Helpers for the steps of weeks 1 to 4 that run a whole cluster, either in a scripted scenario or
+ * under random faults.
  */
 final class RaftRuns {
 
@@ -61,8 +62,8 @@ final class RaftRuns {
   }
 
   /**
-   * Creates three nodes with real election timeouts for week 1, in which nothing crashes and
-   * nothing needs to be saved.
+   * Creates a three-node cluster for week 1, with normal election timeouts. No node crashes in week
+   * 1, so the nodes are not required to save their state.
    */
   static Cluster forgetful(Attempt attempt) {
     return cluster(attempt, 3, Setup.LIVELY).allow(RaftRules.DURABLE);
@@ -98,8 +99,8 @@ final class RaftRuns {
   }
 
   /**
-   * Proposes a command and waits until all running nodes have committed it. Proposes it again if
-   * the leader changes.
+   * Proposes a command and waits until all running nodes have committed it. If the leader changes,
+   * the command is proposed again.
    */
   static void commitEverywhere(Cluster cluster) {
     int end = cluster.now() + TIMEOUT_MILLIS;
@@ -122,8 +123,8 @@ final class RaftRuns {
   }
 
   /**
-   * Runs seeds. Each seed performs random actions of the given kinds, removes all faults, and
-   * checks that the cluster recovers.
+   * Runs a cluster with many random seeds. Each run performs random actions of the given kinds,
+   * removes all faults, and checks that the cluster recovers.
    *
    * @param start creates and starts the cluster for a seed
    */

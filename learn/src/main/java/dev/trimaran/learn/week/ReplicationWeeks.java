@@ -124,7 +124,10 @@ final class ReplicationWeeks {
     bench.expectLog(APPEND, 1, 1, 1);
   }
 
-  /** The leader of figure 7 sends its first heartbeat to each follower. */
+  /**
+   * Sends the first heartbeat of the leader in figure 7 of the Raft paper to each follower in that
+   * figure.
+   */
   private static void check(Attempt attempt) {
     List<Boolean> fits = List.of(false, false, true, true, false, false);
     for (int i = 0; i < fits.size(); i++) {
@@ -230,7 +233,8 @@ final class ReplicationWeeks {
   }
 
   private static void figure7(Attempt attempt) {
-    Cluster cluster = RaftRuns.cluster(attempt, 7, Setup.SCRIPTED).allow(OWN_TERM); // week 4
+    // The OWN_TERM rule is not taught until week 4.
+    Cluster cluster = RaftRuns.cluster(attempt, 7, Setup.SCRIPTED).allow(OWN_TERM);
     cluster.preset(1, new HardState(7, null), Figure7.leader());
     for (int i = 0; i < Figure7.FOLLOWERS; i++) {
       cluster.preset(2 + i, new HardState(7, null), Figure7.follower(i));
@@ -253,7 +257,9 @@ final class ReplicationWeeks {
         });
   }
 
-  /** Figure 8 (c) and (e), as S1 sees them. */
+  /**
+   * Plays the situations (c) and (e) in figure 8 of the Raft paper, with the learner's node as S1.
+   */
   private static void ownTerm(Attempt attempt) {
     Bench bench = Bench.leader(attempt, 4, 1, 2);
     bench.waitABit();
@@ -306,8 +312,8 @@ final class ReplicationWeeks {
   }
 
   /**
-   * Starts at figure 8 (c): n1 replicates entry 2 and crashes, and n5 overwrites the entry if it
-   * can.
+   * Starts at situation (c) in figure 8 of the Raft paper. Node n1 replicates entry 2 and crashes,
+   * and n5 then tries to overwrite that entry.
    */
   private static void figure8(Attempt attempt) {
     Cluster cluster = RaftRuns.cluster(attempt, 5, Setup.ONE_BY_ONE);

@@ -97,8 +97,8 @@ final class RingWeeks {
   private static final int COUNT = 3;
 
   /**
-   * Explicit positions for examples. A key is its own position, and a member's name lists its
-   * positions, as in {@code a=10,70}.
+   * Fixed positions for the examples. A key is the decimal number of its position. A member's name
+   * lists the member's positions, as in {@code a=10,70}.
    */
   private static final Positions BY_HAND =
       new Positions() {
@@ -314,8 +314,8 @@ final class RingWeeks {
   }
 
   /**
-   * Runs random membership changes. Each action names a member, which joins, or leaves if it is
-   * already in the ring.
+   * Runs random membership changes. Each action names a member. That member leaves if it is in the
+   * ring, and joins otherwise.
    */
   private static void churn(Attempt attempt, boolean replicated) {
     Function<Positions, Ring> factory = attempt.factory(Ring.class, Positions.class);
@@ -375,11 +375,14 @@ final class RingWeeks {
   }
 
   /**
-   * Computes the replicas by brute force, by sorting the members by their distance from the key.
+   * Computes the expected replicas by brute force. The members are sorted by their clockwise
+   * distance from the key.
    */
   private static List<String> nearest(Positions positions, Collection<Member> members, String key) {
     record Near(Member member, long distance) {}
-    long from = positions.ofKey(key) + Long.MIN_VALUE; // so that signed order is distance
+    // Adding Long.MIN_VALUE makes a signed comparison of the differences order them by clockwise
+    // distance.
+    long from = positions.ofKey(key) + Long.MIN_VALUE;
     List<Near> sorted = new ArrayList<>();
     for (Member member : members) {
       long distance = Long.MAX_VALUE;

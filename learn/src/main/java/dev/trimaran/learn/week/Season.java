@@ -9,7 +9,7 @@ import dev.trimaran.learn.views.Recorded;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The events of three shows, in the order of one event store. */
+/** The events of three shows, in the order in which a single event store recorded them. */
 final class Season {
 
   static final List<String> SHOWS = List.of("aida", "carmen", "tosca");

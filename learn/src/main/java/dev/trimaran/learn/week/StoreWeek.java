@@ -83,8 +83,8 @@ final class StoreWeek {
   private record Request(String stream, long expected, List<String> ids) {}
 
   /**
-   * The learner's store on a simulated journal, together with the list of events that it should
-   * contain.
+   * Runs the learner's store on a simulated journal, and keeps the list of events that the store
+   * should contain.
    */
   private static final class Run implements Journal {
     private final Function<Journal, EventStorage> factory;
@@ -193,7 +193,10 @@ final class StoreWeek {
       store = factory.apply(this);
     }
 
-    /** Crashes during the given journal call of a valid append, and then retries the append. */
+    /**
+     * Simulates a crash during a valid append, at the journal call with the number {@code call}.
+     * The append is then retried.
+     */
     void crashDuring(Request request, int call, int survivors) {
       story.add("append %s to %s, but a crash prevents the reply", request.ids(), request.stream());
       callsUntilCrash = call;

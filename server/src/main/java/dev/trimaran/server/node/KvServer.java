@@ -43,12 +43,15 @@ public final class KvServer implements AutoCloseable {
       "{\"etcdserver\":\"" + ETCD_VERSION + "\",\"etcdcluster\":\"3.4.0\"}";
 
   /**
-   * Keys and values may use 1/N of the heap. The log since the last snapshot may use the same
-   * amount, and requests need the rest.
+   * Keys and values may use 1/N of the heap, where N is this constant. The log entries since the
+   * last snapshot may need the same amount, and the rest of the heap is left for requests.
    */
   private static final int HEAP_SHARE_ALONE = 3;
 
-  /** The corresponding divisor if the process has other roles that also need the heap. */
+  /**
+   * The divisor that replaces {@link #HEAP_SHARE_ALONE} if the process has other roles that also
+   * need the heap.
+   */
   private static final int HEAP_SHARE_WITH_OTHERS = 6;
 
   private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
@@ -121,9 +124,9 @@ public final class KvServer implements AutoCloseable {
   }
 
   /**
-   * Returns the effective quota, which is the configured quota or the store's share of the heap,
-   * whichever is less. A store that outgrew the heap would crash all nodes at the same time,
-   * because they hold the same data.
+   * Returns the effective quota, which is the smaller of the configured quota and the store's share
+   * of the heap. Without the second limit, the store could outgrow the heap. All nodes would then
+   * crash at the same time, because they store the same data.
    */
   private static long quotaBytes(ServerConfig config) {
     long heap = Runtime.getRuntime().maxMemory();
@@ -153,7 +156,8 @@ public final class KvServer implements AutoCloseable {
   }
 
   /**
-   * Starts the store. It accepts requests when this method returns, but may not have a leader yet.
+   * Starts the store. The store accepts requests when this method returns, but may not have a
+   * leader yet.
    *
    * @param others callbacks that register the metrics of the other roles in this process
    * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
@@ -204,7 +208,10 @@ public final class KvServer implements AutoCloseable {
         config.client().progressInterval());
   }
 
-  /** Publishes this node's name and addresses to the cluster, which requires a leader. */
+  /**
+   * Publishes this node's name and addresses to the cluster. The returned future cannot complete
+   * until the cluster has a leader.
+   */
   public CompletableFuture<Void> publish() {
     return api.membership()
         .publish(

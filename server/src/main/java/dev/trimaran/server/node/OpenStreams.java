@@ -50,7 +50,8 @@ final class OpenStreams implements ServerInterceptor {
       public void onComplete() {
         open.remove(stream);
         if (stream.isCancelled()) {
-          super.onCancel(); // the shutdown closed the call, not the service
+          // The shutdown closed this call, so the service must be told to release its resources.
+          super.onCancel();
         } else {
           super.onComplete();
         }
@@ -70,7 +71,7 @@ final class OpenStreams implements ServerInterceptor {
     open.forEach(Stream::end);
   }
 
-  /** A call that ignores messages which the service sends after the call was closed. */
+  /** A call that ignores any messages that the service sends after the call has been closed. */
   private static final class Stream<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
     private boolean closed;

@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
 final class Ports implements AutoCloseable {
 
   /**
-   * The minimum allowed interval between client keepalive pings. gRPC's default would disconnect
-   * clients that ping this often.
+   * The shortest interval at which clients may send keepalive pings. With gRPC's default limit,
+   * clients that ping this often would be disconnected.
    */
   private static final long PING_SECONDS = 5;
 
   /**
-   * Effectively disables gRPC's handshake timeout. An HTTP/1.1 connection never completes that
-   * handshake, and has its own timeouts.
+   * A handshake timeout so long that it never expires. HTTP/1.1 connections never complete gRPC's
+   * handshake, and would otherwise be closed. They are subject to separate timeouts.
    */
   private static final long HANDSHAKE_DAYS = 365;
 
@@ -134,7 +134,8 @@ final class Ports implements AutoCloseable {
     HttpLimits limits =
         routes.posts() == HttpPostHandler.NONE
             ? HttpLimits.DEFAULT
-            : HttpLimits.DEFAULT.withBodies(2 * options.maxMessageBytes()); // base64 adds a third
+            // Allow larger bodies for JSON requests, because base64 makes data a third larger.
+            : HttpLimits.DEFAULT.withBodies(2 * options.maxMessageBytes());
     SharedPort shared = new SharedPort(routes, limits);
     ServerCredentials credentials = credentials(options, shared);
     OpenStreams streams = new OpenStreams();

@@ -24,8 +24,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The resources that all Raft groups of a server share: the data directory, the connections to the
- * other members, and the protocol timing. Group 1 is the key-value store, group 2 the event store,
- * group 3 the encryption keys of data subjects, and group 4 the cache's cluster table.
+ * other members, and the protocol timing. Group 1 replicates the key-value store, and group 2
+ * replicates the event store. Group 3 replicates the keys that encrypt personal data. Group 4
+ * replicates the cache's cluster table, which records which nodes store which keys.
  */
 public final class RaftHost implements AutoCloseable {
 
@@ -35,14 +36,14 @@ public final class RaftHost implements AutoCloseable {
   private static final List<String> GROUPS = List.of("kv", "events", "subjects", "ring");
 
   /**
-   * The maximum rate of routine trace lines per group. It is enough to record every message under a
-   * light load.
+   * The maximum number of trace lines per second that each group records for routine messages. This
+   * is enough to record every message under a light load.
    */
   private static final int LINES_PER_SECOND = 200;
 
   /**
-   * The log since the last snapshot is kept in memory. A snapshot is taken when it reaches 1/N of
-   * the heap.
+   * The log entries since the last snapshot are kept in memory. A snapshot is taken when they use
+   * 1/N of the heap, where N is this constant.
    */
   private static final int HEAP_SHARE_OF_LOG = 16;
 
@@ -93,8 +94,9 @@ public final class RaftHost implements AutoCloseable {
   }
 
   /**
-   * Returns the shortest heartbeat interval of any group. Idle heartbeats are batched across
-   * groups, and none may be delayed beyond its own interval.
+   * Returns the shortest heartbeat interval of any group. The heartbeats of idle groups are sent
+   * together in one batch, so the batch must be sent often enough for the group with the shortest
+   * interval.
    */
   private static Duration shortestHeartbeat(ServerConfig config) {
     Duration stores = config.raft().heartbeat();
@@ -160,7 +162,8 @@ public final class RaftHost implements AutoCloseable {
               config.member().peerListen().resolve(),
               topology.peers()));
     } catch (BindException e) {
-      // The member ID is derived from the advertised address, which defaults to this address.
+      // The member ID is derived from the advertised address, which defaults to the listen address.
+      // The advice must therefore tell the user to keep the advertised address.
       throw new IOException(
           e.getMessage()
               + "; is another server running there? Free the port, or choose another address with"
@@ -173,8 +176,8 @@ public final class RaftHost implements AutoCloseable {
   }
 
   /**
-   * Returns whether the directory holds this node's state for any group, which means that the node
-   * has not lost its data.
+   * Returns whether the data directory contains this node's state for at least one group. If it
+   * does, the node has not lost its data.
    */
   private static boolean takesPart(Topology topology, RealWorld world) throws IOException {
     RaftNodeConfig any =

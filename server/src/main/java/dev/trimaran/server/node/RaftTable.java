@@ -16,7 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Raft group that replicates the cache's ownership table on a voter. This class is thread-safe.
+ * The Raft group that replicates the cache's ownership table, which records which nodes store which
+ * keys. The group runs only on voters, the cache nodes that are listed in {@code
+ * --initial-cluster}. This class is thread-safe.
  */
 final class RaftTable implements TableGroup, AutoCloseable {
 
@@ -26,8 +28,9 @@ final class RaftTable implements TableGroup, AutoCloseable {
   private static final int HEARTBEATS_IN_ELECTION = 6;
 
   /**
-   * The table's log is small, so it keeps accepting writes when the stores already reject them
-   * because the disk is nearly full. Otherwise a failed node could not be replaced.
+   * The configuration of the table's log. This log is small, so it keeps accepting writes on a
+   * nearly full disk, even after the stores have started to reject writes. Otherwise a failed cache
+   * node could not be replaced.
    */
   private static final WalConfig LOG = new WalConfig(4 << 20, 1 << 20, 0, 16L << 20);
 
@@ -58,8 +61,8 @@ final class RaftTable implements TableGroup, AutoCloseable {
   }
 
   /**
-   * Returns the heartbeat interval. It is 50 ms, scaled up if a longer failure timeout suggests a
-   * slow network.
+   * Returns the heartbeat interval. The interval is 50 ms by default. It grows in proportion to a
+   * longer failure timeout, which suggests a slow network.
    */
   static Duration heartbeat(RingRules rules) {
     long timeoutMs = Math.max(rules.timeoutMs(), RingRules.USUAL.timeoutMs());
@@ -106,7 +109,9 @@ final class RaftTable implements TableGroup, AutoCloseable {
 
   @Override
   public void propose(byte[] command) {
-    var unused = raft.propose(command); // The cache retries commands that have no effect.
+    // The result can be ignored, because the cache proposes a command again if the table does not
+    // change.
+    var unused = raft.propose(command);
   }
 
   /**

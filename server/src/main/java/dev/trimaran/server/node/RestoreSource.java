@@ -102,8 +102,8 @@ final class RestoreSource implements EntrySource, Closeable {
   }
 
   /**
-   * Returns whether the restored log ends at the position that the source recorded. Always true if
-   * the source recorded none.
+   * Returns whether the restored log ends at the position that the source recorded. Returns true if
+   * the source did not record a position.
    */
   boolean fits(long position) {
     return nextPosition == UNKNOWN || nextPosition == position;

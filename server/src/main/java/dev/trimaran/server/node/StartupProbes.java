@@ -15,21 +15,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers health probes while a node's roles load their data, which can take minutes. Without a
- * response, an orchestrator would keep restarting the node before it finishes loading.
+ * response, an orchestrator would keep restarting the node before loading could finish.
  *
- * <p>Every address that later serves {@code /livez} reports "alive, but not ready" until its role
- * calls {@link #release} and binds the address itself.
+ * <p>This class temporarily listens on every address that will later serve {@code /livez}, and
+ * reports "alive, but not ready". When a role is ready to bind an address, it first calls {@link
+ * #release}.
  */
 public final class StartupProbes implements AutoCloseable {
 
   private static final String STARTING = "this node is starting and is still loading its data";
 
-  /** Clients treat this error as proof that nothing was executed, and retry on another node. */
+  /**
+   * The response to JSON API calls during startup. etcd clients treat this error as proof that
+   * nothing was executed, and retry on another node.
+   */
   private static final String NO_LEADER =
       "{\"error\":\"etcdserver: no leader\",\"message\":\"etcdserver: no leader\",\"code\":14}";
 
   /**
-   * The open startup ports by address. An address can be bound only once, so it is a unique key.
+   * The open startup ports, keyed by address. The map can be static because an address can be bound
+   * only once.
    */
   private static final Map<HostPort, StartupPort> HELD = new ConcurrentHashMap<>();
 
@@ -64,7 +69,7 @@ public final class StartupProbes implements AutoCloseable {
 
   private void hold(HostPort address, ServerConfig.@Nullable Tls tls, StartupPort.Answers answers) {
     if (address.port() == 0) {
-      return; // No probe can know the port yet.
+      return; // Port 0 selects a random port later, so no probe can be addressed to it yet.
     }
     try {
       PemFile.Identity identity =
@@ -73,7 +78,8 @@ public final class StartupProbes implements AutoCloseable {
       own.put(address, port);
       HELD.put(address, port);
     } catch (IOException _) {
-      // The role fails for the same reason, and its error names the setting to change.
+      // Ignored. The role will fail for the same reason, and its error message names the setting to
+      // change.
     }
   }
 
@@ -91,8 +97,8 @@ public final class StartupProbes implements AutoCloseable {
   }
 
   /**
-   * Answers a probe for the event store. {@code /health/live} fails during startup, because
-   * KurrentDB's clients connect as soon as it succeeds.
+   * Answers a probe for the event store. Unlike {@code /livez}, {@code /health/live} fails during
+   * startup, because KurrentDB's clients connect as soon as that probe succeeds.
    */
   private static HttpReply asEventStore(String method, String uri) {
     String[] parts = uri.split("\\?", 2);
@@ -102,16 +108,17 @@ public final class StartupProbes implements AutoCloseable {
   }
 
   /**
-   * Answers a dashboard request. Other dashboards show this node as starting, and {@code trimaran
-   * fault} treats it as not running.
+   * Answers a dashboard request. The response makes other dashboards show this node as starting.
+   * Fault injection requests get no response, so {@code trimaran fault} treats the node as not
+   * running.
    */
   private static @Nullable HttpReply asDashboard(String method, String uri) {
     return method.equals("GET") ? HttpReply.text(503, STARTING + "\n") : null;
   }
 
   /**
-   * Releases an address if probes are being answered on it. Call this immediately before binding
-   * the address.
+   * Stops answering probes on an address, and frees the address. Does nothing if the address is not
+   * in use for probes. Call this method immediately before binding the address.
    */
   public static void release(HostPort address) {
     StartupPort port = HELD.remove(address);

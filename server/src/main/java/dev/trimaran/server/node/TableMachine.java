@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Consumer;
 
-/** The state machine for the cache's ownership table. A snapshot is the encoded table. */
+/**
+ * The state machine for the cache's ownership table, which records which nodes store which keys. A
+ * snapshot consists of the encoded table.
+ */
 final class TableMachine implements StateMachine {
 
   /** Commands return no result, because a proposer sees the outcome in the table. */

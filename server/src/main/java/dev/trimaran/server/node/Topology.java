@@ -66,7 +66,10 @@ record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
     return peers;
   }
 
-  /** Returns the IDs and peer URLs of all members, without the names that they publish later. */
+  /**
+   * Returns the IDs and peer URLs of all members. The names are omitted, because each member
+   * publishes its own name after it starts.
+   */
   List<Member> members() {
     return specs.entrySet().stream()
         .map(entry ->
