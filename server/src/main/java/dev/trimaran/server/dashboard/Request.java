@@ -110,10 +110,10 @@ final class Request {
   }
 
   /** Waits for the result of a store operation. */
-  static <T> T await(CompletableFuture<T> answer)
+  static <T> T await(CompletableFuture<T> result)
       throws RejectedRequestException, InterruptedException {
     try {
-      return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      return result.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw new RejectedRequestException(
           503, String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));

@@ -114,9 +114,9 @@ final class WebServer implements AutoCloseable {
       file(exchange, "/".equals(path) ? "/index.html" : String.valueOf(path));
     } else {
       checkPassword(exchange);
-      Object answer = route.handle(new Request(exchange));
-      if (answer != null) {
-        json(exchange, 200, answer);
+      Object result = route.handle(new Request(exchange));
+      if (result != null) {
+        json(exchange, 200, result);
       }
     }
   }
