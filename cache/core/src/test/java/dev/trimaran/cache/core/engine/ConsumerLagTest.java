@@ -9,7 +9,10 @@ import java.io.InputStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The lag of groups and the idle time of consumers, which follow Redis 8 instead of 7.0. */
+/**
+ * Checks the lag of groups and the idle time of consumers against replies recorded from Redis
+ * 8.8.0. The differential test omits these values, because Redis 7.0 reports them incorrectly.
+ */
 final class ConsumerLagTest {
 
   private final EngineHarness cache = new EngineHarness();
