@@ -29,8 +29,12 @@ public record DiskSettings(
       new DiskSettings(2_000, 20_000, 100_000, 400_000, 0.5, 0, 0, Long.MAX_VALUE);
 
   public DiskSettings {
-    Checks.argument(minWriteNanos >= 0 && maxWriteNanos >= minWriteNanos, "0 <= min <= max write");
-    Checks.argument(minSyncNanos >= 0 && maxSyncNanos >= minSyncNanos, "0 <= min <= max sync");
+    Checks.argument(
+        minWriteNanos >= 0 && maxWriteNanos >= minWriteNanos,
+        "minWriteNanos must be between 0 and maxWriteNanos");
+    Checks.argument(
+        minSyncNanos >= 0 && maxSyncNanos >= minSyncNanos,
+        "minSyncNanos must be between 0 and maxSyncNanos");
     Checks.argument(survival >= 0 && survival <= 1, "survival must be between 0 and 1");
     Checks.argument(writeFailure >= 0 && writeFailure <= 1, "writeFailure must be between 0 and 1");
     Checks.argument(syncFailure >= 0 && syncFailure <= 1, "syncFailure must be between 0 and 1");

@@ -20,7 +20,8 @@ public record LinkSettings(
 
   public LinkSettings {
     Checks.argument(
-        minDelayNanos >= 0 && maxDelayNanos >= minDelayNanos, "0 <= minDelay <= maxDelay");
+        minDelayNanos >= 0 && maxDelayNanos >= minDelayNanos,
+        "minDelayNanos must be between 0 and maxDelayNanos");
     Checks.argument(isProbability(loss), "loss must be between 0 and 1");
     Checks.argument(isProbability(duplication), "duplication must be between 0 and 1");
     Checks.argument(isProbability(reordering), "reordering must be between 0 and 1");

@@ -69,7 +69,7 @@ final class Scheduler {
    */
   boolean runNext() {
     ScheduledEvent event = Objects.requireNonNull(events[0], "no event is left");
-    Checks.that(times[0] >= now, "time moves forward", times[0], now);
+    Checks.that(times[0] >= now, "time must not move backward", times[0], now);
     now = times[0];
     long token = tokens[0];
     Incarnation owner = owners[0];
@@ -82,7 +82,11 @@ final class Scheduler {
 
   /** Advances the clock to {@code time}. No event may be due before then. */
   void advanceTo(long time) {
-    Checks.that(time >= now && nextTime() >= time, "no event is skipped", time, nextTime());
+    Checks.that(
+        time >= now && nextTime() >= time,
+        "the clock must not move backward or skip an event",
+        time,
+        nextTime());
     now = time;
   }
 

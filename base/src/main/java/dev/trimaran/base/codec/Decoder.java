@@ -121,7 +121,7 @@ public final class Decoder {
   private void need(int length, String what) throws DecodeException {
     if (frame.remaining() < length) {
       throw new DecodeException(
-          "the frame ends inside " + what + ": " + frame.remaining() + " bytes left",
+          "the frame is too short to contain " + what + ": " + frame.remaining() + " bytes left",
           frame.position());
     }
   }

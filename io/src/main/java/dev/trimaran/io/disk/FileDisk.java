@@ -237,7 +237,7 @@ public final class FileDisk implements Disk, Closeable {
 
   private static Path parent(Path file) {
     Path parent = file.getParent();
-    Checks.that(parent != null, "every file on a disk has a parent directory");
+    Checks.that(parent != null, "a file on a disk must have a parent directory");
     return parent == null ? file : parent;
   }
 

@@ -69,9 +69,9 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
           + from
           + " belongs to cluster "
           + Long.toHexString(clusterId)
-          + ", node "
+          + ", but node "
           + self
-          + " to cluster "
+          + " belongs to cluster "
           + Long.toHexString(cluster);
     }
     if (!to.equals(self)) {

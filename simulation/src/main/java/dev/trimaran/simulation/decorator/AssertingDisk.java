@@ -44,7 +44,8 @@ public final class AssertingDisk implements Disk {
   @Override
   public void rename(String from, String to, IoQueue queue, Completion completion) {
     synchronized (unsynced) {
-      Checks.that(!unsynced.containsKey(from), "a file is synced before it is renamed: " + from);
+      Checks.that(
+          !unsynced.containsKey(from), "a file must be synced before it is renamed: " + from);
       unsynced.remove(to);
     }
     disk.rename(from, to, queue, once(completion));
@@ -83,7 +84,7 @@ public final class AssertingDisk implements Disk {
   static Completion once(Completion completion) {
     boolean[] done = new boolean[1];
     return failure -> {
-      Checks.that(!done[0], "an operation completes once");
+      Checks.that(!done[0], "an operation must complete only once");
       done[0] = true;
       completion.done(failure);
     };

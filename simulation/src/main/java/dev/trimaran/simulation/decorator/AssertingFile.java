@@ -32,7 +32,7 @@ final class AssertingFile implements DiskFile {
   @Override
   public int read(long position, ByteBuffer into) throws IOException {
     open();
-    Checks.that(position >= 0, "a position is not negative");
+    Checks.that(position >= 0, "a position must not be negative");
     return file.read(position, into);
   }
 
@@ -44,7 +44,7 @@ final class AssertingFile implements DiskFile {
     disk.wrote(path());
     Completion checked =
         failure -> {
-          Checks.that(before.equals(view), "a buffer does not change while it is written");
+          Checks.that(before.equals(view), "a buffer must not change while it is written");
           completion.done(failure);
         };
     file.write(position, data, AssertingDisk.once(checked));
@@ -60,7 +60,7 @@ final class AssertingFile implements DiskFile {
   @Override
   public void truncate(long size, Completion completion) {
     open();
-    Checks.that(size >= 0, "a size is not negative");
+    Checks.that(size >= 0, "a size must not be negative");
     disk.wrote(path());
     file.truncate(size, AssertingDisk.once(completion));
   }
@@ -72,6 +72,6 @@ final class AssertingFile implements DiskFile {
   }
 
   private void open() {
-    Checks.that(!closed, "a closed file is not used");
+    Checks.that(!closed, "a closed file must not be used");
   }
 }

@@ -29,15 +29,15 @@ public final class AssertingNetwork implements Network {
 
   @Override
   public synchronized void open(Receiver receiver) {
-    Checks.that(!opened && !closed, "a network is opened once");
+    Checks.that(!opened && !closed, "a network must be opened only once");
     opened = true;
     network.open(receiver);
   }
 
   @Override
   public synchronized boolean send(NodeId to, ByteBuffer... parts) {
-    Checks.that(opened, "a network is opened before the first send");
-    Checks.that(!closed, "a closed network is not used");
+    Checks.that(opened, "a network must be opened before the first send");
+    Checks.that(!closed, "a closed network must not be used");
     remember(parts);
     return network.send(to, parts);
   }
@@ -70,7 +70,7 @@ public final class AssertingNetwork implements Network {
   private void check(int slot) {
     ByteBuffer[] views = sent[slot];
     Checks.that(
-        views == null || hash(views) == hashes[slot], "a frame does not change after it was sent");
+        views == null || hash(views) == hashes[slot], "a frame must not change after it was sent");
   }
 
   private static int hash(ByteBuffer... views) {

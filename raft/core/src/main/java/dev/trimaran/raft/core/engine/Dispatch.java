@@ -112,11 +112,11 @@ final class Dispatch {
       case Follower follower when from.equals(follower.leader()) ->
           follower.heardFromLeader(state.randomTimeout());
       case Follower follower -> {
-        Checks.that(follower.leader() == null, "a term has at most one leader");
+        Checks.that(follower.leader() == null, "a term must have at most one leader");
         Transitions.follow(state, from);
       }
       case PreCandidate _, Candidate _ -> Transitions.follow(state, from);
-      case Leader _ -> Checks.that(false, "a term has at most one leader");
+      case Leader _ -> Checks.that(false, "a term must have at most one leader");
     }
   }
 }

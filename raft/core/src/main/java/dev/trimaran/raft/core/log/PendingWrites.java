@@ -25,7 +25,8 @@ final class PendingWrites {
 
   void issued(long sequence, long lastIndex) {
     Checks.that(
-        outstanding.isEmpty() || outstanding.getLast().sequence < sequence, "sequences increase");
+        outstanding.isEmpty() || outstanding.getLast().sequence < sequence,
+        "write sequence numbers must increase");
     outstanding.addLast(new Write(sequence, lastIndex));
   }
 

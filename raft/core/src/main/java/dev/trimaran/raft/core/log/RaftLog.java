@@ -51,14 +51,15 @@ public final class RaftLog {
     long first = stored.isEmpty() ? snapshotIndex + 1 : stored.getFirst().index();
     Checks.that(first <= snapshotIndex + 1, "the stored log has a gap", first, snapshotIndex);
     if (!continues(stored, first)) {
-      Checks.that(!isKept(), "a log that is never compacted contains the entries of its snapshot");
+      Checks.that(
+          !isKept(), "a log that is never compacted must contain the entries of its snapshot");
       stored = List.of(); // a crash interrupted an installation; the snapshot replaces the log
       first = snapshotIndex + 1;
     }
     entries = new EntryRing(first);
     termBeforeFirst = first - 1 == snapshotIndex ? snapshotTerm : first == 1 ? 0 : UNKNOWN_TERM;
     for (Entry entry : stored) {
-      Checks.that(entry.index() == lastIndex() + 1, "stored entries are consecutive");
+      Checks.that(entry.index() == lastIndex() + 1, "stored entries must be consecutive");
       entries.append(entry);
     }
     applied = snapshotIndex;
@@ -184,15 +185,21 @@ public final class RaftLog {
   }
 
   public Entry entry(long index) {
-    Checks.that(entries.contains(index), "entry is in memory", index, firstIndex());
+    Checks.that(entries.contains(index), "the entry must be in memory", index, firstIndex());
     return entries.get(index);
   }
 
   public void append(Entry entry) {
     Checks.that(
-        entry.index() == lastIndex() + 1, "entries are appended", entry.index(), lastIndex());
+        entry.index() == lastIndex() + 1,
+        "a new entry must directly follow the last entry",
+        entry.index(),
+        lastIndex());
     Checks.that(
-        entry.term() >= lastTerm(), "terms in the log never decrease", entry.term(), lastTerm());
+        entry.term() >= lastTerm(),
+        "terms in the log must never decrease",
+        entry.term(),
+        lastTerm());
     entries.append(entry);
   }
 
@@ -201,7 +208,7 @@ public final class RaftLog {
    * removed.
    */
   public void truncateFrom(long index) {
-    Checks.that(index > known, "a committed entry is never truncated", index, known);
+    Checks.that(index > known, "a committed entry must never be truncated", index, known);
     entries.truncateFrom(index);
     writes.truncateFrom(index);
     durable = Math.min(durable, index - 1);
@@ -248,7 +255,8 @@ public final class RaftLog {
 
   /** Records that a quorum has stored the log up to {@code index}. */
   public void commitTo(long index) {
-    Checks.that(index <= lastIndex(), "commit is within the log", index, lastIndex());
+    Checks.that(
+        index <= lastIndex(), "the commit index must be within the log", index, lastIndex());
     known = Math.max(known, index);
   }
 
@@ -268,7 +276,10 @@ public final class RaftLog {
 
   public void applied(long index) {
     Checks.that(
-        index <= applying, "only entries given to the state machine are applied", index, applying);
+        index <= applying,
+        "an applied entry must have been passed to the state machine",
+        index,
+        applying);
     applied = Math.max(applied, index);
   }
 
@@ -279,7 +290,10 @@ public final class RaftLog {
    */
   public void compact(SnapshotMeta meta, long retainFrom, long retainedBytes) {
     Checks.that(
-        meta.index() <= applied, "a snapshot covers only applied entries", meta.index(), applied);
+        meta.index() <= applied,
+        "a snapshot must cover only applied entries",
+        meta.index(),
+        applied);
     long first = meta.index() + 1;
     long bytes = 0;
     while (first > Math.max(firstIndex(), retainFrom)) {
@@ -298,10 +312,10 @@ public final class RaftLog {
 
   /** Discards the entire log after a snapshot has been installed (Raft paper, figure 13). */
   public void reset(SnapshotMeta meta) {
-    Checks.that(!isKept(), "a log that is never compacted is never reset");
+    Checks.that(!isKept(), "a log that is never compacted must not be reset");
     Checks.that(
         meta.index() > known,
-        "an installed snapshot is beyond the commit index",
+        "an installed snapshot must be beyond the commit index",
         meta.index(),
         known);
     writes.truncateFrom(1);

@@ -33,7 +33,7 @@ public final class ConfigurationCodec {
 
   public static Configuration decode(byte[] data) {
     var buffer = ByteBuffer.wrap(data);
-    Checks.that(buffer.get() == VERSION, "a configuration entry has a known version");
+    Checks.that(buffer.get() == VERSION, "a configuration entry must have a known version");
     return new Configuration(take(buffer), take(buffer), take(buffer));
   }
 

@@ -71,7 +71,7 @@ public final class Progress {
           next = lastIndex + 1;
         }
       }
-      case SNAPSHOT -> Checks.that(false, "no entries are sent during a snapshot transfer");
+      case SNAPSHOT -> Checks.that(false, "entries must not be sent during a snapshot transfer");
     }
   }
 

@@ -61,7 +61,7 @@ final class Session<R> {
   }
 
   void record(long seq, R result) {
-    Checks.that(seq >= lowest, "an acknowledged command is not applied again", seq, lowest);
+    Checks.that(seq >= lowest, "an acknowledged command must not be applied again", seq, lowest);
     while (seq - lowest >= results.length) {
       grow();
     }

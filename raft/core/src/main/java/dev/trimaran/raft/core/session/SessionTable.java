@@ -52,7 +52,7 @@ public final class SessionTable<R> {
   public Lookup<R> lookup(long session, long seq, long lowestUnacknowledged, long index) {
     Checks.argument(
         seq >= 1 && lowestUnacknowledged >= 1 && lowestUnacknowledged <= seq,
-        "1 <= lowestUnacknowledged <= seq");
+        "lowestUnacknowledged must be between 1 and seq");
     Session<R> known = sessions.get(session);
     if (known == null) {
       known = open(session, lowestUnacknowledged);
@@ -72,7 +72,7 @@ public final class SessionTable<R> {
   /** Stores the result of a command for which {@link #lookup} has just returned {@code Fresh}. */
   public void record(long session, long seq, R result) {
     Session<R> known = sessions.get(session);
-    Checks.that(known != null, "recorded after lookup");
+    Checks.that(known != null, "lookup() must be called before record()");
     if (known != null) {
       known.record(seq, result);
     }
@@ -136,7 +136,7 @@ public final class SessionTable<R> {
   public static <R> SessionTable<R> decode(
       byte[] encoded, SessionLimits limits, ResultCodec<R> codec) {
     var in = ByteBuffer.wrap(encoded);
-    Checks.that(in.get() == VERSION, "a session table has a known version");
+    Checks.that(in.get() == VERSION, "a session table must have a known version");
     var table = new SessionTable<R>(limits);
     for (int left = in.getInt(); left > 0; left--) {
       long id = in.getLong();
@@ -150,7 +150,7 @@ public final class SessionTable<R> {
         session.record(seq, codec.decode(data));
       }
     }
-    Checks.that(!in.hasRemaining(), "nothing follows a session table");
+    Checks.that(!in.hasRemaining(), "a session table must not have trailing bytes");
     return table;
   }
 

@@ -103,7 +103,7 @@ public final class SnapshotReceiving {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();
     Checks.that(
         incomingSnapshot.isInstalling() && meta.equals(incomingSnapshot.meta()),
-        "an installed snapshot was requested by the core");
+        "an installed snapshot must have been requested by the core");
     NodeId leader = incomingSnapshot.leader();
     incomingSnapshot.end();
     state.log().reset(meta);

@@ -64,7 +64,11 @@ public final class CoreState {
     for (long index = log.snapshotIndex() + 1; index <= log.lastIndex(); index++) {
       membership.appended(log.entry(index));
     }
-    Checks.that(term >= log.lastTerm(), "the log is not ahead of the term", term, log.lastTerm());
+    Checks.that(
+        term >= log.lastTerm(),
+        "the current term must be at least the log's last term",
+        term,
+        log.lastTerm());
     out = new EffectQueue(self);
     // Start at a random value, so that a response to a request sent before a restart is not
     // mistaken for a response to a new one.
@@ -169,7 +173,7 @@ public final class CoreState {
 
   /** Advances to a higher term and clears the vote. */
   void enterTerm(long newTerm) {
-    Checks.that(newTerm > term, "the term only increases", newTerm, term);
+    Checks.that(newTerm > term, "the term must increase", newTerm, term);
     term = newTerm;
     vote = null;
     hardStateChanged = true;
@@ -177,7 +181,7 @@ public final class CoreState {
 
   /** Records this node's vote for the current term. */
   public void voteFor(NodeId candidate) {
-    Checks.that(vote == null || vote.equals(candidate), "a node votes at most once per term");
+    Checks.that(vote == null || vote.equals(candidate), "a node must vote at most once per term");
     if (vote == null) {
       vote = candidate;
       hardStateChanged = true;
@@ -241,7 +245,11 @@ public final class CoreState {
 
   /** Checks the invariants of the state; called after every input. */
   public void check() {
-    Checks.that(term >= log.lastTerm(), "the log is not ahead of the term", term, log.lastTerm());
+    Checks.that(
+        term >= log.lastTerm(),
+        "the current term must be at least the log's last term",
+        term,
+        log.lastTerm());
     log.check();
     membership.check(log.lastIndex());
     if (role instanceof Leader leader) {

@@ -70,7 +70,7 @@ public final class EffectQueue {
    * waiting for them. Messages from a term before {@code term} are dropped.
    */
   void persisted(long sequence, long term) {
-    Checks.that(sequence <= issued, "only an issued write can become durable", sequence, issued);
+    Checks.that(sequence <= issued, "a durable write must have been issued", sequence, issued);
     durable = Math.max(durable, sequence);
     while (!held.isEmpty() && held.getFirst().sequence() <= durable) {
       Held next = held.removeFirst();

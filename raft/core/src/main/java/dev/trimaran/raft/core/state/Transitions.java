@@ -59,7 +59,7 @@ public final class Transitions {
   }
 
   public static Leader toLeader(CoreState state) {
-    Checks.that(state.role() instanceof Candidate, "only a candidate becomes leader");
+    Checks.that(state.role() instanceof Candidate, "only a candidate may become leader");
     state.incomingSnapshot().end();
     long last = state.log().lastIndex();
     var leader = new Leader(state.self(), last + 1);
