@@ -1,8 +1,9 @@
 package dev.trimaran.base;
 
 /**
- * Assertions that are always enabled. A failed {@link #that} indicates a bug in Trimaran and stops
- * the node. A failed {@link #argument} indicates a bug in the caller.
+ * Assertions that are always enabled. Use {@link #that} for internal invariants: a failure
+ * indicates a bug in Trimaran and stops the node. Use {@link #argument} to validate arguments: a
+ * failure indicates a bug in the caller.
  */
 public final class Checks {
 

@@ -1,8 +1,7 @@
 package dev.trimaran.base;
 
 /**
- * Thrown when an internal invariant is violated. The error is not recoverable: the node that throws
- * it stops.
+ * Thrown when an internal invariant is violated. The error is not recoverable, so the node stops.
  */
 public final class InvariantViolation extends IllegalStateException {
 

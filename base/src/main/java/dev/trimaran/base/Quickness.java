@@ -9,8 +9,8 @@ public final class Quickness {
   private static final long QUICK_NANOS = 1_000_000;
 
   /**
-   * The cap on a single sample, so that one pause of the whole machine does not make a task look
-   * slow.
+   * The maximum value of a single sample. Longer samples are capped, so that one pause of the whole
+   * machine does not make a task look slow.
    */
   private static final long MAX_NANOS = 4 * QUICK_NANOS;
 

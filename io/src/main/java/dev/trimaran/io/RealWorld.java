@@ -49,7 +49,7 @@ public final class RealWorld implements Closeable {
               config.self(), config.clusterId(), config.listen(), config.limits(), randomness);
       config.peers().forEach(network::peer);
       RealWorld real = new RealWorld(config.self(), disk, network, randomness);
-      disk.runLogInline(config.peers().isEmpty()); // a node without peers may wait for the disk
+      disk.runLogInline(config.peers().isEmpty()); // without peers, blocking delays no heartbeats
       return real;
     } catch (IOException | RuntimeException e) {
       if (network != null) {
@@ -60,7 +60,7 @@ public final class RealWorld implements Closeable {
     }
   }
 
-  /** Returns the ports to pass to a node. */
+  /** Returns the environment to pass to a node. */
   public World world() {
     return world;
   }

@@ -1,4 +1,7 @@
-/** The production implementations of the ports, bundled by {@link dev.trimaran.io.RealWorld}. */
+/**
+ * The production implementations of the ports, which are the interfaces to the clock, disk, network
+ * and threads. {@link dev.trimaran.io.RealWorld} creates all of them.
+ */
 @NullMarked
 package dev.trimaran.io;
 

@@ -59,7 +59,7 @@ public final class DiskFaults {
     file(path).flip(position, bit);
   }
 
-  /** Makes reads of the sector at this position fail until it is written again. */
+  /** Makes reads of the sector at this position fail until the sector is written again. */
   public void breakSector(String path, long position) {
     trace.record(node.id.value(), Trace.Kind.ROT, position);
     file(path).breakSector(position);

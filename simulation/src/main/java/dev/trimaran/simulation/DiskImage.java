@@ -18,8 +18,9 @@ final class DiskImage {
   /**
    * A directory change that is not yet durable.
    *
-   * @param path the name that is created, or removed if {@code file} is null
-   * @param renamedFrom the old name if the change is a rename, otherwise null
+   * @param path the path that is created or removed
+   * @param file the file at that path, or null if the path is removed
+   * @param renamedFrom the old path if the change is a rename, otherwise null
    */
   private record NameChange(String path, @Nullable FileImage file, @Nullable String renamedFrom) {
 
@@ -46,7 +47,7 @@ final class DiskImage {
   private final List<NameChange> unsynced = new ArrayList<>();
   DiskSettings settings = DiskSettings.HEALTHY;
 
-  /** The number of operations so far. */
+  /** The number of disk operations performed so far. */
   long operations;
 
   /** A directory in which all file and directory syncs fail, or null. */
@@ -141,7 +142,7 @@ final class DiskImage {
   void crash() {
     for (NameChange change : unsynced) {
       if (random.nextDouble() >= settings.survival()) {
-        break; // a crash keeps a prefix of the journal
+        break; // changes survive in order, so all later ones are lost too
       }
       change.applyTo(durableNames);
     }

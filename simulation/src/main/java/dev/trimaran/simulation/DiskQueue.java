@@ -34,7 +34,7 @@ final class DiskQueue implements ScheduledEvent {
 
   void submit(Trace.Kind kind, Operation operation, Completion completion) {
     if (!incarnation.alive()) {
-      return; // a crashed incarnation receives no completions
+      return; // a crashed process receives no completions
     }
     incarnation.node.image.operations++;
     pending.add(new Pending(kind, operation, completion));

@@ -7,13 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The links between the nodes, and their faults. */
+/** The simulated network: the links between the nodes, and the faults injected into those links. */
 final class Fabric {
 
   /** How long a node takes to notice a refused or reset connection. */
   private static final long RESET_NANOS = 300_000;
 
-  /** One direction between two nodes. */
+  /** The state of the link from one node to another, in one direction only. */
   static final class Link {
     @Nullable LinkSettings settings;
     boolean cut;
@@ -21,7 +21,10 @@ final class Fabric {
     long lastArrival;
   }
 
-  /** Used only for lookups. Iterating over it would make the simulation depend on hash order. */
+  /**
+   * All nodes, by ID. Used only for lookups, because iterating could make the simulation depend on
+   * hash order.
+   */
   private final Map<NodeId, SimulatedNode> nodes;
 
   private final Map<Long, Link> links = new HashMap<>();

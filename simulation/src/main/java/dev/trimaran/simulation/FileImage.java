@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of one file. It holds the bytes visible to readers and, for each page changed since
- * the last sync, the older bytes that are still on the disk. Pages that were never written use no
- * memory.
+ * The content of one simulated file. This class holds the bytes that are visible to readers. For
+ * each page that has changed since the last sync, it also holds the durable bytes, which a crash
+ * may restore. Pages that were never written use no memory.
  */
 final class FileImage {
 
@@ -21,7 +21,9 @@ final class FileImage {
   private static final int SECTORS = PAGE / SECTOR;
   private static final byte[] ZEROS = new byte[PAGE];
 
-  /** The durable contents of a page, and which of its sectors have changed since. */
+  /**
+   * The durable content of a page, and the set of sectors that have changed since the last sync.
+   */
   private static final class Shadow {
     final byte @Nullable [] durable;
     int dirtySectors;
@@ -40,7 +42,7 @@ final class FileImage {
   private long size;
   private long durableSize;
 
-  /** The failure after which the file accepts no writes until it is opened again. */
+  /** The failure that has made the file unwritable until it is reopened, or null. */
   @Nullable IOException broken;
 
   long size() {
@@ -101,14 +103,17 @@ final class FileImage {
   }
 
   /**
-   * Marks the dirty pages as clean without storing them. Linux does the same after it has reported
-   * a failed sync once.
+   * Simulates a failed sync by marking the dirty pages as clean without storing them. Linux behaves
+   * the same way: it reports the failure once and does not retry the pages.
    */
   void syncFailed() {
     shadows.values().forEach(shadow -> shadow.syncFailed = true);
   }
 
-  /** Loses unsynced changes: each changed sector survives with the probability {@code survival}. */
+  /**
+   * Simulates a crash. Each unsynced sector keeps its new content with the probability {@code
+   * survival}, and otherwise reverts to its durable content.
+   */
   void crash(SeededRandomness random, double survival) {
     for (Map.Entry<Integer, Shadow> entry : shadows.entrySet()) {
       byte[] page = pages[entry.getKey()];

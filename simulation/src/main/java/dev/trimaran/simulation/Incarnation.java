@@ -4,7 +4,7 @@ import dev.trimaran.base.port.World;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One process of a node, from its start to its crash. */
+/** One process of a simulated node, from the time it starts until it crashes or is killed. */
 final class Incarnation {
 
   private record Deferred(ScheduledEvent event, long token) {}
@@ -37,14 +37,14 @@ final class Incarnation {
     return paused;
   }
 
-  /** Schedules an event of this incarnation. */
+  /** Schedules an event that belongs to this process. */
   void schedule(long delay, ScheduledEvent event, long token) {
     scheduler.schedule(delay, event, token, this);
   }
 
   /**
-   * Returns whether the event may run now. The event is deferred if the incarnation is paused, and
-   * dropped if it has crashed.
+   * Returns whether the event may run now. If the process is paused, the event is deferred. If the
+   * process has crashed, the event is dropped.
    */
   boolean accepts(ScheduledEvent event, long token) {
     if (alive && paused) {

@@ -29,7 +29,7 @@ public final class NetworkFaults {
     link(from, to).settings = settings;
   }
 
-  /** Blocks both directions between two nodes. Frames in flight are lost too. */
+  /** Drops all frames between two nodes, in both directions. Frames in flight are lost too. */
   public void cut(NodeId one, NodeId other) {
     cutOneWay(one, other);
     cutOneWay(other, one);
@@ -65,7 +65,7 @@ public final class NetworkFaults {
     }
   }
 
-  /** Restores both directions. */
+  /** Restores the link between two nodes, in both directions. */
   public void heal(NodeId one, NodeId other) {
     link(one, other).cut = false;
     link(other, one).cut = false;

@@ -2,7 +2,10 @@ package dev.trimaran.simulation;
 
 import java.util.Arrays;
 
-/** The first events of a run, four longs each. */
+/**
+ * A record of the first events of a simulation run. Each event is stored as four longs: time, node,
+ * kind and payload.
+ */
 final class Recording implements Trace.Listener {
 
   private static final int WIDTH = 4;

@@ -7,7 +7,8 @@ interface ScheduledEvent {
   /**
    * Runs the event.
    *
-   * @param token the value passed when the event was scheduled, used to detect stale events
+   * @param token the value that was passed when the event was scheduled. An event can use the token
+   *     to detect that it is stale, which means canceled or rescheduled.
    * @return false if the event was stale and did nothing
    */
   boolean run(long token);

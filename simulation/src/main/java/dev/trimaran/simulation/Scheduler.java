@@ -26,14 +26,14 @@ final class Scheduler {
     return now;
   }
 
-  /** Schedules an event without an owner, {@code delay} nanoseconds from now. */
+  /** Schedules an event that belongs to no node, {@code delay} nanoseconds from now. */
   void schedule(long delay, ScheduledEvent event, long token) {
     schedule(delay, event, token, null);
   }
 
   /**
-   * Schedules an event that is dropped if {@code owner} has crashed and deferred while it is
-   * paused.
+   * Schedules an event that belongs to the process {@code owner}. The event is dropped if that
+   * process has crashed, and is deferred while that process is paused.
    *
    * @param delay the delay in nanoseconds, which must not be negative
    */
@@ -65,7 +65,8 @@ final class Scheduler {
   /**
    * Advances the clock to the next event and runs it.
    *
-   * @return false if the event was stale or its owner has crashed or is paused
+   * @return false if the event did nothing, because it was canceled or because the process that
+   *     owns it has crashed or is paused
    */
   boolean runNext() {
     ScheduledEvent event = Objects.requireNonNull(events[0], "no event is left");

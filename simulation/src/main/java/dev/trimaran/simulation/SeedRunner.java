@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a scenario twice for each seed and compares the traces. If the two runs differ, the scenario
- * depends on something other than its seed (an iteration order, a clock, a thread), and its
- * failures cannot be replayed.
+ * Runs a simulation scenario twice for each seed and compares the hashes of the two runs. If they
+ * differ, the scenario depends on something other than its seed, such as an iteration order, a real
+ * clock or a thread. Failures of such a scenario cannot be replayed.
  */
 public final class SeedRunner {
 

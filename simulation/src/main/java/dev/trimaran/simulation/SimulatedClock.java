@@ -38,8 +38,8 @@ final class SimulatedClock implements Clock {
   }
 
   /**
-   * Returns the virtual nanoseconds until this clock reaches {@code due}. The result is 0 only if
-   * it has already done so.
+   * Returns the number of virtual nanoseconds until this clock reaches {@code due}. The result is 0
+   * only if the clock has already reached that time.
    */
   long delayUntil(long due) {
     long local = due - nanoTime();

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The disk port of one incarnation. */
+/**
+ * The simulated {@link Disk}, as seen by one incarnation (one process of a node, from start to
+ * crash).
+ */
 final class SimulatedDisk implements Disk {
 
   private final Incarnation incarnation;

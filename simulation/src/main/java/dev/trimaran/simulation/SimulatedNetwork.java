@@ -6,7 +6,10 @@ import dev.trimaran.base.port.Network;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The network port of one incarnation. */
+/**
+ * The simulated {@link Network}, as seen by one incarnation (one process of a node, from start to
+ * crash).
+ */
 final class SimulatedNetwork implements Network {
 
   private final Incarnation incarnation;

@@ -4,8 +4,8 @@ import dev.trimaran.base.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated machine: the clock and disk, which survive a crash, and the running incarnation, if
- * any.
+ * A simulated machine. It consists of a clock and a disk, which survive a crash, and the currently
+ * running process (the incarnation), if there is one.
  */
 final class SimulatedNode {
 

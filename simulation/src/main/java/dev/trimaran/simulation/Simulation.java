@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * A simulated cluster with virtual time, a network and disks that fail on request, and nodes that
- * can crash and restart. A run depends only on the seed and the code. {@link #trace} provides a
- * hash with which two runs can be compared.
+ * A simulated cluster. It provides virtual time, a network and disks with fault injection, and
+ * nodes that can crash and restart. A run depends only on the seed and the code. {@link #trace}
+ * provides a hash for comparing two runs.
  *
  * <pre>{@code
  * var simulation = new Simulation(seed);
- * var node = start(simulation.world(id));     // runs on simulated ports
+ * var node = start(simulation.world(id));     // runs in a simulated environment
  * simulation.afterEveryEvent(invariants::check);
  * simulation.run(Duration.ofSeconds(10));
  * simulation.crash(id);                       // its loops stop, unsynced writes may be lost
@@ -79,8 +79,8 @@ public final class Simulation {
   }
 
   /**
-   * Returns the environment of a node, starting a new incarnation if the node is not running. After
-   * a crash, the new incarnation sees the data that survived on the disk.
+   * Returns the environment of a node. If the node is not running, this method starts a new process
+   * for it. After a crash, the new process sees the data that survived on the disk.
    */
   public World world(NodeId id) {
     SimulatedNode node = node(id);
@@ -110,8 +110,8 @@ public final class Simulation {
   }
 
   /**
-   * Simulates SIGKILL. The machine keeps running, so the next incarnation can read everything that
-   * this one wrote. Unsynced data can still be lost in a later {@link #crash}.
+   * Simulates SIGKILL. The machine keeps running, so the node's next process can read everything
+   * that the killed process wrote. Unsynced data can still be lost in a later {@link #crash}.
    */
   public void kill(NodeId id) {
     SimulatedNode node = node(id);

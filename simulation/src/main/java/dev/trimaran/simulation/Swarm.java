@@ -3,9 +3,9 @@ package dev.trimaran.simulation;
 import dev.trimaran.base.port.Randomness;
 
 /**
- * The kinds of faults enabled in one run, chosen at random for each seed. A run with only a few
- * kinds of faults can reach states that a run with all of them never reaches (Groce et al., "Swarm
- * Testing", 2012).
+ * The kinds of faults enabled in one run, chosen at random for each seed. Enabling only a few kinds
+ * of faults lets a run reach states that it would never reach with all kinds enabled (Groce et al.,
+ * "Swarm Testing", 2012).
  *
  * @param link the settings of every link
  * @param disk the settings of every disk

@@ -1,7 +1,8 @@
 package dev.trimaran.base.codec;
 
 /**
- * Thrown when bytes do not match the expected format. The message gives the error and its offset.
+ * Thrown when bytes do not match the expected format. The message describes the error and gives the
+ * byte offset at which it was found.
  */
 public final class DecodeException extends Exception {
 

@@ -15,8 +15,8 @@ import java.util.Map;
 /**
  * Recovers the original text of command-line arguments. The JVM decodes arguments with the locale's
  * encoding. In the C locale, which cron and minimal containers use, every non-ASCII byte becomes
- * U+FFFD. Linux keeps the original bytes, so this class reads them again and decodes them as UTF-8,
- * the only encoding it accepts.
+ * U+FFFD. Linux keeps the original bytes in {@code /proc/self/cmdline}, so this class reads them
+ * from there and decodes them as UTF-8. Other encodings are rejected.
  */
 public final class CommandLineText {
 
@@ -85,7 +85,7 @@ public final class CommandLineText {
    * Rejects environment variables that the JVM could not decode.
    *
    * @param prefix only variables whose names start with this prefix are checked
-   * @throws IllegalArgumentException naming the first such variable
+   * @throws IllegalArgumentException if a variable could not be decoded; the message names it
    */
   public static void requireDecodable(Map<String, String> environment, String prefix) {
     environment.forEach((name, value) -> {

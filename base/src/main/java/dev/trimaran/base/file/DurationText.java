@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses durations as Go programs such as etcd write them: {@code 500ms}, {@code 1.5s}, {@code
- * 1h30m}. Days ({@code 7d}) and spelled-out units ({@code 5 min}) are accepted too.
+ * Parses durations in the format used by Go programs such as etcd: {@code 500ms}, {@code 1.5s},
+ * {@code 1h30m}. Days ({@code 7d}) and spelled-out units ({@code 5 min}) are accepted too.
  */
 public final class DurationText {
 

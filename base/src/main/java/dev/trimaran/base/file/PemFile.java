@@ -25,8 +25,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Reads certificates and private keys from PEM files (RFC 7468), as written by OpenSSL. Text
- * between blocks and blocks of other types are ignored.
+ * Reads certificates and private keys from PEM files (RFC 7468), as written by OpenSSL. Other types
+ * of PEM block are ignored, and so is any text outside the blocks.
  *
  * <p>The message of every {@link IOException} is suitable for showing to the user.
  */

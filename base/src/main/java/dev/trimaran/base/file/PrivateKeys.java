@@ -16,8 +16,8 @@ import java.util.List;
 /**
  * Parses private keys in the three formats that OpenSSL writes. The JDK reads only PKCS #8 (RFC
  * 5958). The two older formats are PKCS #1 (RFC 8017) for RSA and SEC 1 (RFC 5915) for elliptic
- * curves. PKCS #8 is an envelope around these formats, so this class converts them by adding the
- * envelope.
+ * curves. PKCS #8 is an envelope around the older formats, so this class converts an older key by
+ * wrapping it in that envelope.
  */
 final class PrivateKeys {
 

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class TextInput implements Closeable {
 
   /**
-   * The maximum input size. It is far larger than any handwritten file, and produces a quick error
-   * when the user names a disk device or a log by mistake.
+   * The maximum input size. It is far larger than any handwritten file. The limit makes reading
+   * fail quickly when the user names a disk device or a log file by mistake.
    */
   static final int MAX_BYTES = 64 << 20;
 
@@ -177,7 +177,7 @@ public final class TextInput implements Closeable {
   }
 
   /**
-   * Opens a file and translates failures into readable messages, because file system exceptions
+   * Opens a file. Failures are translated into readable messages, because file system exceptions
    * often contain only the path.
    */
   static InputStream stream(Path file) throws IOException {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A callback that receives the result of an asynchronous operation exactly once. It runs on a
- * thread that belongs to the port, so it should only enqueue the result and return.
+ * A callback that receives the result of an asynchronous operation exactly once. The callback runs
+ * on an I/O thread, so it should only enqueue the result and return.
  */
 @FunctionalInterface
 public interface Completion {

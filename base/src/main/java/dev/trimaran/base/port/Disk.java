@@ -8,11 +8,12 @@ import java.util.List;
  * and must not contain {@code ..}.
  *
  * <p>A crash may lose anything that has not been synced. {@link DiskFile#sync} makes the content of
- * a file durable, and {@link #syncDirectory} makes its creation, renaming or deletion durable.
+ * a file durable, and {@link #syncDirectory} makes the creation, renaming or deletion of a file
+ * durable.
  *
- * <p>Opening, listing and reading block, so they should be used only during startup or on a thread
- * that is allowed to wait. All other operations are asynchronous. Operations on the same {@link
- * IoQueue} take effect and complete in submission order.
+ * <p>The methods that open, list or read files are blocking, so they should be used only during
+ * startup or on a thread that is allowed to wait. All other operations are asynchronous. Operations
+ * on the same {@link IoQueue} take effect and complete in submission order.
  */
 public interface Disk {
 
@@ -21,9 +22,9 @@ public interface Disk {
    * log.
    */
   enum IoQueue {
-    /** The write-ahead log. */
+    /** The queue for the write-ahead log. */
     LOG,
-    /** Snapshots, preallocation, deletion. */
+    /** The queue for snapshots, preallocation and deletion. */
     BULK
   }
 
@@ -57,7 +58,7 @@ public interface Disk {
   /** Makes the directory entries of {@code directory} durable. */
   void syncDirectory(String directory, IoQueue queue, Completion completion);
 
-  /** Returns the location of the root directory, for use in messages only. */
+  /** Returns the path of the root directory, for use in messages only. */
   default String place() {
     return ".";
   }

@@ -27,16 +27,16 @@ public interface DiskFile {
   void write(long position, ByteBuffer data, Completion completion);
 
   /**
-   * Writes {@code length} zeros at {@code position} to preallocate space. An implementation may lay
-   * out the file so that later small writes and their syncs are fast.
+   * Writes {@code length} zeros at {@code position} to preallocate space. An implementation may
+   * write the zeros in a way that makes later small writes and syncs faster.
    */
   default void writeZeros(long position, int length, Completion completion) {
     write(position, ByteBuffer.allocate(length), completion);
   }
 
   /**
-   * Rewrites existing bytes in place. This is necessary after a failed sync, because the next sync
-   * may succeed without storing the pages that failed.
+   * Rewrites existing bytes in place. After a sync has failed, the next sync may report success
+   * without storing the affected pages. Rewriting the bytes marks those pages as dirty again.
    */
   default void writeAgain(long position, long length, Completion completion) {
     ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length));

@@ -3,9 +3,9 @@ package dev.trimaran.base.port;
 import java.io.IOException;
 
 /**
- * Thrown when a write fails because the disk is full. Unlike other write failures, this does not
- * mean that the disk is faulty, so the caller may retry. The file must be reopened before it
- * accepts more writes.
+ * Thrown when a write fails because the disk is full. Unlike other write failures, a full disk does
+ * not mean that the disk is faulty, so the caller may retry. The caller must reopen the file before
+ * writing to it again.
  */
 public final class DiskFullException extends IOException {
 

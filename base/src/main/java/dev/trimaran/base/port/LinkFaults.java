@@ -1,8 +1,8 @@
 package dev.trimaran.base.port;
 
 /**
- * Delay and loss injected into the frames that a node sends, for testing a live cluster.
- * Implementations are thread-safe.
+ * Delay and loss injected into the network frames (messages) that a node sends, for testing a live
+ * cluster. Implementations are thread-safe.
  */
 @FunctionalInterface
 public interface LinkFaults {

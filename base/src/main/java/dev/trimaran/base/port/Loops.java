@@ -1,14 +1,17 @@
 package dev.trimaran.base.port;
 
-/** Starts the event loops of a node. */
+/**
+ * Starts the event loops of a node. An event loop repeatedly calls {@link Poller#poll}; each such
+ * call is referred to as a poll.
+ */
 public interface Loops {
 
   /** A running event loop. */
   interface Loop {
 
     /**
-     * Requests a poll as soon as possible. Any thread may call this, and repeated calls may result
-     * in a single poll.
+     * Requests a poll as soon as possible. Any thread may call this method. Several calls may
+     * result in a single poll.
      */
     void wake();
 
@@ -20,9 +23,10 @@ public interface Loops {
   }
 
   /**
-   * Starts an event loop for {@code poller}. The loop polls once as soon as possible, then at the
-   * times that the poller returns and whenever the loop is woken. Polls of one loop never overlap.
-   * If the poller throws, the loop stops and {@code onFailure} receives the exception.
+   * Starts an event loop for {@code poller}. The first poll happens as soon as possible. After
+   * that, the loop polls at the time returned by the previous poll, and whenever the loop is woken.
+   * Polls of one loop never overlap. If the poller throws, the loop stops and {@code onFailure}
+   * receives the exception.
    */
   Loop start(String name, Poller poller, FailureHandler onFailure);
 

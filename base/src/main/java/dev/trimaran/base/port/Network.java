@@ -4,8 +4,9 @@ import dev.trimaran.base.NodeId;
 import java.nio.ByteBuffer;
 
 /**
- * Sends frames between the nodes of a cluster, like datagrams. Frames may be lost, duplicated,
- * reordered and delayed, but never altered. Each node has its own instance.
+ * Sends frames between the nodes of a cluster. A frame is a sequence of bytes that is delivered as
+ * a unit, like a datagram. Frames may be lost, duplicated, reordered and delayed, but are never
+ * altered. Each node has its own instance.
  */
 public interface Network {
 
@@ -35,9 +36,10 @@ public interface Network {
   boolean send(NodeId to, ByteBuffer... parts);
 
   /**
-   * Sends a low-priority frame that supersedes the previous frame sent with this method. An
-   * implementation may delay the frame to batch it with others for the same peer, and may drop it
-   * in favor of a later one. The default implementation sends it immediately.
+   * Sends a low-priority frame. An implementation may delay the frame in order to batch it with
+   * other frames for the same peer. If this method is called again for that peer before the frame
+   * is sent, the newer frame may replace the older one. The default implementation sends the frame
+   * immediately.
    */
   default boolean sendLater(NodeId to, ByteBuffer frame) {
     return send(to, frame);

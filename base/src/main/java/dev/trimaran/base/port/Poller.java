@@ -1,8 +1,8 @@
 package dev.trimaran.base.port;
 
 /**
- * The work that an event loop runs. A thread drives it in production, and the scheduler drives it
- * in a simulation.
+ * The work that an event loop runs. In production, a thread calls {@link #poll}. In a simulation,
+ * the scheduler calls it.
  */
 @FunctionalInterface
 public interface Poller {
@@ -14,15 +14,15 @@ public interface Poller {
    * Performs all work that is currently due, without blocking.
    *
    * @param nowNanos the current {@link Clock#nanoTime()}
-   * @return the {@link Clock#nanoTime()} at which to poll again unless the loop is woken earlier,
-   *     or {@link #IDLE} for no scheduled poll. A time at or before {@code nowNanos} requests
-   *     another poll immediately.
+   * @return the {@link Clock#nanoTime()} at which to poll again, or {@link #IDLE} if no poll needs
+   *     to be scheduled. Waking the loop causes an earlier poll. A time at or before {@code
+   *     nowNanos} requests another poll immediately.
    */
   long poll(long nowNanos);
 
   /**
-   * Returns whether every poll is short enough to run inline on a shared thread. Such a poller must
-   * hand long tasks to other threads.
+   * Returns whether every poll is short enough to run inline on a shared thread. A poller that
+   * returns true must hand long tasks to other threads.
    */
   default boolean isShort() {
     return false;

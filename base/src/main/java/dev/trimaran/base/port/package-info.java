@@ -3,16 +3,16 @@
  *
  * <pre>
  *   node ──&gt; World: Clock, Randomness, Disk, Network, Loops
- *              ├── io:          system clock, files, TCP, threads
- *              └── simulation:  virtual time, faults drawn from a seed
+ *              ├── module io:          system clock, files, TCP, threads
+ *              └── module simulation:  virtual time, random faults derived from a seed
  * </pre>
  *
- * <p>A node reaches the clock, the disk and the network only through these interfaces. The same
- * code therefore runs in production and in a deterministic simulation, as described in {@code
+ * A node accesses the clock, the disk and the network only through these interfaces. The same code
+ * therefore runs in production and in a deterministic simulation, as described in {@code
  * docs/internals/tests.md}.
  *
- * <p>Slow operations are asynchronous. The node submits an operation, and its completion arrives
- * later as another input.
+ * <p>Slow operations are asynchronous. The node submits an operation and receives the result later
+ * through a callback.
  */
 @NullMarked
 package dev.trimaran.base.port;

@@ -15,9 +15,9 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes batches of disk operations. Consecutive writes and syncs of the same file are merged:
- * the data is gathered in a direct buffer, written with as few system calls as the positions allow,
- * and synced once. The completions are then called in order.
+ * Executes batches of disk operations. Consecutive writes and syncs of the same file are merged.
+ * Their data is collected in a direct buffer, adjacent writes are combined into one system call,
+ * and the file is synced once. The completion callbacks are then called in order.
  */
 final class BatchRunner {
 

@@ -21,8 +21,9 @@ final class DirectoryLock implements Closeable {
   static final String NAME = ".lock";
 
   /**
-   * Directories that this process has locked. Their lock files must not be opened again: on POSIX
-   * systems a process loses its lock on a file when it closes any channel to it.
+   * The directories that this process has locked. Their lock files must not be opened again,
+   * because on POSIX systems, closing any channel to a file releases the process's lock on that
+   * file.
    */
   private static final Set<Path> TAKEN = ConcurrentHashMap.newKeySet();
 
@@ -85,7 +86,7 @@ final class DirectoryLock implements Closeable {
   @Override
   public void close() throws IOException {
     if (!channel.isOpen()) {
-      return; // another process may hold the lock by now
+      return; // already closed; someone else may own the lock now
     }
     try {
       channel.close();

@@ -35,7 +35,7 @@ final class DiskFullCheck {
     try {
       return Files.getFileStore(directory).getUsableSpace();
     } catch (IOException e) {
-      return Long.MAX_VALUE; // the disk is failing, not just full
+      return Long.MAX_VALUE; // a failing disk must not be classified as full
     }
   }
 }

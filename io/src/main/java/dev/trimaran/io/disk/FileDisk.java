@@ -86,9 +86,9 @@ public final class FileDisk implements Disk, Closeable {
   }
 
   /**
-   * Sets whether the event loop that writes the log may execute the log's disk operations itself
-   * while syncs are fast. This saves a thread handoff. Enable it only if the loop has nothing else
-   * to serve while it waits for the disk.
+   * Sets whether the log's disk operations may run directly on the event loop that submits them, as
+   * long as syncs are fast. This saves a thread handoff, but blocks the event loop during the sync.
+   * Enable it only if the event loop has no other urgent work, such as sending heartbeats.
    */
   public void runLogInline(boolean inlineAllowed) {
     queue(Disk.IoQueue.LOG).allowInline(inlineAllowed);
@@ -122,7 +122,10 @@ public final class FileDisk implements Disk, Closeable {
     return found.stream().sorted().toList();
   }
 
-  /** Unlike {@link Files#isRegularFile}, this does not report an inaccessible file as absent. */
+  /**
+   * Returns whether the path is a regular file. Unlike {@link Files#isRegularFile}, this method
+   * throws if the file is inaccessible.
+   */
   private static boolean isFile(Path path) throws IOException {
     try {
       return Files.readAttributes(path, BasicFileAttributes.class).isRegularFile();
@@ -146,7 +149,7 @@ public final class FileDisk implements Disk, Closeable {
       openFiles.add(opened);
       return opened;
     } catch (AccessDeniedException e) {
-      throw e; // an inaccessible directory may also look full
+      throw e; // do not mistake an inaccessible directory for a full disk
     } catch (IOException e) {
       throw DiskFullCheck.classify(e, path, parent(file), 1);
     }

@@ -21,7 +21,8 @@ sealed interface FileNames extends Closeable permits PosixFileNames, WindowsFile
   <T> T lookUp(Lookup<T> lookup) throws IOException;
 
   /**
-   * Acquires what {@link #sync} will need for a directory; called before a file in it is opened.
+   * Acquires any resources that {@link #sync} will need for a directory. Called before a file in
+   * that directory is opened.
    */
   void prepare(Path directory) throws IOException;
 
@@ -31,6 +32,6 @@ sealed interface FileNames extends Closeable permits PosixFileNames, WindowsFile
   /** Deletes a file if it exists. */
   void delete(Path file) throws IOException;
 
-  /** Makes the names in a directory durable. */
+  /** Makes the entries of a directory durable. */
   void sync(Path directory) throws IOException;
 }

@@ -11,11 +11,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that executes one I/O queue in order. Operations that arrive during a sync form the
- * next batch, which provides group commit without a timer.
+ * The thread that executes the operations of one I/O queue in order. Operations that arrive during
+ * a sync form the next batch, so they share one sync (group commit).
  *
- * <p>If inline execution is allowed and syncs are fast, the submitting event loop executes the
- * operations itself after its poll. This saves a thread handoff.
+ * <p>If inline execution is allowed and syncs are fast, the event loop that submitted the
+ * operations executes them itself, right after its current poll. This saves a thread handoff.
  */
 final class IoQueueThread implements Runnable {
 
@@ -26,17 +26,20 @@ final class IoQueueThread implements Runnable {
   private Deque<Operation> queue = new ArrayDeque<>();
   private Deque<Operation> spare = new ArrayDeque<>();
 
-  /** The thread that is executing a batch: the queue's own thread, an event loop, or null. */
+  /**
+   * The thread that is executing a batch, which is the queue's own thread or an event loop's
+   * thread. Null if no batch is running.
+   */
   private @Nullable Thread worker;
 
-  /** Whether a loop will execute the queue after its poll. */
+  /** Whether an event loop will execute the queued operations after its current poll. */
   private boolean inlinePending;
 
   private boolean inlineAllowed;
 
   /**
-   * The average batch duration. Slow batches are never executed inline, because they would delay
-   * the event loop.
+   * The average batch duration. While the average is high, batches are not executed inline, because
+   * they would delay the event loop.
    */
   private final Quickness quickness = new Quickness();
 
@@ -47,8 +50,8 @@ final class IoQueueThread implements Runnable {
   }
 
   /**
-   * The queue's thread. After each batch, it polls any event loops that the batch's last completion
-   * woke.
+   * The queue's thread. If the last completion callback of a batch wakes an idle event loop, this
+   * thread may poll that loop inline after the batch.
    */
   private static final class Worker extends Thread implements InlineExecutor {
 
@@ -57,7 +60,8 @@ final class IoQueueThread implements Runnable {
     private final Deque<Runnable> deferred = new ArrayDeque<>();
 
     /**
-     * The remaining operations of the current batch. Tasks can be deferred only when it is empty.
+     * The remaining operations of the current batch. A task can be deferred only when no operations
+     * remain.
      */
     private Deque<Operation> left = NOTHING;
 
@@ -142,7 +146,7 @@ final class IoQueueThread implements Runnable {
     }
   }
 
-  /** Executes the queue on a loop's thread. */
+  /** Executes the queued operations on an event loop's thread. */
   private void runInline() {
     work(false);
   }

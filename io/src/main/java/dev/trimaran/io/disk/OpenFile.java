@@ -14,14 +14,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open file. Only the thread of its I/O queue writes to it. Readers use a separate channel,
- * because interrupting a thread during a read closes the channel.
+ * An open file. Only the thread of the file's I/O queue performs writes. Readers use a separate
+ * channel, because interrupting a thread during a read closes the channel, which would break the
+ * writes too.
  */
 final class OpenFile implements DiskFile {
 
   /**
-   * The buffer for preallocation. It is small because Linux caches the bytes of one write as a
-   * single unit, and small writes and syncs within a large unit are slow.
+   * The buffer of zeros for preallocation. It is small because Linux can cache the bytes of one
+   * large write as a single large page, which makes later small writes and syncs in that range
+   * slow.
    */
   private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(8 << 10).asReadOnlyBuffer();
 
@@ -123,7 +125,7 @@ final class OpenFile implements DiskFile {
   /** Closes a file that was still open when the disk closed. The queue has already stopped. */
   void closeWithDisk() {
     closed = true;
-    var unused = closeChannels(); // everything that was acknowledged has been synced
+    var unused = closeChannels(); // errors are harmless: acknowledged data is already synced
   }
 
   private void submit(Operation operation) {
@@ -148,7 +150,9 @@ final class OpenFile implements DiskFile {
 
   // Only the thread of the queue calls the following methods.
 
-  /** Returns the error with which to reject further operations, or null if none has failed. */
+  /**
+   * Returns the error with which to reject further operations, or null if no operation has failed.
+   */
   @Nullable IOException earlierFailure() {
     return switch (failure) {
       case null -> null;

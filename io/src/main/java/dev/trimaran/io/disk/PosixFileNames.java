@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 
-/** File names on Linux and macOS, where each operation is one system call. */
+/** File name operations on Linux and macOS, where each operation is one system call. */
 final class PosixFileNames implements FileNames {
 
   private final Map<Path, FileChannel> directories = new HashMap<>();
@@ -45,7 +45,7 @@ final class PosixFileNames implements FileNames {
 
   private synchronized FileChannel channel(Path directory) throws IOException {
     FileChannel channel = directories.get(directory);
-    if (channel == null || !channel.isOpen()) { // an interrupt closes it
+    if (channel == null || !channel.isOpen()) { // an interrupt closes the channel
       channel = FileChannel.open(directory, StandardOpenOption.READ);
       directories.put(directory, channel);
     }

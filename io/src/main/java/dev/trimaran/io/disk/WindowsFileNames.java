@@ -24,13 +24,12 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>A directory cannot be opened, so it cannot be synced. NTFS journals name changes in order,
- *       so this class syncs a renamed file under its new name instead, as PostgreSQL does.
- *   <li>A deleted file may keep its name until its last channel is closed. The file is therefore
- *       first moved to a trash directory, which Windows allows even while a {@code FileChannel} has
- *       it open.
- *   <li>An open file cannot be replaced. It is moved to the trash under a name that records its
- *       path. If the process crashes before the new file is in place, recovery moves the old file
- *       back.
+ *       so this class syncs the renamed file instead of its directory, as PostgreSQL does.
+ *   <li>A deleted file may keep its name until its last channel is closed. This class therefore
+ *       first moves the file to a trash directory, which Windows allows even for an open file.
+ *   <li>An open file cannot be replaced. This class first moves the old file to the trash, under a
+ *       name that encodes its original path. If the process crashes before the new file is in
+ *       place, recovery moves the old file back.
  *   <li>A virus scanner may briefly hold a file open, which blocks renames. Renames are therefore
  *       retried.
  * </ul>
@@ -39,12 +38,18 @@ final class WindowsFileNames implements FileNames {
 
   static final String TRASH = ".trash";
 
-  /** The prefix of a file in the trash whose replacement may not be in place yet. */
+  /**
+   * The name prefix for a replaced file in the trash. Such a file is restored at startup if its
+   * replacement is missing.
+   */
   static final String REPLACED = "replaced-";
 
   private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
 
-  /** The pause between attempts doubles from 1 ms, so all pauses together take about 2 s. */
+  /**
+   * The maximum number of retries of a rename. The pause starts at 1 ms and doubles each time, for
+   * a total of about 2 s.
+   */
   private static final int MAX_RETRIES = 11;
 
   private final Path root;

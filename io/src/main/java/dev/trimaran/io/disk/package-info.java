@@ -1,6 +1,7 @@
 /**
- * The disk port on real files. Each I/O queue has one thread, which merges adjacent writes and
- * performs group commit without a timer.
+ * The implementation of the {@code Disk} interface on real files. Each I/O queue has one thread,
+ * which merges adjacent writes. Writes that arrive during a sync share the next sync (group
+ * commit).
  */
 @NullMarked
 package dev.trimaran.io.disk;

@@ -7,8 +7,8 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread factory for a Netty event loop group. After one of these threads has passed requests
- * to a node, it may poll the node's event loop inline.
+ * The thread factory for a Netty event loop group. When one of these threads passes requests to a
+ * node, it may also run the node's event loop itself, which saves a thread handoff.
  */
 public final class EventLoopThreads extends DefaultThreadFactory {
 

@@ -3,8 +3,9 @@ package dev.trimaran.io.loop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of an event loop. A poll can defer one task, which runs after the poll and before the
- * thread parks. This lets the thread perform work that it would otherwise wait for.
+ * The thread of an event loop. During a poll, the loop's code can defer one task, which runs after
+ * the poll and before the thread parks. The thread can thus perform an operation such as a disk
+ * write itself, instead of waiting for another thread to do so.
  */
 public final class LoopThread extends Thread {
 
@@ -28,7 +29,10 @@ public final class LoopThread extends Thread {
     return caller instanceof InlineExecutor other && other.defer(task);
   }
 
-  /** Called after each poll. An {@link InlineExecutor} runs its deferred tasks itself. */
+  /**
+   * Runs the deferred task, if any. Called after each poll. Does nothing on an {@link
+   * InlineExecutor}, which runs its own deferred tasks.
+   */
   static void runDeferred() {
     if (Thread.currentThread() instanceof LoopThread loop && loop.deferred != null) {
       Runnable task = loop.deferred;

@@ -8,11 +8,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * An event loop and its thread. While the thread is parked, an {@link InlineExecutor} that wakes
- * the loop may poll it instead:
+ * An event loop and its thread. If an {@link InlineExecutor} wakes the loop while the loop's thread
+ * is parked, the executor may run the poll instead of that thread. The loop has three states:
  *
  * <pre>
- *   POLLING --nothing to do--> PARKED --wake--> WOKEN --by the thread or inline--> POLLING
+ *   POLLING --no more work--> PARKED --wake()--> WOKEN --either thread polls--> POLLING
  * </pre>
  */
 final class ThreadLoop implements Loops.Loop, Runnable {
@@ -87,8 +87,8 @@ final class ThreadLoop implements Loops.Loop, Runnable {
   }
 
   /**
-   * Polls on the thread of an {@link InlineExecutor}. The loop's own thread may be running too, if
-   * a scheduled poll became due.
+   * Polls on the thread of an {@link InlineExecutor}. The loop's own thread may be polling at the
+   * same time, if a scheduled poll became due.
    */
   private void pollInline() {
     if (!polling.tryLock()) {
@@ -101,9 +101,9 @@ final class ThreadLoop implements Loops.Loop, Runnable {
     }
     long before = due;
     if (!pollAndUnlock()) {
-      wakeThread(); // the loop's own thread does the work that arrived meanwhile
+      wakeThread(); // more work arrived; leave it to the loop's own thread
     } else if (isBefore(due, before)) {
-      LockSupport.unpark(thread); // so that it parks for a shorter time
+      LockSupport.unpark(thread); // the next poll is due earlier than the thread expects
     }
   }
 
@@ -161,8 +161,8 @@ final class ThreadLoop implements Loops.Loop, Runnable {
         }
         LockSupport.parkNanos(this, left);
       }
-      // Clear the interrupt: it does not wake a loop, and while it is pending every park returns
-      // immediately.
+      // Clear the interrupt flag. An interrupt is not a reason to poll, and parking is impossible
+      // while the flag is set.
       if (Thread.interrupted() && !running) {
         return;
       }

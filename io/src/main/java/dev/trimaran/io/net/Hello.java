@@ -7,11 +7,14 @@ import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 
 /**
- * The handshake message, which is the first frame in each direction. The format is big-endian:
- * magic u32, version u16, cluster u64, sender u64, recipient u64, and the rejection reason in
- * UTF-8. After the handshake, the same message serves as a keepalive.
+ * The handshake message, which is the first frame in each direction. After the handshake, the same
+ * message serves as a keepalive.
  *
- * @param refusal the reason why the sender rejects the connection, or empty if it accepts
+ * <p>The format is big-endian: magic u32, version u16, cluster ID u64, sender ID u64, recipient ID
+ * u64, and the rejection reason in UTF-8.
+ *
+ * @param refusal the reason why the sender rejects the connection, or empty if the sender accepts
+ *     it
  */
 record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal) {
 
@@ -58,7 +61,8 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
   }
 
   /**
-   * Returns the reason why {@code self} rejects this handshake, or an empty string if it accepts.
+   * Returns the reason why the node {@code self} rejects this handshake, or an empty string if the
+   * handshake is acceptable.
    */
   String refusalBy(NodeId self, long cluster) {
     if (version != VERSION) {

@@ -6,15 +6,15 @@ import java.time.Duration;
 /**
  * Size limits and timeouts for the network between nodes.
  *
- * @param maxFrameBytes the maximum frame size; sending a larger frame fails, and a peer that
- *     announces one is disconnected
+ * @param maxFrameBytes the maximum frame size. Sending a larger frame fails, and a peer that sends
+ *     a larger frame is disconnected.
  * @param maxQueuedBytes the maximum size of one peer's send queue; frames that do not fit are
  *     dropped
  * @param connectTimeout the timeout for connecting and for the handshake
- * @param stallTimeout how long a peer may stay silent, or accept none of the data queued for it,
- *     before the connection is closed and reopened
- * @param firstRetry the delay before the first reconnect attempt, which doubles with each further
- *     attempt
+ * @param stallTimeout the timeout for a stalled connection. The connection is closed and reopened
+ *     if the peer sends nothing or accepts no queued data for this long.
+ * @param firstRetry the delay before the first reconnect attempt; the delay doubles with each
+ *     further attempt
  * @param maxRetry the maximum delay between reconnect attempts
  */
 public record NetworkLimits(

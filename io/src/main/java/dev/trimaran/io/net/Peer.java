@@ -10,9 +10,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the connection to another node. The node with the smaller ID connects and reconnects. The
- * other node accepts connections and keeps only the newest. Except for {@link #outbox}, this class
- * is confined to the event loop.
+ * Manages the connection to another node. Of two nodes, the one with the smaller ID opens the
+ * connection and reopens it after a failure. The node with the larger ID accepts connections and
+ * keeps only the newest. Except for {@link #outbox}, this class may be used only on the network's
+ * event loop.
  */
 final class Peer {
 
@@ -55,7 +56,7 @@ final class Peer {
     dial();
   }
 
-  /** Connects to the peer if this node is the initiator and no attempt is in progress. */
+  /** Connects to the peer if this node has the smaller ID and no attempt is in progress. */
   void dial() {
     InetSocketAddress to = address;
     boolean mine = network.self().compareTo(id) < 0;
@@ -104,7 +105,7 @@ final class Peer {
     silent = 0;
   }
 
-  /** Records that the peer sends keepalives, so that silence counts as a failure. */
+  /** Records that the peer sends keepalives. From now on, a long silence counts as a failure. */
   void sendsKeepalives() {
     sendsKeepalives = true;
   }
@@ -160,9 +161,9 @@ final class Peer {
   }
 
   /**
-   * Closes a stalled connection, or sends a keepalive on a healthy one. During a network partition,
-   * TCP's retransmission delay doubles up to two minutes, so a new connection recovers sooner than
-   * the old one would.
+   * Closes the connection if it has stalled, and otherwise sends a keepalive. Closing speeds up
+   * recovery from a network partition: TCP's retransmission delay grows to as much as two minutes,
+   * so a new connection works again sooner than the old one would.
    */
   private void checkLiveness() {
     Channel channel = outbox.channel();

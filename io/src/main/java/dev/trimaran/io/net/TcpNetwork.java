@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A {@link Network} that uses one TCP connection for each pair of nodes.
  *
- * <p>A frame is dropped if its peer is not connected or the peer's send queue is full. If a
- * connection is refused, is reset, stalls or violates the protocol, it is closed and the receiver
- * is notified that the peer is unreachable.
+ * <p>A frame is dropped if its recipient is not connected or the recipient's send queue is full. A
+ * connection is closed if it is refused, is reset, stalls or violates the protocol. This node's
+ * {@code Receiver} is then notified that the peer is unreachable.
  */
 public final class TcpNetwork implements Network, Closeable {
 
@@ -56,7 +56,7 @@ public final class TcpNetwork implements Network, Closeable {
   private PeerNames names = new PeerNames(InetAddress::getByName);
   private final Map<NodeId, Peer> peers = new ConcurrentHashMap<>();
 
-  /** Every open connection; only the event loop uses this. */
+  /** All open connections. Accessed only on the event loop. */
   private final Set<Channel> connections = new HashSet<>();
 
   private @Nullable Channel server;

@@ -1,6 +1,6 @@
 /**
- * The network port on Netty. Each pair of nodes shares one TCP connection, with checksummed frames
- * and bounded send queues.
+ * The implementation of the {@code Network} interface on Netty. Each pair of nodes shares one TCP
+ * connection, with checksummed frames and bounded send queues.
  */
 @NullMarked
 package dev.trimaran.io.net;

@@ -12,7 +12,7 @@ public abstract class ClockConformance {
   /** Returns the clock under test, which must be the same instance throughout a test. */
   protected abstract Clock clock();
 
-  /** Lets at least {@code duration} pass. */
+  /** Waits, or advances virtual time, for at least {@code duration}. */
   protected abstract void pass(Duration duration);
 
   @Test

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 /** Conformance tests for a {@link Disk}. */
 public abstract class DiskConformance {
 
-  /** Outcomes of operations by label, in the order of their completion. */
+  /**
+   * The labels of the completed operations, in completion order. A label ends with "failed" if its
+   * operation failed.
+   */
   private final List<String> done = new ArrayList<>();
 
   /**

@@ -40,7 +40,8 @@ public abstract class NetworkConformance {
     }
 
     /**
-     * Returns everything received, each item as {@code sender:text} or {@code unreachable peer}.
+     * Returns everything received so far. A frame is listed as {@code sender:text}, and a
+     * notification as {@code unreachable peer}.
      */
     public synchronized List<String> seen() {
       return List.copyOf(seen);

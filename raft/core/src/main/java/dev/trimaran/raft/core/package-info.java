@@ -7,10 +7,11 @@
  *                                    └───────────── completions ◄────────────┘
  * </pre>
  *
- * <p>The core performs no I/O and uses no threads, clocks, locks or loggers. Its only source of
- * randomness is supplied by the caller. It returns the work to be done as effects, and a driver
- * executes them and reports their completion as new inputs. The same inputs always produce the same
- * effects, so any failure found in a simulation can be replayed.
+ * The core performs no I/O and uses no threads, clocks, locks or loggers. Its only source of
+ * randomness is supplied by the caller. The core returns <em>effects</em>, which describe work to
+ * be done, such as a disk write or a message to send. The calling code, known as the
+ * <em>driver</em>, executes the effects and reports their completion as new inputs. The same inputs
+ * always produce the same effects, so any failure found in a simulation can be replayed.
  *
  * <p>To read the code, start with the types in {@code model}, then {@link
  * dev.trimaran.raft.core.engine.RaftCore}, and then the packages {@code election} and {@code

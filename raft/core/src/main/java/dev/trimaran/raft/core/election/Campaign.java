@@ -34,8 +34,9 @@ public final class Campaign {
   }
 
   /**
-   * Starts an election at the leader's request. The pre-vote is skipped, because the other nodes
-   * still hear from the leader and would reject it (dissertation, section 3.10).
+   * Starts an election at the leader's request (dissertation, section 3.10). The pre-vote is
+   * skipped, because the other nodes are still in contact with the leader and would reject a
+   * pre-vote request.
    */
   public static void startTransferElection(CoreState state) {
     if (mayCampaign(state)) {

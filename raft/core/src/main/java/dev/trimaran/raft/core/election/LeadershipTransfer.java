@@ -40,7 +40,10 @@ public final class LeadershipTransfer {
     return votes ? null : Refusal.TRANSFER_FAILED;
   }
 
-  /** Sends TimeoutNow once the target has caught up. Called at the end of each step. */
+  /**
+   * Sends TimeoutNow to the target once the target's log has caught up. Called after each input has
+   * been handled.
+   */
   public static void flush(CoreState state) {
     PendingTransfer transfer = state.transfer();
     Leader leader = state.leading();

@@ -11,7 +11,10 @@ import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.PendingTransfer;
 import dev.trimaran.raft.core.state.Transitions;
 
-/** Counts ticks for the election timeout, check-quorum and the leadership transfer timeout. */
+/**
+ * Counts clock ticks for three timeouts: the election timeout, the leader's periodic check that a
+ * quorum still responds (check-quorum), and the leadership transfer timeout.
+ */
 public final class Timeouts {
 
   private Timeouts() {}
@@ -57,8 +60,8 @@ public final class Timeouts {
   }
 
   /**
-   * Handles a lost connection to a peer. This is only a hint: it can trigger an election sooner,
-   * but safety does not depend on it.
+   * Handles a lost connection to a peer. A lost connection is only a hint that the peer has failed.
+   * The hint can trigger an election sooner, but safety does not depend on it.
    */
   public static void unreachable(CoreState state, NodeId peer) {
     switch (state.role()) {

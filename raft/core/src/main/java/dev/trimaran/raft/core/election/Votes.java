@@ -17,9 +17,10 @@ public final class Votes {
   private Votes() {}
 
   /**
-   * Returns whether to ignore a vote request, including its higher term. If this node is in contact
-   * with a leader, the candidate is the one that is partitioned, and it must not disrupt the group
-   * (dissertation, section 4.2.3).
+   * Returns whether to ignore a vote request entirely, without even adopting its higher term. A
+   * node ignores requests while it is in contact with a leader. The candidate has then probably
+   * been partitioned from that leader, and must not disrupt the group (dissertation, section
+   * 4.2.3).
    */
   public static boolean ignores(CoreState state, Message.VoteRequest request) {
     if (request.transfer() || request.term() <= state.term()) {
@@ -27,15 +28,15 @@ public final class Votes {
     }
     return switch (state.role()) {
       case Follower follower -> follower.hasActiveLeader(state.limits().electionTicks());
-      case Leader _ -> true; // check-quorum deposes a leader that has lost its quorum
+      case Leader _ -> true; // a leader without a quorum steps down by itself
       case PreCandidate _, Candidate _ -> false;
     };
   }
 
   /**
    * Responds to a vote or pre-vote request. A node grants at most one vote per term, and only to a
-   * candidate whose log is at least as up to date as its own. A pre-vote changes no state, so its
-   * response does not wait for the disk.
+   * candidate whose log is at least as up to date as the node's own log. A pre-vote changes no
+   * state, so the response to a pre-vote is sent without waiting for a disk write.
    */
   public static void onRequest(CoreState state, NodeId from, Message.VoteRequest request) {
     if (request.pre()) {

@@ -3,16 +3,18 @@
  * transfer.
  *
  * <pre>
- *   Timeouts              Campaign                     Votes
- *   election timeout ──►  pre-vote for term + 1  ──►   a quorum would vote for this node
- *                         vote in the new term   ──►   a quorum has voted: become leader
+ *   1. Timeouts   the election timeout expires
+ *   2. Campaign   asks the voters whether they would vote for this node (pre-vote)
+ *   3. Votes      counts the responses and continues if a quorum agrees
+ *   4. Campaign   increments the term and requests real votes
+ *   5. Votes      counts the votes; with a quorum, this node becomes leader
  * </pre>
  *
- * <p>A node votes at most once per term and a candidate needs a majority, so a term has at most one
- * leader. A node votes only for a candidate whose log is at least as up to date as its own, so the
- * leader has every committed entry.
+ * A node votes at most once per term and a candidate needs a majority, so a term has at most one
+ * leader. A node votes only for a candidate whose log is at least as up to date as the node's own
+ * log, so the leader has every committed entry.
  *
- * <p>Pre-vote keeps a node that cannot win from raising the term and disrupting the leader.
+ * <p>Pre-vote prevents a node that cannot win from raising the term and disrupting the leader.
  * Check-quorum makes a leader step down when it loses contact with the majority. See {@code
  * docs/internals/consensus.md}.
  */

@@ -50,7 +50,7 @@ final class Dispatch {
       case Message.ReadIndexResponse m -> FollowerReads.onResponse(state, m);
       case Message.RejoinRequest _ -> Rejoin.onRequest(state, from);
       case Message.RejoinResponse _ -> {
-        // Handled by the driver, which holds the node back until the barrier is committed.
+        // The core ignores this message. Admission, in the node module, handles it.
       }
       case Message.AppendResponse _, Message.SnapshotResponse _, Message.TimeoutNow _ -> {
         // The message is from an earlier term, so it is ignored.
@@ -104,8 +104,8 @@ final class Dispatch {
   }
 
   /**
-   * Handles a message from the leader of the current term: follows it and resets the election
-   * timer.
+   * Handles a message from the leader of the current term. This node becomes a follower of that
+   * leader and resets its election timer.
    */
   private static void onLeaderMessage(CoreState state, NodeId from) {
     switch (state.role()) {

@@ -31,9 +31,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The production implementation of {@link Consensus}. A step first applies the input to the state.
- * It then emits all effects that the new state calls for: requests to followers, at most one disk
- * write, and the newly committed entries.
+ * The production implementation of {@link Consensus}. Each call to {@link #step} first applies the
+ * input to the state. It then returns the effects, which are the actions that the caller must
+ * perform: sending requests to followers, at most one disk write, and applying the newly committed
+ * entries.
  */
 public final class RaftCore implements Consensus {
 
@@ -52,7 +53,8 @@ public final class RaftCore implements Consensus {
   }
 
   /**
-   * Creates a core with planted bugs enabled. Tests use this to prove that they detect those bugs.
+   * Creates a core with custom settings, which may enable deliberately planted bugs. Tests enable
+   * these bugs to prove that the test suite detects them.
    */
   public RaftCore(
       NodeId self,

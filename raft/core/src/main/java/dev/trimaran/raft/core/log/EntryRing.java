@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * A ring buffer of consecutive log entries. Appending, indexing and removing at either end take
- * O(1) per entry. A slice copies the entry references but not the data, so other threads can keep
- * reading it after the ring has changed.
+ * O(1) per entry. {@link #slice} returns a new list that shares the immutable entries, so other
+ * threads can keep reading that list after the ring has changed.
  */
 final class EntryRing {
 

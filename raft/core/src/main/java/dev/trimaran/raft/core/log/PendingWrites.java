@@ -4,9 +4,11 @@ import dev.trimaran.base.Checks;
 import java.util.ArrayDeque;
 
 /**
- * Disk writes that are not yet durable, identified by sequence number. When the log is truncated,
- * pending writes no longer count for the removed indexes. A different entry may be written at the
- * same index, and only that later write makes it durable (the ABA problem).
+ * The disk writes that are not yet durable, identified by sequence number.
+ *
+ * <p>When the log is truncated, a pending write must no longer mark the removed indexes as durable.
+ * A different entry may be appended at one of those indexes, and that entry is durable only once
+ * its own write completes (the ABA problem).
  */
 final class PendingWrites {
 
@@ -31,8 +33,8 @@ final class PendingWrites {
   }
 
   /**
-   * Removes all writes up to {@code sequence} and returns the highest index that they made durable,
-   * or 0 if there were none.
+   * Removes all writes up to {@code sequence}. Returns the highest log index that those writes made
+   * durable, or 0 if no write was removed.
    */
   long completed(long sequence) {
     long index = 0;

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * The in-memory log and its indexes. Invariant: {@code firstIndex - 1 <= snapshot <= applied <=
  * committed <= durable <= last}.
  *
- * <p>The field {@code known} is the commit index of the Raft paper. It can be ahead of this node's
- * disk, because a quorum may not include this node. {@code committed} is the part of it that is
- * also durable locally, and only that part is applied.
+ * <p>There are two commit indexes. The field {@code known} is the commit index of the Raft paper.
+ * It can be greater than this node's durable index, because other nodes may form a quorum before
+ * this node's disk write completes. {@link #committed} is the smaller of {@code known} and the
+ * durable index. Entries are applied only up to {@link #committed}.
  */
 public final class RaftLog {
 
@@ -53,7 +54,7 @@ public final class RaftLog {
     if (!continues(stored, first)) {
       Checks.that(
           !isKept(), "a log that is never compacted must contain the entries of its snapshot");
-      stored = List.of(); // a crash interrupted an installation; the snapshot replaces the log
+      stored = List.of(); // the node crashed while installing the snapshot
       first = snapshotIndex + 1;
     }
     entries = new EntryRing(first);
@@ -150,8 +151,9 @@ public final class RaftLog {
 
   /**
    * Returns whether a candidate's log is at least as up to date as this log. The last terms are
-   * compared first, then the last indexes. Every committed entry is on a majority, so a candidate
-   * that passes this check on a majority has all committed entries (Raft paper, section 5.4.1).
+   * compared first, then the last indexes. Every committed entry is stored on a majority of the
+   * nodes. A candidate that passes this check on a majority therefore has all committed entries
+   * (Raft paper, section 5.4.1).
    */
   public boolean isUpToDate(long candidateLastIndex, long candidateLastTerm) {
     long ownTerm = lastTerm();
@@ -161,8 +163,9 @@ public final class RaftLog {
 
   /**
    * Returns the largest index up to {@code index} whose term is at most {@code term}. A follower
-   * sends this as a hint, so that the leader can skip a whole range of conflicting entries. The
-   * search stops at the commit index, because committed entries always match.
+   * that rejects a request sends this index as a hint, so that the leader can skip a whole range of
+   * conflicting entries. The search stops at the commit index, because committed entries always
+   * match the leader's log.
    */
   public long lastPossibleMatch(long index, long term) {
     long candidate = Math.min(index, lastIndex());
@@ -173,8 +176,8 @@ public final class RaftLog {
   }
 
   /**
-   * Returns the last index at which the leader's log may match a follower's log, given the
-   * follower's hint.
+   * Returns the last index at which the leader's log may match a follower's log. The arguments are
+   * the hint from the follower's rejection; see {@link #lastPossibleMatch}.
    */
   public long lastPossibleMatchFor(long hintIndex, long hintTerm) {
     long candidate = Math.min(hintIndex, lastIndex());
@@ -238,8 +241,8 @@ public final class RaftLog {
   }
 
   /**
-   * Returns the entries appended since the last disk write and assigns them to write {@code
-   * sequence}.
+   * Returns the entries appended since the last disk write, and records that they belong to the
+   * write with the given sequence number.
    */
   public List<Entry> issue(long sequence) {
     List<Entry> batch = entries.slice(issued + 1, lastIndex());
@@ -285,8 +288,8 @@ public final class RaftLog {
 
   /**
    * Removes entries from memory after a local snapshot. Entries before {@code retainFrom} are
-   * removed, and so are further entries if the retained ones would exceed {@code retainedBytes}.
-   * Entries after the snapshot are always kept.
+   * removed. If the remaining entries that the snapshot covers exceed {@code retainedBytes}, the
+   * oldest of them are removed too. Entries after the snapshot are always kept.
    */
   public void compact(SnapshotMeta meta, long retainFrom, long retainedBytes) {
     Checks.that(

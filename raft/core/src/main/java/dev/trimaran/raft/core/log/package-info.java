@@ -7,8 +7,8 @@
  *    in a snapshot │ applied  │ ready to apply │ on local disk  │ being written   │
  * </pre>
  *
- * <p>The indexes always satisfy {@code snapshot <= applied <= committed <= durable <= last}.
- * Entries are appended in memory first and become durable later, when the driver reports that the
+ * The indexes always satisfy {@code snapshot <= applied <= committed <= durable <= last}. Entries
+ * are appended in memory first and become durable later, when the core is notified that their disk
  * write has completed. A new leader may overwrite uncommitted entries, but a committed entry never
  * changes. See {@code docs/internals/consensus.md}.
  */

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Encodes a configuration as the data of a log entry. The big-endian format is a version byte
- * followed by the voters, the outgoing voters and the learners. Each set is a 32-bit count followed
- * by 64-bit node IDs.
+ * Encodes a membership configuration as the data of a log entry. The big-endian format is a version
+ * byte followed by three sets: the voters, the outgoing voters (the old voters during joint
+ * consensus) and the learners. Each set is a 32-bit count followed by 64-bit node IDs.
  */
 public final class ConfigurationCodec {
 

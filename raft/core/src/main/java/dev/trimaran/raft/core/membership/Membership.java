@@ -8,8 +8,9 @@ import dev.trimaran.raft.core.quorum.Quorum;
 import java.util.ArrayDeque;
 
 /**
- * The configurations in the log. A node uses the latest one, whether or not it is committed (Raft
- * paper, section 6). If that entry is truncated, the previous configuration takes effect again.
+ * The membership configurations in the log. A node uses the latest configuration, whether or not it
+ * is committed (Raft paper, section 6). If the entry with that configuration is truncated, the
+ * previous configuration takes effect again.
  */
 public final class Membership {
 
@@ -56,8 +57,9 @@ public final class Membership {
   }
 
   /**
-   * Discards the configurations that no truncation can restore, given that the entries up to {@code
-   * index} are committed.
+   * Discards the configurations that can never take effect again. The entries up to {@code index}
+   * are committed and cannot be truncated, so only the latest configuration among them is still
+   * needed.
    */
   public void settledUpTo(long index) {
     while (placed.size() > 1) {

@@ -1,6 +1,6 @@
 /**
- * Tracks the current configuration, which is the latest one in the log, whether or not it is
- * committed (Raft paper, section 6).
+ * Tracks the current membership configuration. This is the latest configuration in the log, whether
+ * or not it is committed (Raft paper, section 6).
  *
  * <pre>
  *   log              ...  12  13  14  15  16  17
@@ -9,9 +9,9 @@
  *                          └ takes effect again if the log is truncated at entry 15
  * </pre>
  *
- * <p>A configuration is a log entry, so all nodes agree on its position. A node must not wait for
- * that entry to be committed, because committing it already requires a majority of the new voters.
- * An uncommitted entry can still be overwritten, so {@link
+ * A configuration is stored in a log entry, so all nodes agree on its position. A node must use the
+ * configuration without waiting for the entry to be committed, because committing the entry already
+ * requires a majority of the new voters. An uncommitted entry can still be overwritten, so {@link
  * dev.trimaran.raft.core.membership.Membership} remembers every configuration that a truncation
  * could restore. Older configurations are discarded with each snapshot.
  *

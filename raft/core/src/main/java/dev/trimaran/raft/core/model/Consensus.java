@@ -3,16 +3,18 @@ package dev.trimaran.raft.core.model;
 import java.util.List;
 
 /**
- * The consensus algorithm of one node: either the production core or your own implementation. It is
- * called from one thread at a time.
+ * The consensus algorithm of one node: either the production core or your own implementation. The
+ * methods are called from one thread at a time.
  *
- * <p>The driver, which is the code that calls {@link #step}, must follow these rules:
+ * <p>The algorithm performs no I/O. Instead, {@link #step} returns effects, which describe the
+ * actions to perform. The driver, which is the code that calls {@link #step}, must follow these
+ * rules:
  *
  * <ul>
  *   <li>It executes effects in the order in which they are returned.
  *   <li>It responds to each {@link Effect.Persist}, in order, with an {@link Input.Persisted} once
- *       the data is durable. The core is responsible for holding back messages that depend on the
- *       write.
+ *       the data is durable. The algorithm itself is responsible for holding back messages that
+ *       depend on the write.
  *   <li>It delivers {@link Effect.Send} on a best-effort basis.
  *   <li>It persists, sends and applies only what an effect requests.
  * </ul>

@@ -4,7 +4,10 @@ import dev.trimaran.base.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An action that the core asks its driver to perform. */
+/**
+ * An action that the consensus core asks its driver to perform. The driver is the code that calls
+ * {@link Consensus#step}.
+ */
 public sealed interface Effect {
 
   /**
@@ -13,8 +16,9 @@ public sealed interface Effect {
    *
    * @param sequence the number of this write, counting from 1
    * @param hardState the term and vote to store, or null if they are unchanged
-   * @param entries consecutive entries, possibly none. If the log already contains the first index,
-   *     the driver first removes that entry and all later ones (Raft paper, section 5.3).
+   * @param entries consecutive entries, possibly none. If the stored log already has an entry at
+   *     the index of the first of these entries, the driver first removes that stored entry and all
+   *     later ones (Raft paper, section 5.3).
    */
   record Persist(long sequence, @Nullable HardState hardState, List<Entry> entries)
       implements Effect {}
@@ -25,7 +29,7 @@ public sealed interface Effect {
   /** Passes consecutive committed entries to the state machine. Each entry is passed only once. */
   record Apply(List<Entry> entries) implements Effect {}
 
-  /** A linearizable read may be served once {@code index} is applied. */
+  /** Reports that a linearizable read may be served once the entry at {@code index} is applied. */
   record ReadReady(long id, long index) implements Effect {}
 
   /** Reports that a read was rejected. */
@@ -72,7 +76,7 @@ public sealed interface Effect {
   record ReadEntries(NodeId to, long from, long last, int maxEntries, int maxBytes)
       implements Effect {}
 
-  /** Entries before {@code firstIndex} may be dropped from the stored log. */
+  /** Allows the driver to delete the entries before {@code firstIndex} from the stored log. */
   record CompactLog(long firstIndex) implements Effect {}
 
   /** Reports a change of role, term or leader. Used for metrics, leases and status reports. */

@@ -4,8 +4,9 @@ import dev.trimaran.base.NodeId;
 import java.util.List;
 
 /**
- * An event for the core to process: a tick, a message, a client request, or the completion of an
- * effect.
+ * An event for the consensus core to process: a clock tick, a message, a client request, or the
+ * completion of an {@link Effect}. Inputs are supplied by the driver, which is the code that calls
+ * {@link Consensus#step}.
  */
 public sealed interface Input {
 
@@ -44,12 +45,13 @@ public sealed interface Input {
   record Applied(long index) implements Input {}
 
   /**
-   * A snapshot of the state machine is durable, so this node no longer needs the entries that it
-   * covers.
+   * A snapshot of the state machine is durable, so this node no longer needs the entries that the
+   * snapshot covers.
    *
-   * @param retainFrom the first index to keep anyway, for followers that are slightly behind
-   * @param retainedBytes the maximum size of the retained commands, because a few large commands
-   *     could fill the heap
+   * @param retainFrom the index of the first entry to keep even though the snapshot covers it.
+   *     These entries let followers that are slightly behind catch up without a snapshot.
+   * @param retainedBytes the maximum total size of the retained entries, which prevents a few large
+   *     commands from filling the heap
    */
   record SnapshotTaken(SnapshotMeta meta, long retainFrom, long retainedBytes) implements Input {}
 
@@ -58,8 +60,8 @@ public sealed interface Input {
       implements Input {}
 
   /**
-   * The snapshot has been deleted or cannot be read. The core restarts the transfer with the latest
-   * snapshot.
+   * The snapshot requested by {@link Effect.ReadSnapshotChunk} has been deleted or cannot be read.
+   * The core restarts the transfer with the latest snapshot.
    */
   record SnapshotChunkFailed(NodeId to, long snapshotIndex) implements Input {}
 
@@ -81,7 +83,10 @@ public sealed interface Input {
    */
   record EntriesRead(NodeId to, long from, long prevTerm, List<Entry> entries) implements Input {}
 
-  /** The requested entries are corrupt or the disk failed. The core retries later. */
+  /**
+   * The entries requested by {@link Effect.ReadEntries} are corrupt, or the disk failed. The core
+   * retries later.
+   */
   record EntriesUnreadable(NodeId to, long from) implements Input {}
 
   /**

@@ -13,12 +13,12 @@ public sealed interface Message {
   /**
    * The RequestVote RPC (Raft paper, figure 2).
    *
-   * @param term the term in which the candidate wants to be elected; for a pre-vote, its current
-   *     term plus one
-   * @param pre whether this is a pre-vote, which asks whether the candidate could win without
-   *     changing anyone's term (dissertation, section 9.6)
-   * @param transfer whether the leader requested this election, in which case voters respond even
-   *     though they are in contact with a leader
+   * @param term the term in which the candidate wants to be elected; for a pre-vote, the
+   *     candidate's current term plus one
+   * @param pre whether this is a pre-vote. A pre-vote only asks whether the candidate could win,
+   *     and changes no node's term (dissertation, section 9.6).
+   * @param transfer whether the leader requested this election in order to transfer leadership. If
+   *     so, voters respond even though they are in contact with a leader.
    */
   record VoteRequest(long term, boolean pre, boolean transfer, long lastIndex, long lastTerm)
       implements Message {}
@@ -31,11 +31,12 @@ public sealed interface Message {
   record VoteResponse(long term, boolean pre, boolean granted) implements Message {}
 
   /**
-   * The AppendEntries RPC (Raft paper, figure 2). A request without entries is a heartbeat or a
-   * probe.
+   * The AppendEntries RPC (Raft paper, figure 2). A request without entries is a heartbeat, or a
+   * probe that checks whether the logs match at {@code prevIndex}.
    *
-   * @param readContext the number of the leader's latest read round, which the follower echoes.
-   *     Echoes from a quorum confirm that the sender is still the leader (dissertation, section
+   * @param readContext a number that the leader increments whenever it needs to confirm its
+   *     leadership for a batch of reads. The follower copies the number into its response.
+   *     Responses from a quorum prove that the sender is still the leader (dissertation, section
    *     6.4).
    */
   record AppendRequest(
@@ -74,9 +75,9 @@ public sealed interface Message {
   /**
    * The response to a {@link SnapshotChunk}.
    *
-   * @param snapshotIndex the last log index of the snapshot, which identifies it
-   * @param nextOffset the offset of the chunk that the follower expects next, which is 0 after it
-   *     has restarted
+   * @param snapshotIndex the last log index of the snapshot, which identifies the snapshot
+   * @param nextOffset the offset of the chunk that the follower expects next; 0 if the follower has
+   *     restarted
    * @param installed whether the whole snapshot is durable and installed
    */
   record SnapshotResponse(long term, long snapshotIndex, long nextOffset, boolean installed)
@@ -106,16 +107,16 @@ public sealed interface Message {
   record ReadIndexResponse(long term, long context, long index) implements Message {}
 
   /**
-   * Sent by a voter that has lost its log and vote. It asks the leader which entry it must store
-   * before it counts toward a quorum again.
+   * Sent to the leader by a voter that has lost its log and its vote. The voter asks which log
+   * entry it must store before it can count toward a quorum again.
    */
   record RejoinRequest(long term) implements Message {}
 
   /**
    * The response to a {@link RejoinRequest}.
    *
-   * @param barrier the index of an entry that the leader appended in {@code term} after it learned
-   *     of the data loss
+   * @param barrier the log index that the voter must reach before it may vote again. The leader
+   *     appended the entry at this index in {@code term}, after learning of the data loss.
    */
   record RejoinResponse(long term, long barrier) implements Message {}
 }

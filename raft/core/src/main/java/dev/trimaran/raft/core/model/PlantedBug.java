@@ -1,8 +1,9 @@
 package dev.trimaran.raft.core.model;
 
 /**
- * Known bugs from Raft implementations. Tests enable them to prove that the test suites detect
- * them. They can be enabled only through constructors, never through configuration.
+ * Known Raft implementation bugs that can be switched on deliberately. Tests enable a bug to prove
+ * that the test suite detects it. Bugs can be enabled only through constructors, never through
+ * configuration.
  */
 public enum PlantedBug {
   /** A message is sent before the term, vote or entries that it depends on are durable. */
@@ -19,7 +20,10 @@ public enum PlantedBug {
   READ_WITHOUT_QUORUM,
   /** ReadIndex is answered before an entry of the leader's own term is committed. */
   READ_BEFORE_OWN_TERM_COMMIT,
-  /** Reads are answered under a lease measured by local ticks, without a round of heartbeats. */
+  /**
+   * The leader serves reads without confirming its leadership, relying on a lease that is measured
+   * by its own clock.
+   */
   LEASE_READ_BY_LOCAL_TICKS,
   /** A snapshot is installed without resetting the log (implemented in the node). */
   SNAPSHOT_WITHOUT_LOG_RESET,

@@ -3,7 +3,7 @@ package dev.trimaran.raft.core.model;
 /**
  * A command to be appended to the log.
  *
- * @param id an ID chosen by the proposing node, unique among its pending proposals, that identifies
- *     the proposal in a rejection
+ * @param id identifies the proposal in a rejection. The proposing node chooses the ID, which must
+ *     be unique among that node's pending proposals.
  */
 public record Proposal(long id, byte[] data) {}

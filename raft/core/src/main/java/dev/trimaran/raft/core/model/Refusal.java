@@ -2,7 +2,9 @@ package dev.trimaran.raft.core.model;
 
 /** The reason why a request was rejected. A rejected request was not appended to the log. */
 public enum Refusal {
-  /** This node knows no leader, or the node that received the request is not the leader. */
+  /**
+   * This node does not know of a leader, or the node that received the request is not the leader.
+   */
   NO_LEADER,
   /** The leader has reached its limit of uncommitted data. */
   OVERLOADED,

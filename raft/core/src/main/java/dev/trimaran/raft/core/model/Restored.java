@@ -6,9 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state recovered from storage at startup.
  *
- * @param snapshot the latest durable snapshot, already loaded into the state machine, or null
- * @param entries consecutive stored entries that start no later than the snapshot's index + 1; with
- *     {@link Retention#KEEP}, only the entries after the snapshot
+ * @param snapshot the latest durable snapshot, or null if there is none. The snapshot has already
+ *     been loaded into the state machine.
+ * @param entries the consecutive stored entries, without a gap between the snapshot and the first
+ *     entry. With {@link Retention#KEEP}, the earlier entries that the snapshot covers are omitted.
  * @param retention whether storage still holds the entries that precede {@code entries}
  */
 public record Restored(

@@ -5,7 +5,7 @@ import java.util.Set;
 /**
  * The immutable settings of a consensus core.
  *
- * @param bugs the planted bugs that a test has enabled; empty in production
+ * @param bugs the deliberate bugs that a test has enabled; empty in production
  */
 public record Settings(RaftLimits limits, Set<PlantedBug> bugs) {
 

@@ -3,8 +3,8 @@ package dev.trimaran.raft.core.progress;
 import java.util.Arrays;
 
 /**
- * The unacknowledged requests to one follower, stored as a ring of last indexes and sizes. Both the
- * number of requests and their total size are bounded.
+ * The unacknowledged AppendEntries requests to one follower. A ring buffer stores the last entry
+ * index and the size of each request. Both the number of requests and their total size are bounded.
  */
 final class Inflight {
 

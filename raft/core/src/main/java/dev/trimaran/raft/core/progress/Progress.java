@@ -8,6 +8,10 @@ import dev.trimaran.raft.core.model.RaftLimits;
 /**
  * The leader's replication state for one follower: {@code nextIndex} and {@code matchIndex} from
  * figure 2 of the Raft paper, and the requests in flight. Invariant: {@code 0 <= match < next}.
+ *
+ * <p>The leader starts by probing: it sends one request at a time until it finds the index at which
+ * the two logs match. It then pipelines requests, which means that it sends more without waiting
+ * for responses. See {@link ProgressState}.
  */
 public final class Progress {
 
@@ -25,7 +29,10 @@ public final class Progress {
   private long snapshotOffset;
   private int snapshotTicks;
 
-  /** The first index of the disk read in progress for this follower, or 0. */
+  /**
+   * The first index of the entries that are being read from disk for this follower, or 0 if no read
+   * is in progress.
+   */
   private long fetching;
 
   /** Index of the last entry that was read from the disk and sent. */
@@ -126,8 +133,8 @@ public final class Progress {
   /**
    * Returns whether to read more entries from disk for this follower. Only one read runs at a time,
    * and only while at most one request is unacknowledged. A lagging follower therefore receives
-   * entries as fast as it can store them, while other messages to it wait behind at most two
-   * batches.
+   * entries as fast as it can store them. At the same time, at most two batches of entries are
+   * queued ahead of any other message to that follower.
    */
   public boolean mayFetch() {
     return fetching == 0 && isReady() && inflight.count() <= 1;
@@ -157,8 +164,8 @@ public final class Progress {
   }
 
   /**
-   * Returns the term at {@code index} if that is the last entry read from disk, otherwise {@link
-   * RaftLog#UNKNOWN_TERM}.
+   * Returns the term of the entry at {@code index} if it is the last entry that was read from disk.
+   * Otherwise returns {@link RaftLog#UNKNOWN_TERM}.
    */
   public long fetchedTerm(long index) {
     return index == fetchedIndex ? fetchedTerm : RaftLog.UNKNOWN_TERM;
@@ -186,8 +193,8 @@ public final class Progress {
 
   /**
    * Detects lost requests before each heartbeat. An unanswered probe is repeated without entries,
-   * because the follower may be down for a long time. A pipeline that has not advanced since the
-   * last heartbeat is marked as stalled.
+   * so that no bandwidth is wasted on a follower that is down. The pipeline is marked as stalled if
+   * requests are in flight but the match index has not advanced since the last heartbeat.
    */
   public void heartbeatTick() {
     emptyProbe = probeSent;
@@ -197,8 +204,8 @@ public final class Progress {
   }
 
   /**
-   * Returns whether the pipeline is stalled, so that the next heartbeat should check for lost
-   * requests.
+   * Returns whether the pipeline is stalled. If so, the next heartbeat should check whether
+   * requests were lost.
    */
   public boolean isStalled() {
     return state == ProgressState.REPLICATE && stalled;

@@ -1,5 +1,6 @@
 /**
- * The leader's record of each follower: how far its log matches, and which requests are in flight.
+ * The leader's replication state for each follower: up to which index the follower's log matches
+ * the leader's, and which requests are in flight.
  */
 @NullMarked
 package dev.trimaran.raft.core.progress;

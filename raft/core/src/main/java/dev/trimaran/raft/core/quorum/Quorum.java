@@ -28,7 +28,7 @@ public final class Quorum {
     return new Quorum(configuration);
   }
 
-  /** Returns whether this node alone forms a quorum. */
+  /** Returns whether the given node forms a quorum on its own. */
   public boolean isOnly(NodeId node) {
     return incoming.length == 1
         && incoming[0].equals(node)

@@ -14,8 +14,9 @@ import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.Transitions;
 
 /**
- * Handles reads on the node that received them from the client. A follower asks the leader for the
- * read index.
+ * Handles linearizable reads on the node that received them from the client. A follower asks the
+ * leader for the read index, which is the log index that must be applied before the read may be
+ * served.
  */
 public final class FollowerReads {
 
@@ -37,8 +38,8 @@ public final class FollowerReads {
   }
 
   /**
-   * Requests a read index for the next batch of reads, under a new context ID. Called at the end of
-   * each step.
+   * Requests a read index for the next batch of reads. The request carries a new context ID, which
+   * the leader copies into its response. Called after each input has been handled.
    */
   public static void flush(CoreState state) {
     if (!(state.role() instanceof Follower follower) || !follower.reads().canForward()) {

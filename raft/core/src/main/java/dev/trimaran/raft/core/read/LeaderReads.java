@@ -10,7 +10,12 @@ import dev.trimaran.raft.core.role.ReadRounds.Read;
 import dev.trimaran.raft.core.state.CoreState;
 import java.util.List;
 
-/** The leader's side of the ReadIndex protocol (dissertation, section 6.4). */
+/**
+ * The leader's side of the ReadIndex protocol (dissertation, section 6.4). The leader records its
+ * commit index as the read index and sends a numbered round of heartbeats. Each follower echoes the
+ * round number in its response. Echoes from a quorum prove that this node is still the leader, so
+ * the reads may be served once the read index is applied.
+ */
 public final class LeaderReads {
 
   private LeaderReads() {}
@@ -27,8 +32,8 @@ public final class LeaderReads {
   }
 
   /**
-   * Starts a heartbeat round for the waiting reads, unless a round is in progress. Called at the
-   * end of each step.
+   * Starts a heartbeat round for the waiting reads, unless a round is in progress. Called after
+   * each input has been handled.
    */
   public static void flush(CoreState state) {
     Leader leader = state.leading();
@@ -60,8 +65,8 @@ public final class LeaderReads {
   }
 
   /**
-   * Records a follower's echo of a round, and completes the round's reads once a quorum has echoed
-   * it.
+   * Records that a follower has echoed a round number. Once a quorum has echoed the current round,
+   * completes the reads of that round.
    */
   public static void echoed(CoreState state, NodeId from, long context) {
     Leader leader = state.leading();

@@ -43,8 +43,9 @@ public final class AppendHandler {
   }
 
   /**
-   * Responds while a snapshot is being installed. The log accepts no entries, but its committed
-   * prefix still matches the leader's log.
+   * Responds to a request that arrives while a snapshot is being installed. No entries can be
+   * appended during the installation. The follower acknowledges only its committed entries, which
+   * always match the leader's log.
    */
   private static void duringInstall(CoreState state, NodeId from, Message.AppendRequest request) {
     long committed = state.log().committed();

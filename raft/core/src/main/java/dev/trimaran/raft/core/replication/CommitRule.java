@@ -7,9 +7,9 @@ import dev.trimaran.raft.core.state.CoreState;
 
 /**
  * The commit rule (Raft paper, sections 5.3 and 5.4.2). A leader commits an entry of its own term
- * once a quorum has stored it, which also commits all earlier entries. It never counts replicas for
- * an entry of an earlier term, because such an entry can still be overwritten even when it is on a
- * majority (figure 8).
+ * once a quorum has stored that entry. Doing so also commits all earlier entries. The leader never
+ * commits an entry of an earlier term by counting replicas, because such an entry can still be
+ * overwritten even after a majority has stored it (figure 8).
  */
 public final class CommitRule {
 
@@ -28,8 +28,8 @@ public final class CommitRule {
   }
 
   /**
-   * Stops counting entries against the limit on uncommitted bytes once they are committed and
-   * locally durable.
+   * Subtracts the entries that are now committed and locally durable from the leader's count of
+   * uncommitted bytes.
    */
   private static void settle(RaftLog log, Leader leader) {
     for (long i = leader.settled() + 1; i <= log.committed(); i++) {

@@ -54,8 +54,8 @@ public final class ProposalHandler {
     for (Proposal proposal : proposals) {
       int bytes = proposal.data().length;
       long total = leader.uncommittedBytes() + bytes;
-      // With nothing uncommitted, accept a proposal of any size. Otherwise a proposal that is
-      // larger than the limit could never succeed.
+      // If no data is uncommitted, accept a proposal of any size. Without this exception, a
+      // proposal that is larger than the limit could never succeed.
       if (total > state.limits().maxUncommittedBytes() && leader.uncommittedBytes() > 0) {
         break;
       }

@@ -72,7 +72,7 @@ public final class Replication {
     }
     boolean advanced = progress.acknowledged(response.matchIndex());
     if (progress.state() == ProgressState.SNAPSHOT && canContinue(log, progress.match() + 1)) {
-      progress.becomeProbe(progress.match() + 1); // it caught up without the snapshot
+      progress.becomeProbe(progress.match() + 1); // the snapshot is no longer needed
     }
     if (advanced) {
       CommitRule.advance(state);
@@ -80,7 +80,8 @@ public final class Replication {
   }
 
   /**
-   * Sends each follower the heartbeats and entries that are due. Called at the end of each step.
+   * Sends each follower the heartbeats and entries that are due. Called after each input has been
+   * handled.
    */
   public static void flush(CoreState state) {
     Leader leader = state.leading();
@@ -100,10 +101,10 @@ public final class Replication {
   }
 
   /**
-   * Sends a heartbeat, which asserts leadership and carries the number of the latest read round.
-   * Its {@code prevIndex} is normally the match index, which the follower always accepts. If the
-   * pipeline is stalled, it is the last index sent instead, so that a rejection reveals a lost
-   * request.
+   * Sends a heartbeat, which asserts leadership and lets the leader confirm pending reads. The
+   * heartbeat's {@code prevIndex} is normally the match index, which the follower always accepts.
+   * If the follower has stopped acknowledging the requests in flight, {@code prevIndex} is the last
+   * index sent instead. The follower then rejects the heartbeat if one of those requests was lost.
    */
   private static void heartbeat(CoreState state, Leader leader, NodeId to, Progress progress) {
     RaftLog log = state.log();
@@ -127,7 +128,7 @@ public final class Replication {
     progress.commitSent(Math.min(commit, prev));
   }
 
-  /** Entries for one request. */
+  /** The content of one AppendEntries request. */
   private record Range(long prev, long prevTerm, List<Entry> entries, long commit) {}
 
   private static void entries(CoreState state, Leader leader, NodeId to, Progress progress) {

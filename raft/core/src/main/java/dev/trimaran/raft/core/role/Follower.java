@@ -50,8 +50,8 @@ public final class Follower implements RoleState {
   }
 
   /**
-   * Returns whether the node has heard from a leader within the minimum election timeout. While it
-   * has, it ignores vote requests.
+   * Returns whether the node has heard from a leader within the minimum election timeout and is
+   * still connected to that leader. While this is true, the node ignores vote requests.
    */
   public boolean hasActiveLeader(int electionTicks) {
     return leader != null && !suspicious && timer.elapsed() < electionTicks;

@@ -4,8 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A follower's pending reads. One batch at a time is forwarded to the leader, identified by a
- * context ID. Reads that arrive in the meantime form the next batch.
+ * The linearizable reads that are pending on a follower. Before serving a read, the follower must
+ * ask the leader for a read index, which is the log index that the follower must apply first.
+ *
+ * <p>One request to the leader covers a whole batch of reads, and only one request is outstanding
+ * at a time. Reads that arrive while a request is outstanding wait and form the next batch. Each
+ * request carries a context ID, which the leader copies into its response.
  */
 public final class ForwardedReads {
 
@@ -22,7 +26,10 @@ public final class ForwardedReads {
     return forwarded.isEmpty() && !waiting.isEmpty();
   }
 
-  /** Marks the waiting reads as forwarded under a new context ID. */
+  /**
+   * Turns the waiting reads into the forwarded batch. {@code newContext} is the context ID of the
+   * request that is sent for this batch.
+   */
   public void forward(long newContext) {
     forwarded = waiting;
     waiting = new ArrayList<>();
@@ -30,6 +37,7 @@ public final class ForwardedReads {
     ticks = 0;
   }
 
+  /** Returns whether a response with this context ID belongs to the currently forwarded batch. */
   public boolean isForwarded(long answeredContext) {
     return !forwarded.isEmpty() && context == answeredContext;
   }
@@ -49,7 +57,10 @@ public final class ForwardedReads {
     return all;
   }
 
-  /** Counts one tick and returns whether the forwarded batch has timed out. */
+  /**
+   * Counts one clock tick. Returns true if the forwarded batch has waited at least {@code timeout}
+   * ticks for the leader's response.
+   */
   public boolean tick(int timeout) {
     if (forwarded.isEmpty()) {
       return false;

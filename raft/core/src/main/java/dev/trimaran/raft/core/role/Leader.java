@@ -13,8 +13,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a leader: the progress of its followers, its pending reads, and its heartbeat and
- * check-quorum timers.
+ * The state of a leader: the progress of its followers, its pending reads, and its timers for
+ * sending heartbeats and for checking that a quorum still responds (check-quorum).
+ *
+ * <p>The leader also tracks rejoining voters, which are voters that have lost their log. Each
+ * rejoining voter has a barrier: a log entry that the other voters must commit before the rejoining
+ * voter counts toward a quorum again.
  */
 public final class Leader implements RoleState {
 
@@ -52,8 +56,8 @@ public final class Leader implements RoleState {
   }
 
   /**
-   * Adopts a configuration. New members are probed starting at {@code next}, and removed members
-   * are dropped.
+   * Adopts a membership configuration. Replication to each new member starts at index {@code next}.
+   * Members that are no longer in the configuration are dropped.
    */
   public void configure(Configuration configuration, long next, RaftLimits limits) {
     followers.keySet().retainAll(configuration.members());
@@ -84,8 +88,8 @@ public final class Leader implements RoleState {
   }
 
   /**
-   * Returns the match index with which {@code node} counts toward a commit. For the leader itself,
-   * this is {@code durable}.
+   * Returns the highest index that {@code node} is known to have stored, for the purpose of
+   * committing entries. Returns {@code durable} for the leader itself, and 0 for a rejoining voter.
    */
   public long match(NodeId node, long durable) {
     if (node.equals(self)) {
@@ -109,8 +113,8 @@ public final class Leader implements RoleState {
   }
 
   /**
-   * Resets the progress of a voter that has lost its log, and excludes it from quorums until the
-   * barrier is committed.
+   * Resets the progress of a voter that has lost its log, and excludes that voter from quorums
+   * until the entry at index {@code barrier} is committed.
    */
   public void startRejoin(NodeId node, long barrier, RaftLimits limits) {
     barriers.put(node, barrier);
@@ -179,7 +183,10 @@ public final class Leader implements RoleState {
     uncommittedBytes -= bytes;
   }
 
-  /** Returns the size of this term's entries after {@link #settled}, which is never negative. */
+  /**
+   * Returns the total size of this term's entries after index {@link #settled}. The result is never
+   * negative.
+   */
   public long uncommittedBytes() {
     return uncommittedBytes;
   }

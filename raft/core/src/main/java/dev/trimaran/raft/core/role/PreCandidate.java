@@ -9,8 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a node during a pre-vote. It asks whether it could win before it increments its
- * term, because a higher term would depose a healthy leader (dissertation, section 9.6).
+ * The state of a node during a pre-vote (dissertation, section 9.6). Before incrementing its term,
+ * the node asks the voters whether it could win an election. This check prevents a node that cannot
+ * win from deposing a healthy leader with a higher term.
  */
 public final class PreCandidate implements RoleState {
 

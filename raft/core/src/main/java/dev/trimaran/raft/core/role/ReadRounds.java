@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A leader's pending reads. A round of heartbeats confirms leadership for all reads that arrived
- * before the round started. Only one round runs at a time, and reads that arrive during a round
- * wait for the next.
+ * The linearizable reads that are pending on a leader. Before serving a read, the leader must
+ * confirm that it is still the leader. It does so by sending a numbered round of heartbeats, and
+ * each follower echoes the round number in its response.
+ *
+ * <p>One round covers all reads that arrived before the round started. Only one round runs at a
+ * time, and reads that arrive during a round wait for the next round.
  */
 public final class ReadRounds {
 
@@ -17,8 +20,8 @@ public final class ReadRounds {
    * A pending read.
    *
    * @param origin the node that received the read from its client
-   * @param id the read's ID if {@code origin} is this node, otherwise the context ID of the
-   *     follower's batch
+   * @param id the read's ID if {@code origin} is this node; otherwise the ID of the follower's
+   *     request, which covers a batch of reads
    */
   public record Read(NodeId origin, long id) {}
 
@@ -36,7 +39,10 @@ public final class ReadRounds {
     return inRound.isEmpty() && !waiting.isEmpty();
   }
 
-  /** Starts a round for all waiting reads, which will complete with {@code readIndex}. */
+  /**
+   * Starts a round for all waiting reads. {@code readIndex} is the log index that must be applied
+   * before these reads are served.
+   */
   public void start(long readIndex) {
     inRound = waiting;
     waiting = new ArrayList<>();
@@ -54,7 +60,10 @@ public final class ReadRounds {
     return index;
   }
 
-  /** Records an echo and returns whether it is the sender's first for the round in progress. */
+  /**
+   * Records that a follower has echoed a round number. Returns true if the number belongs to the
+   * round in progress and this follower had not echoed it before.
+   */
   public boolean echo(NodeId from, long echoed) {
     return !inRound.isEmpty() && echoed == context && echoes.add(from);
   }

@@ -1,18 +1,18 @@
 /**
- * The four roles. Each class holds the state that exists only while a node has that role.
+ * The four Raft roles. Each class holds the state that exists only while a node has that role.
  *
  * <pre>
  *                 timeout                 wins the pre-vote            wins the vote
  *   Follower ───────────────► PreCandidate ─────────────► Candidate ──────────────► Leader
  *      ▲                           │                          │                        │
  *      └───────────────────────────┴──────────────────────────┴────────────────────────┘
- *              a higher term, another leader, a lost election, no response from a quorum
+ *         sees a higher term or another leader, loses the vote, or loses its quorum
  * </pre>
  *
- * <p>A role change creates a new object, so no state from the old role can leak into the new one.
- * Vote counts, follower progress and pending reads are discarded with the old object. {@link
- * dev.trimaran.raft.core.state.Transitions} first rejects the pending reads so that their clients
- * can retry.
+ * A role change creates a new object, so no state from the old role can leak into the new one. Vote
+ * counts, follower progress and pending reads are discarded with the old object. Before that
+ * happens, {@link dev.trimaran.raft.core.state.Transitions} rejects the pending reads so that their
+ * clients can retry.
  *
  * <p>The term, the vote and the log survive role changes and are kept in {@link
  * dev.trimaran.raft.core.state.CoreState}. See {@code docs/internals/consensus.md}.

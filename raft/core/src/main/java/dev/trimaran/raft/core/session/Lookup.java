@@ -9,7 +9,10 @@ public sealed interface Lookup<R> {
   /** The command is a duplicate, and its first application produced {@code result}. */
   record Previous<R>(R result) implements Lookup<R> {}
 
-  /** The proposer no longer waits for the command. The caller neither applies it nor responds. */
+  /**
+   * The proposer is no longer waiting for the result. The caller neither applies the command nor
+   * responds.
+   */
   record Stale<R>() implements Lookup<R> {}
 
   /**

@@ -4,9 +4,12 @@ import dev.trimaran.base.Checks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one session, from its low-water mark upward. They are stored in a ring that is
- * indexed by sequence number and grows up to the session's window. An empty slot means that the
- * command has not been applied yet.
+ * The stored command results of one client session. The session keeps results from its low-water
+ * mark upward; the low-water mark is the lowest sequence number for which the client is still
+ * waiting.
+ *
+ * <p>Results are stored in a ring buffer that is indexed by sequence number and grows as needed. An
+ * empty slot means that the command has not been applied yet.
  */
 final class Session<R> {
 
@@ -55,7 +58,7 @@ final class Session<R> {
     }
   }
 
-  @SuppressWarnings("unchecked") // only record() stores
+  @SuppressWarnings("unchecked") // only record() writes to the array
   @Nullable R result(long seq) {
     return seq < lowest || seq > highest ? null : (R) results[slot(seq)];
   }

@@ -3,12 +3,13 @@ package dev.trimaran.raft.core.session;
 import dev.trimaran.base.Checks;
 
 /**
- * The limits of a session table. All nodes of a group must use the same limits, because they
+ * The limits of a session table. All nodes of a group must use the same limits, because the limits
  * determine which commands are applied.
  *
- * @param maxSessions the maximum number of sessions; opening another evicts the least recently used
- * @param maxWindow how far a sequence number may exceed the session's low-water mark; commands
- *     beyond the window are rejected
+ * @param maxSessions the maximum number of sessions; opening one more evicts the least recently
+ *     used session
+ * @param maxWindow the maximum distance between a command's sequence number and the lowest
+ *     unacknowledged sequence number of its session; commands beyond this window are rejected
  */
 public record SessionLimits(int maxSessions, int maxWindow) {
 

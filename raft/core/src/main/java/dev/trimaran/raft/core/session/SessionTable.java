@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects duplicate commands (dissertation, section 6.3). A proposer that times out cannot know
  * whether its command was committed, so it proposes the command again with the same session and
- * sequence number. This table ensures that the state machine applies it only once. The table is
- * part of the replicated state, so all nodes make the same decision.
+ * sequence number. This table ensures that the state machine applies the command only once. The
+ * table is part of the replicated state, so all nodes make the same decision.
  *
- * <p>A session is identified by a 64-bit number that the proposer chooses, and is opened by its
- * first command. Commands of a session may arrive in any order. Each command carries the lowest
- * sequence number for which the proposer is still waiting, and results below that number are
- * discarded.
+ * <p>The proposer chooses a 64-bit ID for its session, and the first command with that ID opens the
+ * session. Commands of a session may arrive in any order. Each command carries the session's
+ * low-water mark, which is the lowest sequence number for which the proposer is still waiting.
+ * Results below the low-water mark are discarded.
  *
- * <p>When the table is full, the least recently used session expires. If its proposer returns, it
- * gets an empty session, and a retried command may be applied twice. The limit should therefore be
- * far above the number of proposers.
+ * <p>When the table is full, the least recently used session expires. If the proposer of an expired
+ * session sends another command, a new empty session is opened, and a retried command may be
+ * applied twice. The session limit should therefore be far above the number of proposers.
  *
  * @param <R> the result of applying a command
  */

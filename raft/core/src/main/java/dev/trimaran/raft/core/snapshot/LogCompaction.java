@@ -13,7 +13,7 @@ public final class LogCompaction {
   public static void taken(CoreState state, Input.SnapshotTaken taken) {
     RaftLog log = state.log();
     if (taken.meta().index() <= log.snapshotIndex()) {
-      return; // a newer snapshot was installed in the meantime
+      return; // the node already has a snapshot that is at least as new
     }
     long first = log.firstIndex();
     log.compact(taken.meta(), taken.retainFrom(), taken.retainedBytes());

@@ -20,7 +20,8 @@ public final class SnapshotReceiving {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();
     SnapshotMeta meta = chunk.meta();
     if (incomingSnapshot.isInstalling() || state.log().isKept()) {
-      // An installation responds when it finishes. A log that is never compacted is never replaced.
+      // Ignore the chunk. A running installation sends its own response when it finishes, and a log
+      // that is never compacted must not be replaced by a snapshot.
       return;
     }
     if (isInLog(state, meta)) {
@@ -33,7 +34,7 @@ public final class SnapshotReceiving {
       incomingSnapshot.begin(from, state.term(), meta);
     }
     if (incomingSnapshot.phase() != IncomingSnapshot.Phase.WAITING) {
-      return; // one chunk at a time; the response is sent once it is written
+      return; // handle one chunk at a time; a response follows the pending write
     }
     if (chunk.offset() != incomingSnapshot.nextOffset()) {
       state.sendAfterTerm(
@@ -76,8 +77,8 @@ public final class SnapshotReceiving {
   }
 
   /**
-   * Installs a complete snapshot once the state machine has applied all pending entries. Called at
-   * the end of each step.
+   * Installs a completely received snapshot once the state machine has applied all pending entries.
+   * Called after each input has been handled.
    */
   public static void flush(CoreState state) {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();
@@ -88,7 +89,7 @@ public final class SnapshotReceiving {
       return;
     }
     if (isInLog(state, meta)) {
-      incomingSnapshot.end(); // the log caught up meanwhile
+      incomingSnapshot.end(); // the log has caught up, so the snapshot is not needed
       return;
     }
     incomingSnapshot.installing();
@@ -96,8 +97,8 @@ public final class SnapshotReceiving {
   }
 
   /**
-   * Resets the log and adopts the snapshot's configuration after the driver has installed the
-   * snapshot.
+   * Resets the log and adopts the snapshot's configuration. Called after the state machine has been
+   * restored from the snapshot.
    */
   public static void installed(CoreState state, SnapshotMeta meta) {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();

@@ -29,8 +29,8 @@ public final class SnapshotSending {
   }
 
   /**
-   * Restarts the transfer with the latest snapshot, because the current one was deleted or cannot
-   * be read.
+   * Restarts the transfer with the latest snapshot, because the snapshot that was being sent has
+   * been deleted or cannot be read.
    */
   public static void chunkFailed(CoreState state, Input.SnapshotChunkFailed failed) {
     Progress progress = sending(state, failed.to(), failed.snapshotIndex());

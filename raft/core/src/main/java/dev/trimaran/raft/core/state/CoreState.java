@@ -24,8 +24,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The complete state of one node: its term, vote, role, log and membership, and the effects that it
- * has not yet returned.
+ * The complete Raft state of one node: its term, vote, role, log and membership. It also holds the
+ * effects (actions for the caller to perform) that the current step has produced so far. A step is
+ * the processing of one input.
  */
 public final class CoreState {
 
@@ -70,8 +71,8 @@ public final class CoreState {
         term,
         log.lastTerm());
     out = new EffectQueue(self);
-    // Start at a random value, so that a response to a request sent before a restart is not
-    // mistaken for a response to a new one.
+    // Start at a random value, so that a late response to a read request from before a restart
+    // cannot match a new request.
     readContext = randomness.nextLong();
     role = new Follower(null, isAlone() ? 1 : randomTimeout());
   }
@@ -164,8 +165,8 @@ public final class CoreState {
   }
 
   /**
-   * Returns a context ID that no earlier read request from this node has used, even before a
-   * restart.
+   * Returns an ID for a read index request to the leader. No earlier request from this node has
+   * used the ID, even before a restart.
    */
   public long nextReadContext() {
     return ++readContext;
@@ -203,8 +204,9 @@ public final class CoreState {
   }
 
   /**
-   * Sends a message once the current term, vote and log are durable. Otherwise a crash could make
-   * the node forget a promise that it has already sent (Raft paper, figure 2).
+   * Sends a message once the current term, vote and log are durable. If the message were sent
+   * earlier, a crash could make the node forget a vote or an entry that it has already confirmed to
+   * another node (Raft paper, figure 2).
    */
   public void sendDurable(NodeId to, Message message) {
     if (has(PlantedBug.REPLY_BEFORE_PERSIST)) {

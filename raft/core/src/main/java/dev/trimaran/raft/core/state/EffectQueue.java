@@ -10,9 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered effects of a step, and the messages that are waiting for a write to become durable.
- * Messages wait for a write's sequence number rather than a log index, because the same index can
- * be written again after a truncation (the ABA problem).
+ * Collects the effects (actions for the caller to perform) of the current step, in order. A step is
+ * the processing of one input.
+ *
+ * <p>This class also holds back messages until a disk write is durable. A message waits for a
+ * write's sequence number rather than for a log index, because the same index can be written again
+ * after a truncation (the ABA problem).
  */
 public final class EffectQueue {
 
@@ -34,7 +37,10 @@ public final class EffectQueue {
     effects.add(effect);
   }
 
-  /** Sends without waiting for the disk. A node receives its own messages within the same step. */
+  /**
+   * Sends a message without waiting for the disk. A message to this node itself is delivered within
+   * the same step.
+   */
   public void send(NodeId to, Message message) {
     if (to.equals(self)) {
       toSelf.addLast(message);
@@ -43,7 +49,7 @@ public final class EffectQueue {
     }
   }
 
-  /** Sends once the write {@code sequence} is durable. */
+  /** Sends a message once the write with the given sequence number is durable. */
   void sendAfter(long sequence, NodeId to, Message message) {
     if (sequence <= durable) {
       send(to, message);

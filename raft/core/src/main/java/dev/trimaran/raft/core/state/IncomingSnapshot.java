@@ -5,8 +5,8 @@ import dev.trimaran.raft.core.model.SnapshotMeta;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a snapshot that this node is receiving. A transfer belongs to one leader in one
- * term, so a file never mixes chunks from different leaders.
+ * The state of a snapshot that this node is receiving. Each transfer is tied to one leader and one
+ * term, so the received file never mixes chunks from different leaders.
  */
 public final class IncomingSnapshot {
 

@@ -32,7 +32,10 @@ public final class PendingTransfer {
     return ticks >= limit;
   }
 
-  /** Returns whether TimeoutNow should be sent to the target, and records that it was sent. */
+  /**
+   * Returns true if TimeoutNow has not been sent to the target yet. This call marks the message as
+   * sent, so further calls return false until {@link #allowResend} is called.
+   */
   public boolean shouldSendTimeoutNow() {
     boolean first = !timeoutNowSent;
     timeoutNowSent = true;

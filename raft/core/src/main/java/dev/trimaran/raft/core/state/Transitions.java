@@ -33,8 +33,8 @@ public final class Transitions {
   }
 
   /**
-   * Becomes a follower in the current term, with an unknown leader if {@code leader} is null. The
-   * vote is kept, because clearing it would allow a second vote in the same term.
+   * Becomes a follower in the current term. {@code leader} is null if the leader is unknown. The
+   * node keeps its vote, because clearing the vote would allow a second vote in the same term.
    */
   public static void follow(CoreState state, @Nullable NodeId leader) {
     rejectPendingReads(state);

@@ -1,4 +1,7 @@
-/** The mutable state of one node, its role transitions, and the effects collected during a step. */
+/**
+ * The mutable state of one node, its role transitions, and the effects (actions for the caller to
+ * perform) that are collected while an input is processed.
+ */
 @NullMarked
 package dev.trimaran.raft.core.state;
 
