@@ -245,7 +245,8 @@ final class Admission {
     }
     if (handshakeResponse.refused() && olderCopyCheck != null) {
       logger.warn(
-          "this node has lost its member file: node {} knows it under a different data directory",
+          "this node has lost its member file: node {} has recorded a different storage ID for this"
+              + " node",
           from);
       rejoin();
       return;
@@ -283,9 +284,9 @@ final class Admission {
     }
     if (more) {
       logger.warn(
-          "this node started with an older copy of its data: node {} has seen newer votes or"
-              + " acknowledgments from it. This node will not vote until it has caught up with the"
-              + " leader",
+          "this node started with an older copy of its data: node {} has received votes or"
+              + " acknowledgments that are missing from this node's disk. This node will not vote"
+              + " until it has caught up with the leader",
           from);
       rejoin();
     } else if (check.isOver()) {
@@ -383,7 +384,7 @@ final class Admission {
     file.save(
         content,
         () -> {
-          logger.info("this node is {}; it was {}", next, memberState);
+          logger.info("member state changed from {} to {}", memberState, next);
           memberState = next;
           promoting = false;
         });

@@ -36,7 +36,7 @@ final class CommandCodec {
       throw new InvariantViolation(
           "the log has a command in format "
               + Byte.toUnsignedInt(data[0])
-              + ", and this release reads format "
+              + ", but this release reads format "
               + VERSION
               + ": a newer release wrote it; start this node with that release. Its files are"
               + " intact");

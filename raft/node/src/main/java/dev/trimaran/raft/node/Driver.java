@@ -273,7 +273,7 @@ final class Driver implements Poller {
       components.snapshots().checkSpace();
       boolean low = components.wal().lowOnSpace();
       if (low != lowOnSpace) {
-        context.config().logger().warn("the disk is {}", low ? "nearly full" : "usable");
+        context.config().logger().warn("the disk is {}", low ? "nearly full" : "no longer full");
       }
       lowOnSpace = low;
       if (low) {

@@ -34,7 +34,7 @@ final class EntryFeed {
 
   void read(Effect.ReadEntries wanted) {
     KeptLogReader log = reader;
-    Checks.that(log != null, "entries are read from disk only with Retention.KEEP");
+    Checks.that(log != null, "reading entries from disk requires Retention.KEEP");
     if (log != null) {
       loop.execute(() -> results.accept(answer(log, wanted)));
     }

@@ -53,7 +53,8 @@ final class LogExport implements EntrySource {
               + " instead");
     }
     return Objects.requireNonNull(
-        Recovery.readKept(disk, config.identity(), Long.MAX_VALUE).kept(), "a kept log");
+        Recovery.readKept(disk, config.identity(), Long.MAX_VALUE).kept(),
+        "the log must use Retention.KEEP");
   }
 
   @Override

@@ -238,7 +238,8 @@ final class LogRepair {
         .reader()
         .logger()
         .warn(
-            "cannot repair segment {} of the log, will retry when it is next read: {}",
+            "cannot repair segment {} of the log; the next read of the segment will retry. Cause:"
+                + " {}",
             segment,
             why);
     end();

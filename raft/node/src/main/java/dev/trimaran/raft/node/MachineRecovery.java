@@ -56,7 +56,7 @@ final class MachineRecovery {
       config
           .logger()
           .warn(
-              "this node applies its log from the first entry to entry {}, because {}",
+              "replaying the log from the first entry to entry {}, because {}",
               snapshot.meta().index(),
               e.getMessage());
       ReplicatedState fresh = new ReplicatedState(machine, initial);

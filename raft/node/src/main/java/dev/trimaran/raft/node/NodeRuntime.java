@@ -169,7 +169,7 @@ final class NodeRuntime {
     config
         .logger()
         .info(
-            "recovered term {}, a snapshot up to entry {}, a log up to entry {}",
+            "recovered from disk: term {}, snapshot up to entry {}, log up to entry {}",
             found.term(),
             found.snapshotIndex(),
             found.lastIndex());

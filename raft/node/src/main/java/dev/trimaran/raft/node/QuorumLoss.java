@@ -86,9 +86,11 @@ final class QuorumLoss {
         Locale.ROOT,
         "%d of the %d voters of group %d have lost their data directories and are waiting to"
             + " rejoin. Rejoining requires a leader, and the remaining voters are too few to elect"
-            + " one. If the group never had data, stop all nodes, move the group's directory away"
-            + " on each node, and start them without the option to rejoin. Otherwise, keep the"
-            + " existing directories and restore a backup into new ones",
+            + " one. If the group has never stored any data, stop all nodes, move the group's files"
+            + " out of the data directory on each node, and start the nodes without"
+            + " --initial-cluster-state rejoin (RaftNodeConfig.withRejoin in Java). If the group"
+            + " has stored data, keep the existing directories and restore a backup into new"
+            + " directories",
         waiting,
         voters,
         config.group());

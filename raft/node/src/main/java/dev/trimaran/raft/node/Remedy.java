@@ -43,18 +43,17 @@ final class Remedy {
       case 2 ->
           found
               + "This node cannot rejoin, because the only other voter cannot elect a leader alone."
-              + " So "
+              + " Instead, "
               + restore;
       default ->
           found
               + "The other nodes have the same data. Check that they are running and have a leader."
-              + " Then move this node's directory away (mv "
+              + " Then rename this node's directory (mv "
               + quoted(directory)
               + " "
               + quoted(directory + ".damaged")
-              + "; if it is a mount point, move its contents) and start the node again with the"
-              + " option to rejoin: --initial-cluster-state rejoin, or RaftNodeConfig.withRejoin in"
-              + " Java";
+              + "; if it is a mount point, move its contents elsewhere) and start the node again"
+              + " with --initial-cluster-state rejoin (RaftNodeConfig.withRejoin in Java)";
     };
   }
 

@@ -65,7 +65,8 @@ final class ReplicatedState {
    *     if no proposer is waiting for a result
    */
   StateMachine.@Nullable Result apply(Entry entry) {
-    Checks.that(entry.index() == index + 1, "entries are applied in order", entry.index(), index);
+    Checks.that(
+        entry.index() == index + 1, "entries must be applied in order", entry.index(), index);
     index = entry.index();
     term = entry.term();
     return switch (entry.kind()) {

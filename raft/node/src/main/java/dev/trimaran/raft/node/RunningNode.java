@@ -195,7 +195,7 @@ final class RunningNode implements RaftNode {
       runtime.stop(null); // the driver is stuck in application code, so stop abruptly
     } catch (ExecutionException e) {
       // The failure is reported by stopped().
-      Checks.that(runtime.isStopped(), "a node that failed has stopped");
+      Checks.that(runtime.isStopped(), "a node that has failed must be stopped");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

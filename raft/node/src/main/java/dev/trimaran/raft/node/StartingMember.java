@@ -28,9 +28,9 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
     boolean votes = config.voters().contains(config.self()) && config.voters().size() > 1;
     Checks.argument(
         !config.rejoin() || votes,
-        "only one of several voters can rejoin, and this node has no other voter to get its data"
-            + " from. Start it without the option to rejoin, on its old directory or on a restored"
-            + " backup");
+        "only one of several voters can rejoin, but this node has no other voter to get its data"
+            + " from. Start the node on its old directory or on a restored backup, without"
+            + " --initial-cluster-state rejoin (RaftNodeConfig.withRejoin in Java)");
     long newStorageId = world.randomness().nextLong() | 1;
     try {
       MemberRecord found = MemberFile.read(world.disk(), config.identity());

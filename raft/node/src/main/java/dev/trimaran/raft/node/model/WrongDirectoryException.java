@@ -31,7 +31,7 @@ public final class WrongDirectoryException extends IOException {
                 : " belongs to a compacted log, but this group never compacts its log.")
             + " Nothing was changed. Start the group with Retention."
             + (kept ? "KEEP" : "COMPACT")
-            + ", which it was created with.");
+            + ", the setting that was used to create it.");
   }
 
   private static String text(StorageIdentity identity) {

@@ -250,7 +250,7 @@ public final class SnapshotStore {
   /** Verifies a completely received snapshot and renames it to its final name. */
   public void install(SnapshotMeta meta) {
     DiskFile file = pending;
-    Checks.that(file != null, "a snapshot is installed after its chunks were written");
+    Checks.that(file != null, "a snapshot's chunks must be written before it is installed");
     if (file == null) {
       return;
     }
@@ -271,7 +271,8 @@ public final class SnapshotStore {
     waiting = null;
     try (SnapshotReader reader = SnapshotReader.open(disk, PENDING, identity)) {
       reader.verify();
-      Checks.that(reader.meta().equals(meta), "a received snapshot matches its announced metadata");
+      Checks.that(
+          reader.meta().equals(meta), "a received snapshot must match its announced metadata");
     } catch (FileSystemException | DiskFullException e) {
       waiting = () -> verify(file, meta); // too many files are open
       return;
