@@ -23,39 +23,49 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects the group from nodes that have lost their data. Raft assumes that a node never forgets a
- * vote or an acknowledgment, which is false if its data directory was deleted or restored from a
- * backup. This class runs on the driver's event loop and sees every incoming frame first.
+ * Decides whether a node may participate in its Raft group, in order to protect the group from
+ * nodes that have lost data. Raft assumes that a node never forgets a vote or an acknowledgment.
+ * That assumption is violated if the node's data directory is deleted or restored from a backup.
+ * This class runs on the node's main event loop and inspects every incoming frame before any other
+ * component does.
  *
- * <p>Each data directory has a random storage ID, which is sent with every frame. A node durably
- * records the storage ID of each peer. It drops the peer's frames until that record is durable, and
- * always drops frames with a different ID.
+ * <p><b>Storage IDs.</b> Each data directory has a random storage ID, which is sent with every
+ * frame. A node records the storage ID of each peer in its member file. The node drops a peer's
+ * frames until the peer's ID has been durably recorded. It also drops any frame whose storage ID
+ * differs from the recorded one.
  *
- * <p>A node with a new directory sends a handshake to all voters, and sends nothing else until one
- * of two rules admits it:
+ * <p><b>New nodes.</b> A node that starts with an empty directory sends a handshake to all voters.
+ * It sends nothing else until one of two rules admits it:
  *
  * <ol>
- *   <li>A majority of the <em>other</em> voters has recorded its storage ID. Any two such
- *       majorities overlap, so if this voter has participated before, at least one of them knows
- *       its old ID and rejects it.
- *   <li>No voter has rejected it for an election timeout, and a majority of all voters, including
- *       this node, is new. The group itself is then assumed to be new, because Raft cannot survive
- *       the loss of a majority of directories anyway. This rule lets a group start before all its
- *       nodes are up. It is wrong in one case: one voter has never reached another node, a second
- *       voter has lost its directory, and a network partition separates these two from the rest.
+ *   <li>A majority of the <em>other</em> voters has recorded the new storage ID. If the node had
+ *       participated before with another directory, a majority would have recorded the old ID. The
+ *       two majorities overlap, so at least one voter would have rejected the new ID.
+ *   <li>No voter has rejected the handshake within an election timeout, and a majority of all
+ *       voters (counting this node) started with empty directories. The whole group is then assumed
+ *       to be new. The only alternative is that a majority has lost its data, which Raft cannot
+ *       survive anyway. This rule lets a group start before all of its nodes are up.
  * </ol>
  *
- * <p>A rejoining node receives the log but does not vote. It accepts messages only from a leader
- * that knows about the data loss and has assigned a barrier. This lasts until the node has stored
- * the barrier and learns, in the same term, that it is committed. {@link
- * dev.trimaran.raft.core.replication.Rejoin} explains why that is safe. Because a peer may be down,
- * the node repeats its handshake until all peers know its new storage ID, even after it has been
- * readmitted or restarted. It ignores rejections in the meantime, since a peer rejects all frames
- * that arrive before the handshake.
+ * The second rule wrongly admits a node if three conditions hold at the same time: one voter has
+ * never contacted any other node, a second voter has lost its directory, and a network partition
+ * separates these two voters from the rest.
  *
- * <p>At startup, an existing member asks its peers whether they have seen votes or acknowledgments
- * from it that its disk does not contain. If they have, its directory is an older copy, and it
- * continues as a rejoining node.
+ * <p><b>Rejoining nodes.</b> A node that is known to have lost data is <em>rejoining</em>: it
+ * receives the log but does not vote. The node reports its data loss to the leader, which responds
+ * with a <em>barrier</em>: a log index that the node must reach before it may vote. The node
+ * accepts entries only from the leader that sent the barrier. The node is readmitted once it has
+ * stored the barrier entry and has learned, in the same term, that the entry is committed. {@link
+ * dev.trimaran.raft.core.replication.Rejoin} explains why readmission is then safe.
+ *
+ * <p>Some peers may be down during a rejoin. The node therefore repeats its handshake until every
+ * peer has recorded the new storage ID, even after readmission or a restart. While repeating the
+ * handshake, the node ignores rejections, because a peer that has not yet received the handshake
+ * rejects every frame with the new ID.
+ *
+ * <p><b>Existing members.</b> At startup, an existing member asks its peers whether it has ever
+ * sent them a vote or an acknowledgment that is missing from its disk. If a peer says yes, the
+ * member's directory was restored from an older copy, and the member becomes a rejoining node.
  */
 final class Admission {
 
@@ -65,7 +75,7 @@ final class Admission {
   /** The leader that accepted this node's rejoin request, and the barrier that it assigned. */
   private record Registered(NodeId leader, long term, long barrier) {}
 
-  /** The node services that this class uses. */
+  /** The parts of the node that this class uses. */
   record Context(
       Network network, FrameCodec codec, Randomness randomness, Consumer<IOException> stop) {}
 
@@ -90,7 +100,10 @@ final class Admission {
   private boolean storageIdDurable = true;
   private @Nullable Registered registered;
 
-  /** Null once the node knows that its directory is not an older copy. */
+  /**
+   * The running check for a directory that was restored from an older copy. Null if the check has
+   * finished or is not needed.
+   */
   private @Nullable OlderCopyCheck olderCopyCheck;
 
   private int ticks;
@@ -98,6 +111,7 @@ final class Admission {
   /**
    * Creates the admission state for a starting node.
    *
+   * @param found the member record with which the node starts
    * @param log the Raft state recovered from disk
    */
   Admission(RaftNodeConfig config, MemberRecord found, View log, MemberFile file, Context context) {
@@ -122,7 +136,8 @@ final class Admission {
   }
 
   /**
-   * Makes the member state durable, sends the first handshakes and runs {@code then}. Called once.
+   * Writes the member file, sends the first handshakes and then runs the callback. Called once, at
+   * startup.
    */
   void start(Runnable then) {
     file.save(
@@ -135,17 +150,17 @@ final class Admission {
   }
 
   /**
-   * Returns whether this directory's storage ID is not yet durable. Peers must not learn the ID
-   * until it is, because after a crash the node would generate a different ID, which they would
-   * reject.
+   * Returns true while the storage ID of a new directory is not yet durable. Peers must not learn
+   * the ID during this time. If the node crashed before the ID was durable, it would restart with a
+   * different ID, and peers that had recorded the first ID would reject the node.
    */
   boolean isStorageIdPending() {
     return memberState == MemberState.NEWBORN && !hasStarted;
   }
 
   /**
-   * Returns whether this node participates in Raft. If it does not, its core receives no ticks and
-   * never starts an election.
+   * Returns whether this node participates in Raft. While it does not, the consensus core receives
+   * no clock ticks and therefore never starts an election.
    */
   boolean participates() {
     return memberState.participates() && olderCopyCheck == null;
@@ -188,7 +203,10 @@ final class Admission {
     }
   }
 
-  /** Returns whether to accept a frame with this storage ID, and records the ID if it is new. */
+  /**
+   * Returns whether to accept a frame that carries the given storage ID. Also records the ID if the
+   * sender is unknown, or if the frame is a rejoin handshake that announces a new ID.
+   */
   boolean admits(NodeId from, long storage, Frame frame) {
     Long known = content.known().get(from);
     boolean replaces = frame instanceof Frame.Handshake handshake && handshake.rejoining();
@@ -201,8 +219,8 @@ final class Admission {
     }
     Long now = durable.get(from);
     if (known != storage && olderCopyCheck != null && !(frame instanceof Frame.Handshake)) {
-      // If this directory is an older copy, its record of the peers is outdated too, so do not
-      // reject the peer yet.
+      // The startup check is still running. If this node's directory turns out to be an older copy,
+      // the recorded peer IDs may be outdated too, so do not send a rejection yet.
       return frame instanceof Frame.StartCheckReply answer && answer.more();
     }
     if (known != storage) {
@@ -241,7 +259,7 @@ final class Admission {
   void onHandshakeResponse(NodeId from, Frame.HandshakeResponse handshakeResponse) {
     boolean mine = handshakeResponse.directory() == content.storage() && others.contains(from);
     if (!mine) {
-      return; // the response is for an earlier storage ID
+      return; // the response refers to a previous storage ID of this node
     }
     if (handshakeResponse.refused() && olderCopyCheck != null) {
       logger.warn(
@@ -252,7 +270,7 @@ final class Admission {
       return;
     }
     if (handshakeResponse.refused() && rejoinsInThisIncarnation) {
-      return; // the peer has not received the handshake yet, and it will be repeated
+      return; // the peer has not seen the handshake yet; it will be resent
     }
     if (handshakeResponse.refused()) {
       context.stop().accept(new LostDirectoryException(self, from));
@@ -266,8 +284,8 @@ final class Admission {
   }
 
   /**
-   * Responds to the startup check of a peer, reporting whether the peer has lost any of its
-   * promises.
+   * Responds to the startup check of a peer. The response reports whether the peer has sent this
+   * node a vote or an acknowledgment that is missing from the peer's disk.
    */
   void startCheck(NodeId from, Frame.StartCheck found) {
     Frame.StartCheckReply answer =
@@ -294,14 +312,14 @@ final class Admission {
     }
   }
 
-  /** Switches to rejoining under a new storage ID, but keeps the log. */
+  /** Makes this node a rejoining node with a new storage ID. The existing log is kept. */
   private void rejoin() {
     olderCopyCheck = null;
     rejoinsInThisIncarnation = true;
     memberState = MemberState.REJOINING;
     storageIdDurable = false; // accept nothing until the new storage ID is durable
     vouching.clear();
-    durable.clear(); // the others may have new directories by now
+    durable.clear(); // the recorded peer IDs may be outdated
     long storage = context.randomness().nextLong() | 1;
     content = new MemberRecord(storage, memberState, Map.of());
     file.save(
@@ -350,7 +368,10 @@ final class Admission {
     return leads && isRegistered;
   }
 
-  /** Readmits a rejoining node once its barrier is committed locally. Called after each poll. */
+  /**
+   * Readmits this node if it is rejoining and has stored and committed its barrier entry. Called
+   * after each iteration of the event loop.
+   */
   void observe(View view) {
     leaderKnown = view.leader() != null;
     Registered leader = registered;

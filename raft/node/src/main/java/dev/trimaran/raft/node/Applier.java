@@ -19,9 +19,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies committed entries, completes the proposals and reads that wait for them, and captures
- * snapshots. It has its own event loop, so that a slow state machine never delays heartbeats. A
- * node without peers sends no heartbeats, so it applies entries on the driver's loop instead.
+ * Applies committed entries to the state machine, completes the proposals and reads that are
+ * waiting for those entries, and captures snapshots.
+ *
+ * <p>The applier has its own event loop, so a slow state machine never blocks the driver (the
+ * node's main event loop) and never delays heartbeats. A node without peers sends no heartbeats, so
+ * in such a node the entries are applied directly on the driver's loop.
  */
 final class Applier implements Poller {
 
@@ -70,8 +73,8 @@ final class Applier implements Poller {
   private final ReentrantLock working = new ReentrantLock();
 
   /**
-   * Whether the applier's loop may have failed to acquire the lock and needs to be woken. Written
-   * only by the applier's loop.
+   * Whether the applier's loop may have failed to acquire the lock. If so, the driver's loop must
+   * wake the applier's loop after releasing the lock. Written only by the applier's loop.
    */
   private volatile boolean needsWake;
 
@@ -98,7 +101,8 @@ final class Applier implements Poller {
   private volatile long appliedTerm;
 
   /**
-   * Like {@code applied}, but not advanced by a snapshot restore, which is reported to the core
+   * The index of the last entry applied from the log. Unlike {@code applied}, this index does not
+   * advance when a snapshot is restored, because a restore is reported to the consensus core
    * separately.
    */
   private volatile long appliedFromLog;
@@ -131,15 +135,16 @@ final class Applier implements Poller {
   }
 
   /**
-   * Returns the index of the last entry applied from the log, as reported to the core. Thread-safe.
+   * Returns the index of the last entry applied from the log, ignoring restored snapshots.
+   * Thread-safe.
    */
   long appliedFromLog() {
     return appliedFromLog;
   }
 
   /**
-   * Fails reads that have timed out, for example because the disk is full, and retries a snapshot
-   * that could not be opened. Thread-safe.
+   * Fails the reads that have timed out while waiting for entries to be applied, which can happen
+   * when the disk is full. Also retries a postponed snapshot restore. Thread-safe.
    */
   void checkReads() {
     inbox.execute(() -> {
@@ -158,8 +163,7 @@ final class Applier implements Poller {
   }
 
   /**
-   * Records that the snapshot at {@code index} is durable, which allows the next one to be
-   * captured.
+   * Records that the snapshot at {@code index} is durable. The next snapshot may now be captured.
    */
   void snapshotWritten(long index) {
     inbox.execute(() -> {
@@ -192,20 +196,21 @@ final class Applier implements Poller {
   private void endCaptured(Consumer<CompletableFuture<Long>> end) {
     for (; capturedCalls > 0; capturedCalls--) {
       CompletableFuture<Long> call = snapshotCalls.poll();
-      if (call != null) { // null if shutdown has already failed it
+      if (call != null) { // null if a shutdown has already failed the request
         end.accept(call);
       }
     }
   }
 
   /**
-   * Runs on the applier's own loop. It must not block while the driver's loop is applying entries,
-   * because a callback there may stop the node and wait for this loop to exit. Instead, the
-   * driver's loop wakes this loop when it has finished.
+   * Processes queued work on the applier's own loop. This method must not wait for the lock while
+   * the driver's loop is applying entries. A callback on the driver's loop may stop the node and
+   * wait for the applier's loop to exit, which would deadlock. If the lock is taken, this method
+   * returns, and the driver's loop wakes the applier's loop later.
    */
   @Override
   public long poll(long nowNanos) {
-    needsWake = true; // set before trying the lock, so that its holder sees it after the unlock
+    needsWake = true; // set first, so the lock holder sees it after unlocking
     if (working.tryLock()) {
       try {
         needsWake = false;
@@ -218,8 +223,9 @@ final class Applier implements Poller {
   }
 
   /**
-   * Applies entries on the driver's loop, after any queued work. If the applier's loop is busy, the
-   * entries are queued for it instead, so that neither loop blocks.
+   * Applies entries directly on the driver's loop, after processing any queued work. If the
+   * applier's loop is busy, the entries are added to its queue instead, so that neither loop
+   * blocks.
    */
   void applyNow(List<Entry> entries) {
     if (!working.tryLock()) {
@@ -306,9 +312,9 @@ final class Applier implements Poller {
   }
 
   /**
-   * Returns whether a snapshot is due. After a large snapshot, the log must grow by that snapshot's
-   * size first. This keeps the cost of snapshots below the cost of the log, however large the state
-   * is.
+   * Returns whether a snapshot is due. After a large snapshot, the next one is not due until the
+   * log has grown by the size of that snapshot. Snapshots therefore never write more data than the
+   * log does, no matter how large the state is.
    */
   private boolean isDue() {
     boolean due =

@@ -5,8 +5,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Encodes a command and its session header as the data of a log entry. The format is big-endian:
- * version u8, session u64, sequence u64, lowest unacknowledged sequence u64, then the command.
+ * Encodes a command as the data of a log entry. A header identifies the client session and the
+ * command's sequence number, so that retried commands can be detected.
+ *
+ * <p>The format is big-endian: version u8, session ID u64, sequence number u64, lowest
+ * unacknowledged sequence number u64, then the command.
  */
 final class CommandCodec {
 
@@ -28,8 +31,8 @@ final class CommandCodec {
   /**
    * Returns whether {@code data} is a well-formed command. All nodes skip malformed commands.
    *
-   * @throws InvariantViolation if a newer release wrote the command. Other nodes will apply it, so
-   *     this node must stop rather than skip it.
+   * @throws InvariantViolation if a newer release wrote the command. Nodes that run the newer
+   *     release will apply the command, so this node must stop rather than skip it.
    */
   static boolean isValid(byte[] data) {
     if (data.length > 0 && data[0] != VERSION) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** The committed prefix of a log that is never compacted. */
+/** Provides access to the committed entries of a log that is never compacted. */
 final class CommittedLog implements LogReader {
 
   private static final int REPLAY_ENTRIES = 1000;

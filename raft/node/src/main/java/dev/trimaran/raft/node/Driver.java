@@ -21,14 +21,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's main event loop. It drains the inbox, steps the core, and executes the effects in
- * order. In a node with peers, it never blocks on the disk, the network or the state machine.
+ * The node's main event loop. It takes events from the inbox and passes them to the consensus core.
+ * It then executes, in order, the effects (actions) that the core returns. In a node with peers,
+ * the driver never blocks on the disk, the network or the state machine.
  *
  * <pre>
- *   inbox -> step -> effects -+-> frames, grouped by peer
- *                             +-> log: one batch, one sync
- *                             +-> applier: one batch
- *                             +-> snapshot loop
+ *   inbox -> core.step -> effects -+-> messages to send, grouped by peer
+ *                                  +-> log writes, as one batch with one sync
+ *                                  +-> committed entries for the applier, as one batch
+ *                                  +-> snapshot file operations for the snapshot loop
  * </pre>
  */
 final class Driver implements Poller {
@@ -51,8 +52,8 @@ final class Driver implements Poller {
   private static final int SPACE_CHECK_TICKS = 50;
 
   /**
-   * The maximum number of entries to apply inline. Larger batches, which occur during replay after
-   * a restart, go to the applier's loop.
+   * The maximum number of entries to apply directly on this loop. Larger batches are passed to the
+   * applier's loop; they occur when the log is replayed after a restart.
    */
   private static final int MAX_INLINE_ENTRIES = 1024;
 
@@ -104,7 +105,7 @@ final class Driver implements Poller {
     return lowOnSpace;
   }
 
-  /** Adds a listener and reports the current view to it. Called on this loop. */
+  /** Adds a listener and reports the current view to it. Must be called on the driver's loop. */
   void listen(RaftNode.RoleListener listener) {
     if (!shutdown.isStopped()) {
       listeners.add(listener);
@@ -119,8 +120,8 @@ final class Driver implements Poller {
     }
     inboxDepth.set(context.inbox().drain(this::event));
     reportApplied();
-    // Handle events before the tick, and count a long pause as a single tick. A node that was
-    // suspended must read its queued messages before it starts an election.
+    // A node that was suspended must read its queued messages before it considers an election. So
+    // handle events before the tick, and count a long pause as a single tick.
     if (nowNanos - nextTick >= 0) {
       tick();
       nextTick = Math.max(nextTick + tickNanos, nowNanos + tickNanos / 2);
@@ -140,10 +141,10 @@ final class Driver implements Poller {
     return true;
   }
 
-  /** Steps the core and executes the effects. */
+  /** Passes one input to the core and executes the resulting effects. */
   void step(Input input) {
     if (shutdown.isStopped()) {
-      return; // the node stopped within this batch
+      return; // an earlier event in this batch stopped the node
     }
     for (Effect effect : core.step(input)) {
       execute(effect);
@@ -152,8 +153,8 @@ final class Driver implements Poller {
 
   /**
    * Reports a durable local snapshot to the core, after bringing the core's applied index up to
-   * date. The report is skipped if a snapshot from the leader has superseded the local one, because
-   * the core learns about that snapshot when it is installed.
+   * date. The report is skipped if a snapshot from the leader has superseded the local snapshot.
+   * The core learns about the leader's snapshot separately, through {@link #installed}.
    */
   void snapshotTaken(SnapshotMeta meta, long from, long retainedBytes) {
     reportApplied();
@@ -166,8 +167,8 @@ final class Driver implements Poller {
   void installed(SnapshotMeta meta) {
     reportedApplied = meta.index();
     step(new Input.SnapshotInstalled(meta));
-    // The snapshot may include this node's pending proposals. Retrying them retrieves their results
-    // from the session table.
+    // The snapshot may already include the effects of this node's pending proposals. Retry those
+    // proposals, so that duplicate detection returns their stored results.
     context.proposals().leaderChanged();
   }
 
@@ -319,8 +320,8 @@ final class Driver implements Poller {
   }
 
   /**
-   * Passes committed entries to the applier. A node without peers has no heartbeats to delay, so it
-   * applies them inline and saves a thread handoff.
+   * Passes committed entries to the applier. A node without peers sends no heartbeats that could be
+   * delayed, so it applies the entries directly on this loop, which saves a thread handoff.
    */
   private void handToApplier() {
     if (toApply.isEmpty()) {

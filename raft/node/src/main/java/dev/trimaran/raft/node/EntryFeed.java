@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads stored entries for followers that are far behind. It runs on the snapshot loop, which is
- * allowed to block on the disk.
+ * Reads log entries from disk for followers that are far behind. The reads run on the event loop
+ * for snapshot files, which is allowed to block on the disk.
  */
 final class EntryFeed {
 

@@ -3,7 +3,7 @@ package dev.trimaran.raft.node;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.node.wire.Frame;
 
-/** An event for the driver from a peer or a client. */
+/** An event from a peer or a client, to be handled by the node's main event loop. */
 sealed interface Event {
 
   /** A frame from a peer whose data directory has the storage ID {@code storage}. */

@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles leadership transfers and graceful shutdown. During shutdown, a leader first transfers
- * leadership, then the node waits for pending log writes, and then it stops. Runs on the driver's
- * loop; only {@link #isStopped} is thread-safe.
+ * Handles leadership transfers and graceful shutdown. A shutdown has three steps: the node
+ * transfers leadership if it is the leader, waits for pending log writes, and stops. This class
+ * runs on the node's main event loop; only {@link #isStopped} is thread-safe.
  */
 final class GracefulShutdown {
 
@@ -119,8 +119,8 @@ final class GracefulShutdown {
 
   /**
    * Tries to transfer leadership, because a leader with a full disk cannot accept writes. Called
-   * periodically while the disk is full. Each voter is tried only once per minute, since its disk
-   * may be full too.
+   * periodically while the disk is full. Each voter is tried at most once per minute, so that
+   * leadership does not bounce between nodes whose disks are all full.
    */
   void transferOnFullDisk(View view) {
     if (phase != Phase.RUNNING || view.role() != Role.LEADER) {
@@ -135,7 +135,7 @@ final class GracefulShutdown {
     }
   }
 
-  /** Advances the shutdown. Called at the end of each poll. */
+  /** Advances a shutdown that is in progress. Called after each iteration of the event loop. */
   void progress(View view) {
     if (phase == Phase.RUNNING || phase == Phase.STOPPED) {
       return;

@@ -6,10 +6,12 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordered queue of events and tasks for an event loop, to which any thread may add. It swaps two
- * lists, so draining takes the lock only once regardless of the number of items. Events from
- * outside are limited by the capacity. The node's own tasks are always accepted, because they come
- * from a bounded number of operations.
+ * An ordered queue of events and tasks for an event loop. Any thread may add items. The loop drains
+ * the queue by swapping two lists, so it takes the lock only once, regardless of the number of
+ * items.
+ *
+ * <p>{@link #offer} is for events from peers and fails when the queue is at its capacity. The other
+ * methods always accept an item, because the number of such items is already limited elsewhere.
  *
  * @param <E> the event type
  */

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Reads the uncompacted log of a stopped node that has no peers. Such a node commits every stored
- * entry at its next start, so the whole log can be exported. The files are closed after the last
- * page.
+ * Exports the log of a stopped node that has no peers and never compacts its log. Such a node would
+ * commit every stored entry at its next start, so it is safe to export the whole log. The files are
+ * closed after the last batch of entries has been returned.
  */
 final class LogExport implements EntrySource {
 

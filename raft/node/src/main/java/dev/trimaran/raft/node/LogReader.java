@@ -8,16 +8,18 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Reads committed entries from the local disk of a running node whose log is never compacted. Reads
- * block, and may be called from any thread, including virtual threads. Each read uses a sparse
- * index and verifies checksums. A corrupt entry is never returned: it causes a {@link
- * dev.trimaran.raft.node.model.DamagedFileException} that gives the file and offset.
+ * Reads committed entries from the local disk of a running node whose log is never compacted. The
+ * methods block and may be called from any thread, including virtual threads. Each read locates its
+ * entries through a sparse index and verifies their checksums. A corrupt entry is never returned.
+ * Instead, the read throws a {@link dev.trimaran.raft.node.model.DamagedFileException} that gives
+ * the file and offset.
  *
- * <p>The reader caches the sparse indexes of up to 64 segments, at 16 bytes per 16 KiB of log, and
- * uses a 64 KiB buffer for each read in progress.
+ * <p>The reader caches the sparse indexes of up to 64 segment files. An index uses 16 bytes per 16
+ * KiB of log. In addition, each read in progress uses a 64 KiB buffer.
  *
- * <p>The log can contain a command twice if it was retried after a leader change. The state machine
- * receives only the first occurrence, so the log alone does not show which entries took effect.
+ * <p>A command that was retried after a leader change can appear in the log twice. The state
+ * machine receives only the first occurrence, so the log alone does not show which entries took
+ * effect.
  */
 public interface LogReader {
 
@@ -47,8 +49,8 @@ public interface LogReader {
   List<Entry> read(long from, int maxEntries, int maxBytes) throws IOException;
 
   /**
-   * Returns the command in an entry as it was proposed, without the session header. The buffer is a
-   * view of the entry's data.
+   * Returns the command in an entry exactly as it was proposed, without the header that the node
+   * adds for duplicate detection. The buffer is a view of the entry's data.
    */
   static ByteBuffer command(Entry entry) {
     Checks.argument(

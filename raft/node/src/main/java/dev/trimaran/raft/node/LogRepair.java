@@ -23,12 +23,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repairs a log that is never compacted. If entries in a full segment are unreadable, it requests
- * them from the other nodes in turn and rewrites the segment. This is safe because committed
- * entries are the same on every node (Raft paper, section 5.3). Only one segment is repaired at a
- * time.
+ * Repairs a log that is never compacted. If entries in a full segment file are unreadable, this
+ * class requests them from one peer after another and rewrites the segment. Copying entries from a
+ * peer is safe because committed entries are the same on every node (Raft paper, section 5.3). Only
+ * one segment is repaired at a time.
  *
- * <p>Runs on the snapshot loop, which is allowed to block on the disk.
+ * <p>Repairs run on the event loop for snapshot files, which is allowed to block on the disk.
  */
 final class LogRepair {
 
@@ -42,8 +42,8 @@ final class LogRepair {
   private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
   /**
-   * The pause after a repair attempt. After it, the next read of a damaged entry starts a new
-   * attempt.
+   * The minimum time between repair attempts. Once this time has passed, the next read of a damaged
+   * entry starts a new attempt.
    */
   private static final long PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -71,7 +71,10 @@ final class LogRepair {
     final TreeSet<Long> lost;
     final TreeMap<Long, Entry> found = new TreeMap<>();
 
-    /** The peers that may still have the entries. The pending request went to the first of them. */
+    /**
+     * The peers that may still have the entries. The pending request was sent to the first peer in
+     * this queue.
+     */
     final Deque<NodeId> peers;
 
     long requestId;
@@ -96,7 +99,7 @@ final class LogRepair {
     Deque<NodeId> peers = new ArrayDeque<>(view.configuration().members());
     peers.remove(view.self());
     if (peers.isEmpty()) {
-      end(); // the reader's exception explains the remedy
+      end(); // no peer can help; the failed read tells the user what to do
       return;
     }
     List<Long> lost;
@@ -107,7 +110,7 @@ final class LogRepair {
       return;
     }
     if (lost.isEmpty()) {
-      end(); // already repaired, or still being written
+      end(); // the segment is already repaired, or is not full yet
       return;
     }
     stored
@@ -142,7 +145,10 @@ final class LogRepair {
     giveUp(open.segment, "no other node has entry " + first);
   }
 
-  /** Responds to a peer that cannot read its own entries. Called on the driver's loop. */
+  /**
+   * Sends a peer the entries that it cannot read from its own disk. Called on the node's main event
+   * loop.
+   */
   void wanted(NodeId from, Frame.EntriesWanted wanted) {
     long last = Math.min(wanted.last(), context.view().get().committed());
     loop.execute(() -> {
@@ -162,7 +168,7 @@ final class LogRepair {
     }
   }
 
-  /** Handles a peer's response. Called on the driver's loop. */
+  /** Handles a peer's response. Called on the node's main event loop. */
   void found(NodeId from, Frame.EntriesFound answer) {
     loop.execute(() -> {
       Search open = search;
@@ -196,7 +202,7 @@ final class LogRepair {
           .segments()
           .repair(open.segment, stored.applied().getAsLong(), open.found)
           .whenComplete((_, failure) -> loop.execute(() -> written(open, failure)));
-    } catch (IOException | IllegalStateException e) { // a scavenge may be rewriting it
+    } catch (IOException | IllegalStateException e) { // another rewrite may be running
       giveUp(open.segment, e.getMessage());
     }
   }
@@ -216,7 +222,7 @@ final class LogRepair {
     end();
   }
 
-  /** Checks whether the pending request has timed out. Called on the driver's loop. */
+  /** Checks whether the pending request has timed out. Called on the node's main event loop. */
   void tick() {
     if (search != null) {
       loop.execute(this::checkTime);

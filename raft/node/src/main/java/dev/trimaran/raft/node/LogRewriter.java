@@ -10,13 +10,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
- * Rewrites full segments of an uncompacted log on the local disk of a running node. A scavenge uses
- * this to remove data that must no longer be readable. Every entry keeps its index, term and kind,
- * so replicas still agree on the log even if their data for an entry differs.
+ * Rewrites full segment files of a running node's local log. The log must be one that is never
+ * compacted. Applications use this interface to erase data that must no longer be readable, as the
+ * event store does in a scavenge. Every entry keeps its index, term and kind, so replicas still
+ * agree on the log even if their data for an entry differs.
  *
- * <p>The state machine must reach the same state from a rewritten entry as from the original,
- * because the rewritten entry may be applied after a restart or on a follower that is catching up.
- * A command's session header must be preserved; use {@link #withCommand}.
+ * <p>A rewritten entry may be applied after a restart, or on a follower that is catching up. The
+ * state machine must therefore reach the same state from the rewritten entry as from the original.
+ * The rewritten entry must also keep the header that the node uses for duplicate detection; {@link
+ * #withCommand} preserves it.
  *
  * <p>Any thread may call these methods, but only one rewrite can run at a time. A crash leaves
  * either the complete old segment or the complete new one.
@@ -24,12 +26,12 @@ import java.util.function.UnaryOperator;
 public interface LogRewriter {
 
   /**
-   * A full segment whose entries have all been applied on this node.
+   * A full segment whose entries have all been applied on this node. An entry is <em>live</em>
+   * unless a later leader has overwritten its index. Segments without live entries are not listed.
    *
    * @param number the segment's position in the log, starting at 1
-   * @param firstIndex the first live entry, meaning one that was not overwritten in a later
-   *     segment; segments without live entries are not listed
-   * @param lastIndex the last live entry
+   * @param firstIndex the index of the first live entry
+   * @param lastIndex the index of the last live entry
    * @param bytes the size of the segment file
    */
   record FullSegment(long number, long firstIndex, long lastIndex, long bytes) {}
@@ -45,16 +47,16 @@ public interface LogRewriter {
 
   /**
    * Replaces the data of commands in one segment. Blocks until the new segment is durable and
-   * visible to readers, and frees the disk space of the old one. If no data was replaced, the file
-   * is left unchanged.
+   * visible to readers, and frees the disk space of the old segment. If no data was replaced, the
+   * file is left unchanged.
    *
    * @param number the number of a segment returned by {@link #segments}
    * @param rewriter a function that is called for each live command entry, in order, on the calling
-   *     thread. It returns either the same entry or one with the same index, term and kind.
-   *     Returning the same data array leaves the entry unchanged.
+   *     thread. It must return an entry with the same index, term and kind. If the returned entry
+   *     has the same data array, the entry counts as unchanged.
    * @return the new size of the file in bytes
    * @throws IllegalArgumentException if the segment cannot be rewritten, or if the function returns
-   *     an entry that does not match or is too large
+   *     an entry that is too large or has a different index, term or kind
    * @throws IllegalStateException if another rewrite is in progress
    * @throws IOException if the disk is full, the segment is damaged, the node has stopped or the
    *     thread is interrupted while reading. The segment is then unchanged. A failed sync also
@@ -69,7 +71,10 @@ public interface LogRewriter {
    */
   CompletableFuture<Long> start(long number, UnaryOperator<Entry> rewriter) throws IOException;
 
-  /** Returns a copy of the entry with a different command but the same session header. */
+  /**
+   * Returns a copy of the entry with a different command. The header for duplicate detection is
+   * preserved.
+   */
   static Entry withCommand(Entry entry, byte[] command) {
     Checks.argument(
         entry.kind() == EntryKind.COMMAND && CommandCodec.isValid(entry.data()),

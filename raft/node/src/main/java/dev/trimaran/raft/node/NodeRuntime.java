@@ -254,7 +254,7 @@ final class NodeRuntime {
   }
 
   /**
-   * Stops all components. Called on the driver's loop.
+   * Stops all components. Called on the driver's loop, which is the node's main event loop.
    *
    * @param cause the failure, or null if the stop was requested
    */
@@ -334,7 +334,7 @@ final class NodeRuntime {
     }
   }
 
-  /** Called on the applier's loop. */
+  /** Receives the applier's callbacks on the event loop that is applying entries. */
   private final class ApplierListener implements Applier.Listener {
 
     @Override
@@ -353,7 +353,7 @@ final class NodeRuntime {
     }
   }
 
-  /** Called on the snapshot loop. */
+  /** Receives the callbacks for snapshot files on the snapshot loop. */
   private final class SnapshotListener implements SnapshotLoop.Listener {
 
     @Override
@@ -369,7 +369,8 @@ final class NodeRuntime {
       context
           .inbox()
           .execute(() -> {
-            // Compact first, because the caller of takeSnapshot expects a shorter log.
+            // Compact the log before completing the request, because the caller of takeSnapshot()
+            // expects the log to be compacted by then.
             driver.snapshotTaken(meta, from, policy.everyLogBytes());
             applier.snapshotWritten(meta.index());
           });

@@ -8,10 +8,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The startup check that detects a data directory restored from an older copy. A starting member
- * asks its peers whether it has lost any votes or acknowledgments, and sends nothing else until all
- * have responded. Peers that are down or run an older release do not respond, so the check ends one
- * election timeout after the first frame from any peer.
+ * The startup check that detects a data directory restored from an older copy. A starting node
+ * sends its term and last log index to its peers. Each peer replies whether it has received a newer
+ * vote or acknowledgment from this node. The node sends no other messages until the check is over.
+ *
+ * <p>The check is over when all peers have replied. A peer that is down or runs an older release
+ * never replies, so the check also ends one election timeout after the first frame from any peer
+ * arrives.
  */
 final class OlderCopyCheck {
 
@@ -23,7 +26,8 @@ final class OlderCopyCheck {
   /**
    * Creates the check for one startup.
    *
-   * @param start a random ID that distinguishes responses to this startup from earlier ones
+   * @param start a random ID for this startup, used to ignore responses that belong to an earlier
+   *     startup
    * @param found the Raft state recovered from disk
    * @param timeout the timeout in ticks
    */
@@ -54,8 +58,8 @@ final class OlderCopyCheck {
   /**
    * Handles a peer's response.
    *
-   * @return whether this node has lost something that it promised to the peer, or null if the
-   *     response is for an earlier startup
+   * @return true if the peer has received a vote or acknowledgment that this node has since lost,
+   *     false if it has not, or null if the response belongs to an earlier startup
    */
   @Nullable Boolean onResponse(NodeId from, Frame.StartCheckReply answer) {
     if (answer.start() != request.start()) {

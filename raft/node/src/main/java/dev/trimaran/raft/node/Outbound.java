@@ -12,10 +12,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the messages of one poll and sends them to each peer in as few frames as possible. An
- * idle leader's heartbeats and their responses only repeat the previous message, with no new entry,
- * commit index or read round. Such messages may be delayed so that they can be batched with other
- * traffic.
+ * Collects the messages produced in one iteration of the event loop, and sends them to each peer in
+ * as few frames as possible.
+ *
+ * <p>When the group is idle, each heartbeat and each heartbeat response is identical to the
+ * previous one. Such repeated messages are sent with low priority, so the network may delay them
+ * and batch them with other traffic.
  */
 final class Outbound {
 
@@ -59,7 +61,10 @@ final class Outbound {
     }
   }
 
-  /** Returns whether the message differs from the previous one sent to this peer. */
+  /**
+   * Returns whether the message must be sent immediately. Only a repeat of the previous heartbeat
+   * or heartbeat response may be delayed.
+   */
   private static boolean isUrgent(Peer peer, Message message) {
     if (message instanceof Message.AppendRequest request) {
       boolean same = request.entries().isEmpty() && request.equals(peer.lastRequest);

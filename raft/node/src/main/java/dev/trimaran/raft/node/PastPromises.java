@@ -7,10 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The latest promise that each peer has made to this node since this node started. A promise is a
- * term in which the peer acted and the last entry that it acknowledged in that term. Peers make
- * promises durable before sending them. A peer that restarts with less has therefore lost entries
- * or a vote, for example because its disk was restored from an older copy.
+ * Tracks the latest promise that each peer has made to this node since this node started. A promise
+ * consists of the latest term in which the peer voted, led or acknowledged entries, and the last
+ * index that the peer acknowledged in that term.
+ *
+ * <p>A peer makes this state durable before it sends the corresponding message. If a peer restarts
+ * with an older term or a shorter log than it has promised, it must have lost data, for example
+ * because its disk was restored from an older copy.
  */
 final class PastPromises {
 
@@ -37,12 +40,15 @@ final class PastPromises {
     }
   }
 
-  /** Forgets the promises of a peer that has announced a new directory. */
+  /** Discards the promise of a peer that has announced a new data directory. */
   void forget(NodeId peer) {
     latest.remove(peer);
   }
 
-  /** Returns whether a starting peer has promised more than its disk now contains. */
+  /**
+   * Returns whether a starting peer has promised a later term or a longer log than it has now found
+   * on its disk.
+   */
   boolean exceed(NodeId from, Frame.StartCheck found) {
     Promise promise = latest.get(from);
     return promise != null

@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Requests to peers that bypass the log, and their responses. Runs on the driver's loop. */
+/**
+ * Sends application requests directly to peers, without going through the Raft log, and handles the
+ * responses. Runs on the node's main event loop.
+ */
 final class PeerRequests {
 
   /** A request from a client of this node. */

@@ -4,7 +4,7 @@ import dev.trimaran.raft.core.model.Proposal;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A proposal from a client of this node whose outcome is not yet known. */
+/** A proposal that a client of this node has submitted and whose outcome is not yet known. */
 final class Pending {
 
   final byte[] command;
@@ -16,10 +16,10 @@ final class Pending {
 
   long deadlineNanos;
 
-  /** The number of times that the proposal was passed to the core. */
+  /** The number of times that the proposal was passed to the consensus core. */
   int attempts;
 
-  /** The number of attempts that were definitely not appended. */
+  /** The number of attempts that were rejected and therefore not appended to any log. */
   int refusals;
 
   long lastAttemptTick;

@@ -16,12 +16,13 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the proposals of this node's clients, which share one session. A proposal that is rejected
- * or gets no result is retried with the same sequence number until it times out. The session table
- * ensures that it is applied only once.
+ * Tracks the proposals of this node's clients. All proposals belong to one session, and each has
+ * its own sequence number. A proposal that is rejected or gets no result is retried with the same
+ * sequence number until it times out. The replicated session table detects such duplicates, so the
+ * command is applied only once.
  *
- * <p>Any thread may call {@link #admit}. The applier calls {@link #complete}, and the driver calls
- * the other methods.
+ * <p>Any thread may call {@link #admit}. {@link #complete} is called by the thread that applies
+ * entries. All other methods are called on the node's main event loop.
  */
 final class Proposals {
 
@@ -35,8 +36,8 @@ final class Proposals {
   private final long retryTicks;
 
   /**
-   * Pending proposals, indexed by sequence number. The thread that clears a slot completes the
-   * proposal, so it is completed only once.
+   * The pending proposals, indexed by sequence number. Only the thread that succeeds in clearing a
+   * slot may complete that slot's proposal, so each proposal is completed only once.
    */
   private final AtomicReferenceArray<@Nullable Pending> slots = new AtomicReferenceArray<>(WINDOW);
 
@@ -68,8 +69,8 @@ final class Proposals {
   }
 
   /**
-   * Returns the number of proposals that failed after admission. Some of them may still have been
-   * applied.
+   * Returns the number of proposals that failed after {@link #admit} accepted them. Some of these
+   * proposals may still have been applied.
    */
   long failed() {
     return failed.get();
@@ -84,7 +85,7 @@ final class Proposals {
     return true;
   }
 
-  /** Adds an admitted proposal; called by the driver. */
+  /** Adds a proposal for which {@link #admit} has reserved capacity. */
   void add(Pending pending) {
     advance();
     if (nextSequence - lowest >= WINDOW - 1) {
@@ -101,9 +102,9 @@ final class Proposals {
   }
 
   /**
-   * Removes and returns the next batch of proposals for the core. The caller repeats this until the
-   * result is empty. A batch is limited to about 1 MiB, or one larger proposal, because a follower
-   * forwards it in a single frame.
+   * Removes and returns the next batch of proposals for the consensus core. The caller repeats this
+   * call until the result is empty. A batch is limited to about 1 MiB, because a follower forwards
+   * each batch to the leader in a single frame. A single proposal may exceed that limit.
    */
   List<Proposal> takeNext() {
     if (next.isEmpty()) {
@@ -170,7 +171,9 @@ final class Proposals {
     }
   }
 
-  /** Completes a proposal whose command has been applied. Called by the applier. */
+  /**
+   * Completes a proposal whose command has been applied. Called by the thread that applies entries.
+   */
   void complete(long sequence, StateMachine.Result result) {
     Pending pending = take(sequence);
     if (pending != null) {
@@ -188,7 +191,9 @@ final class Proposals {
     }
   }
 
-  /** Fails an admitted proposal that was never proposed. */
+  /**
+   * Fails a proposal that is not, or is no longer, in a slot, and releases its reserved capacity.
+   */
   void fail(Pending pending, Reason reason, String message) {
     inFlight.decrementAndGet();
     fail(pending.future, reason, message);

@@ -8,28 +8,37 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that a group has permanently lost its quorum. This happens when so many voters are
- * waiting to rejoin that the rest cannot elect a leader, because rejoining requires a leader. Runs
- * on the driver's loop.
+ * Detects that a Raft group has permanently lost its quorum. A voter that has lost its data
+ * directory may not vote until it has rejoined the group, and rejoining requires a leader. If too
+ * many voters are waiting to rejoin, the remaining voters cannot elect a leader, and the group
+ * cannot recover without an operator.
+ *
+ * <p>A peer counts as waiting if it keeps sending rejoin handshakes but sends no vote requests or
+ * AppendEntries requests. This class runs on the node's main event loop and measures time in clock
+ * ticks.
  */
 final class QuorumLoss {
 
   /**
-   * The detection delay, in election timeouts. A participating voter would start an election within
-   * this time, and its peers would notice.
+   * How long the group must be without a quorum before the loss is reported, in election timeouts.
+   * The delay is long enough for every peer that is able to vote to start an election, which proves
+   * that the peer is not waiting to rejoin.
    */
   private static final int DETECTION_DELAY = 10;
 
-  /** The interval at which the error is logged again, as a multiple of the detection delay. */
+  /**
+   * The interval between repetitions of the error message, as a multiple of {@link
+   * #DETECTION_DELAY}.
+   */
   private static final int REMINDER = 6;
 
   private final RaftNodeConfig config;
   private final long detectionTicks;
 
-  /** The tick at which each peer last sent a rejoin handshake. */
+  /** For each peer, the tick at which its last rejoin handshake arrived. */
   private final Map<NodeId, Long> rejoinHandshake = new HashMap<>();
 
-  /** The tick at which each peer last sent a message that only a participating voter sends. */
+  /** For each peer, the tick at which its last vote request or AppendEntries request arrived. */
   private final Map<NodeId, Long> lastActive = new HashMap<>();
 
   private long ticks;
@@ -41,12 +50,19 @@ final class QuorumLoss {
     this.detectionTicks = (long) DETECTION_DELAY * config.raft().electionTicks();
   }
 
-  /** Records a rejoin handshake. The peer may already have been readmitted. */
+  /**
+   * Records that a peer has sent a rejoin handshake. The handshake alone does not prove that the
+   * peer is waiting to rejoin, because a peer that has already rejoined repeats the handshake until
+   * all nodes have responded.
+   */
   void rejoinHandshake(NodeId from) {
     rejoinHandshake.put(from, ticks);
   }
 
-  /** Records a message if it proves that the peer is a participating voter. */
+  /**
+   * Records a vote request or an AppendEntries request, and ignores all other messages. Only a peer
+   * that is allowed to vote sends these two requests, so their sender is not waiting to rejoin.
+   */
   void heard(NodeId from, Message message) {
     if (!rejoinHandshake.isEmpty()
         && (message instanceof Message.VoteRequest || message instanceof Message.AppendRequest)) {
@@ -55,9 +71,10 @@ final class QuorumLoss {
   }
 
   /**
-   * Counts a tick.
+   * Advances time by one tick and checks whether the quorum is lost.
    *
    * @param rejoins whether this node is itself waiting to rejoin
+   * @param leaderKnown whether this node knows of a leader, which proves that a quorum exists
    */
   void tick(boolean rejoins, boolean leaderKnown) {
     ticks++;
@@ -96,7 +113,10 @@ final class QuorumLoss {
         config.group());
   }
 
-  /** Returns an explanation and a remedy if the quorum is lost, otherwise null. */
+  /**
+   * Returns an error message with recovery instructions if the quorum is lost, or null if it is
+   * not.
+   */
   @Nullable String why() {
     return why;
   }

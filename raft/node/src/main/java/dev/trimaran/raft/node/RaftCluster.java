@@ -66,9 +66,9 @@ public final class RaftCluster<M extends StateMachine> {
   }
 
   /**
-   * Stops a node abruptly, as in a crash. It does not transfer leadership, and the outcome of
-   * pending requests is unknown. Its disk keeps all data. To lose unsynced data as well, also call
-   * {@code Simulation.crash}.
+   * Stops a node abruptly, as in a crash. The node does not transfer leadership, and the outcome of
+   * pending requests is unknown. The node's disk keeps all data. To make the disk lose its unsynced
+   * data, also call {@code Simulation.crash}.
    */
   public void kill(NodeId id) {
     Member<M> member = members.remove(id);
@@ -92,7 +92,10 @@ public final class RaftCluster<M extends StateMachine> {
     return member(id).machine();
   }
 
-  /** Returns the leader of the highest term known to any running node, if there is one. */
+  /**
+   * Returns the running node that is leader in the latest term, or an empty result if that term has
+   * no running leader. The latest term is the highest term of any running node.
+   */
   public Optional<NodeId> leader() {
     long term =
         members.values().stream().mapToLong(member -> member.node().view().term()).max().orElse(0);

@@ -24,10 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs several Raft groups on one node. The groups share one connection to each peer, and their
- * idle heartbeats are sent together. Each group has its own event loops and its own directory.
- * Group 1 uses the root of the disk, like a standalone node, so that more groups can be added
- * later. Every other group uses {@code group-<id>}, where the ID has 16 hex digits.
+ * Runs several Raft groups on one node. The groups share one connection to each peer, and the
+ * heartbeats of idle groups are sent together.
+ *
+ * <p>Each group has its own event loops and its own directory. Group 1 stores its files in the root
+ * of the disk, exactly as a standalone node does, so a standalone node can add more groups later.
+ * Every other group uses the subdirectory {@code group-<id>}, where the ID has 16 hex digits.
  *
  * <pre>{@code
  * try (var groups = RaftGroups.open(world)) {
@@ -59,19 +61,20 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
-   * Opens the network of {@code world} for shared use. Idle heartbeats are delayed by up to 100 ms
-   * so that they can be sent together.
+   * Opens the network of {@code world} so that several groups can share it. The heartbeats of idle
+   * groups are delayed by up to 100 ms so that they can be sent together.
    */
   public static RaftGroups open(World world) {
     return open(world, HEARTBEAT);
   }
 
   /**
-   * Opens the network of {@code world} for shared use, with a custom heartbeat delay.
+   * Opens the network of {@code world} so that several groups can share it, with a custom heartbeat
+   * delay.
    *
-   * @param interval how long an idle heartbeat may wait for the heartbeats of other groups. It
-   *     should not exceed the heartbeat interval, or followers come closer to their election
-   *     timeout.
+   * @param interval how long the heartbeat of an idle group may wait for the heartbeats of other
+   *     groups. This delay should not exceed the heartbeat interval, because a longer delay
+   *     increases the risk of an unnecessary election.
    */
   public static RaftGroups open(World world, Duration interval) {
     Checks.argument(interval.isPositive(), "interval must be positive");
@@ -106,10 +109,12 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
-   * Sets a decorator for the consensus of every group that is started later, for example to wrap it
-   * in a {@link dev.trimaran.raft.node.trace.Trace}.
+   * Sets a decorator for the consensus implementation of every group that is started after this
+   * call. For example, the decorator can wrap the implementation in a {@link
+   * dev.trimaran.raft.node.trace.Trace}.
    *
-   * @param next receives a group's ID and its requested factory, and returns the factory to use
+   * @param next a function that receives a group's ID and the factory passed to {@link #start}, and
+   *     returns the factory to use instead
    */
   public synchronized void decorate(BiFunction<Long, ConsensusFactory, ConsensusFactory> next) {
     decorator = next;
@@ -130,9 +135,10 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
-   * Imports another cluster's log for a group that has never run on this node. Call this before
-   * {@link #start}. Import the same log on every node of the group, or at least on a majority.
-   * Otherwise the nodes without it could elect a leader and commit a different log.
+   * Imports another cluster's log for a group that has never run on this node. Call this method
+   * before {@link #start}. Import the same log on every node of the group, or at least on a
+   * majority. Otherwise the nodes without the imported log could elect a leader and commit a
+   * different log.
    *
    * @return a future that completes with the index of the last entry once everything is durable
    * @throws IOException if the directory already contains a log for this group or cannot be used
@@ -162,9 +168,10 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
-   * Returns whether this node's files show that it is a voting member of a group. If so, the node
-   * has not lost its data directory, and any group without files in that directory is new. This
-   * method blocks and is meant to be called before the group is started.
+   * Returns whether this node's files show that it is a voting member of the group in {@code
+   * config}. A result of true proves that the node has not lost its data directory. Any other group
+   * that has no files in that directory must then be new, rather than lost. This method blocks and
+   * is meant to be called before the group is started.
    *
    * @throws IOException if the files cannot be read or belong to another node
    */
@@ -173,7 +180,7 @@ public final class RaftGroups implements AutoCloseable {
       MemberRecord found = MemberFile.read(diskOf(world.disk(), config.group()), config.identity());
       return found != null && found.state().participates();
     } catch (DamagedFileException e) {
-      return true; // the directory exists, and the node repairs this file at startup
+      return true; // a damaged file still shows that the directory was not lost
     }
   }
 

@@ -50,7 +50,7 @@ public interface RaftNode extends AutoCloseable {
   /**
    * Replicates a command and applies it exactly once. The future completes with the result of
    * applying the command on this node. After a leader change, the node retries the command
-   * automatically, and duplicates are detected.
+   * automatically; a retry never causes the command to be applied twice.
    */
   CompletableFuture<StateMachine.Result> propose(byte[] command);
 
@@ -65,8 +65,8 @@ public interface RaftNode extends AutoCloseable {
 
   /**
    * Returns whether reads of the local state machine are linearizable without calling {@link
-   * #readIndex}. This is true only for the sole member of a group, once it has applied its first
-   * entry as leader.
+   * #readIndex}. The result is true only if this node is the group's only member, is the leader,
+   * and has applied an entry of its current term.
    */
   boolean isCurrent();
 
@@ -76,7 +76,7 @@ public interface RaftNode extends AutoCloseable {
    */
   CompletableFuture<Void> transferLeadership(NodeId target);
 
-  /** Returns the consensus state as of the node's most recent poll. */
+  /** Returns the latest consensus state that the node's event loop has published. */
   View view();
 
   /** Returns the index of the last entry applied to the local state machine. */
@@ -85,8 +85,8 @@ public interface RaftNode extends AutoCloseable {
   /**
    * Takes a snapshot of the local state machine as soon as possible, regardless of the {@link
    * dev.trimaran.raft.node.model.SnapshotPolicy}. If a snapshot is already being written, the new
-   * one starts after it. The log is then compacted as usual, which deletes only full segments and
-   * never the active one.
+   * snapshot starts when that write has finished. The log is then compacted as usual. Compaction
+   * deletes only full segment files, never the segment that is being written.
    *
    * @return a future that completes with the snapshot's last index once the snapshot is durable
    */
@@ -135,8 +135,8 @@ public interface RaftNode extends AutoCloseable {
   void onRoleChange(RoleListener listener);
 
   /**
-   * Sends a request to a peer, or to this node, without going through the log. The handler set with
-   * {@link #onAsk} on that node produces the response.
+   * Sends a request to a peer, or to this node, without going through the log. The response is
+   * produced by the handler that the receiving node has set with {@link #onAsk}.
    */
   CompletableFuture<byte[]> ask(NodeId peer, byte[] question, Duration timeout);
 
@@ -168,9 +168,9 @@ public interface RaftNode extends AutoCloseable {
   void shutdown();
 
   /**
-   * Stops the node because of a failure that it cannot detect itself, such as an error in the state
-   * machine's own files. The node stops as it does after a failed log sync, and {@link #stopped}
-   * completes exceptionally with {@code fault}. Any thread may call this.
+   * Stops the node because of a failure that the node cannot detect itself, such as an error in the
+   * state machine's own files. The node stops without a graceful shutdown, and the future from
+   * {@link #stopped} completes exceptionally with {@code fault}. Any thread may call this method.
    */
   void fail(Throwable fault);
 

@@ -13,22 +13,24 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * The configuration of a node. Start with {@link #of} and adjust it with the {@code with} methods.
+ * The configuration of a node. Start with {@link #of} and adjust the result with the {@code with}
+ * methods.
  *
  * @param self the ID of this node
  * @param clusterId the ID of the cluster; the node rejects files and peers from other clusters
  * @param group the ID of the Raft group within the cluster
- * @param voters the initial voters of a new group; after that, the log determines the configuration
+ * @param voters the initial voters of a new group; once the group exists, its log determines the
+ *     voters
  * @param tick the unit of time for the protocol's timeouts
- * @param raft the protocol's timeouts in ticks and its size limits
+ * @param raft the protocol's size limits and its timeouts, which are measured in ticks
  * @param wal the size limits of the write-ahead log
  * @param snapshots the policy for taking snapshots
  * @param limits the limits on requests and memory
- * @param retention whether entries covered by a snapshot are deleted or kept; it must be the same
- *     on every node and cannot be changed
+ * @param retention whether entries covered by a snapshot are deleted or kept. This setting must be
+ *     the same on every node and cannot be changed later.
  * @param rejoin whether this voter has lost its data directory and is starting with an empty one.
- *     The node does not vote until it has caught up with the leader. After that, the setting has no
- *     effect.
+ *     If true, the node does not vote until it has caught up with the leader. The setting has no
+ *     effect once the node has caught up.
  */
 public record RaftNodeConfig(
     NodeId self,

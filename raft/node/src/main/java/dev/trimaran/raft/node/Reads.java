@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the linearizable reads of this node's clients. All reads that arrive between two polls are
- * submitted to the core as one request.
+ * Tracks the linearizable reads of this node's clients. All reads that arrive during one iteration
+ * of the event loop form a batch, which is submitted to the consensus core as one request.
  */
 final class Reads {
 
@@ -57,7 +57,8 @@ final class Reads {
   }
 
   /**
-   * Batches the waiting calls and returns the batch's ID for the core, or 0 if no call is waiting.
+   * Combines the waiting calls into a batch and returns the batch's ID. Returns 0 if no call is
+   * waiting.
    */
   long takeNext() {
     if (gathered.isEmpty()) {
@@ -69,8 +70,8 @@ final class Reads {
   }
 
   /**
-   * Removes and returns a batch whose read index is known, or returns null if it has already
-   * failed.
+   * Removes and returns the batch with the given ID, once the core has determined the index that
+   * must be applied first. Returns null if the batch has already failed.
    */
   @Nullable List<Call> ready(long id) {
     return asked.remove(id);
@@ -107,8 +108,8 @@ final class Reads {
   }
 
   /**
-   * Fails the calls if they have timed out waiting for the state machine, and returns whether they
-   * have.
+   * Fails the calls if they have timed out while waiting for the state machine. Returns true if the
+   * calls were failed.
    */
   boolean isOverdue(List<Call> calls) {
     if (clock.nanoTime() - calls.getLast().deadlineNanos < 0) {
@@ -119,7 +120,10 @@ final class Reads {
     return true;
   }
 
-  /** Completes calls whose read index has been applied. Called by the driver or the applier. */
+  /**
+   * Completes calls for which all required entries have been applied. Called by the node's main
+   * event loop or by the thread that applies entries.
+   */
   void complete(List<Call> calls, long applied) {
     inFlight.addAndGet(-calls.size());
     for (Call call : calls) {

@@ -5,7 +5,8 @@ import dev.trimaran.raft.node.model.DamagedFileException;
 
 /**
  * Adds recovery instructions for the operator to an error about a damaged file. The instructions
- * never delete data, because it may be the only copy and most of it is probably intact.
+ * never tell the operator to delete the data directory, because it may hold the only copy of the
+ * data and most of that data is probably intact.
  */
 final class Remedy {
 
@@ -17,8 +18,9 @@ final class Remedy {
   }
 
   /**
-   * Works like {@link #of}, for a group's only voter whose log is shorter than {@code wal/end}
-   * records. This is the only kind of damage that an operator can make the node ignore.
+   * Works like {@link #of}, for the case that a group has only one voter and that voter's log ends
+   * before the position recorded in {@code wal/end}. The instructions also explain how to start the
+   * node despite the damage. No other kind of damage can be overridden in this way.
    */
   static DamagedFileException ofLostEnd(
       DamagedFileException damage, RaftNodeConfig config, Disk disk) {
@@ -58,7 +60,8 @@ final class Remedy {
   }
 
   /**
-   * Returns the directory that contains all of the node's groups, because they all rejoin together.
+   * Returns the directory that contains all of the node's Raft groups. The instructions refer to
+   * this directory because a node can rejoin only with all of its groups at once.
    */
   private static String dataDirectory(RaftNodeConfig config, Disk disk) {
     String place = disk.place();

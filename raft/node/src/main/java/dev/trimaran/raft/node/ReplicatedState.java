@@ -17,8 +17,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state: the application's state machine, the session table and the configuration.
- * All three always reflect the same log index.
+ * The replicated state. It consists of the application's state machine, the session table (which
+ * detects duplicate commands) and the membership configuration. All three always reflect the same
+ * log index.
  */
 final class ReplicatedState {
 
@@ -32,7 +33,7 @@ final class ReplicatedState {
   private long index;
   private long term;
 
-  /** Written by the snapshot thread. */
+  /** The size of the last snapshot. Written by the thread that writes snapshots. */
   private volatile long snapshotBytes;
 
   ReplicatedState(StateMachine machine, Configuration initial) {
@@ -61,8 +62,9 @@ final class ReplicatedState {
   /**
    * Applies an entry.
    *
-   * @return the result of the entry's command, or the original result if it is a duplicate, or null
-   *     if no proposer is waiting for a result
+   * @return the result of the entry's command. For a duplicate command, the result of its first
+   *     application is returned. The result is null if the entry is not a command or no proposer is
+   *     waiting for it.
    */
   StateMachine.@Nullable Result apply(Entry entry) {
     Checks.that(
@@ -82,7 +84,7 @@ final class ReplicatedState {
   private StateMachine.@Nullable Result command(Entry entry) {
     byte[] data = entry.data();
     if (!CommandCodec.isValid(data)) {
-      return null; // no release writes such an entry, and all nodes skip it
+      return null; // skip a malformed command, as all other nodes do
     }
     long session = CommandCodec.session(data);
     long sequence = CommandCodec.sequence(data);

@@ -192,7 +192,7 @@ final class RunningNode implements RaftNode {
     try {
       runtime.stopped().get(timeout, TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      runtime.stop(null); // the driver is stuck in application code, so stop abruptly
+      runtime.stop(null); // the event loop is stuck in application code
     } catch (ExecutionException e) {
       // The failure is reported by stopped().
       Checks.that(runtime.isStopped(), "a node that has failed must be stopped");

@@ -14,13 +14,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The event loop that reads and writes snapshot files for the driver. */
+/**
+ * The event loop that reads and writes snapshot files, so that the node's main event loop never
+ * blocks on them.
+ */
 final class SnapshotLoop implements Poller, SnapshotStore.Listener {
 
-  /** Called on the snapshot loop. */
+  /** Callbacks that run on the snapshot loop. */
   interface Listener {
 
-    /** Passes a completion to the core. */
+    /** Passes the result of a snapshot file operation to the consensus core. */
     void input(Input input);
 
     /** Called when a local snapshot has been written or superseded by a newer one. */
@@ -34,7 +37,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
 
     void failed(IOException cause);
 
-    /** Requests a new snapshot because the stored one has become unreadable. */
+    /** Requests a new snapshot because the stored snapshot has become unreadable. */
     void renew(CompletableFuture<Long> call);
   }
 
@@ -44,7 +47,8 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   private final GroupLog logger;
 
   /**
-   * Followers' requests for an unreadable snapshot, which wait until a new snapshot is available.
+   * The chunk requests that cannot be served because the snapshot is unreadable, by follower. These
+   * requests wait until a new snapshot is available.
    */
   private final Map<NodeId, Effect.ReadSnapshotChunk> unanswered = new TreeMap<>();
 
@@ -145,7 +149,10 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     listener.failed(cause);
   }
 
-  /** Reads a chunk for the core, or returns null if the request must wait for a new snapshot. */
+  /**
+   * Reads a snapshot chunk and returns the outcome as an input for the consensus core. Returns null
+   * if the request must wait for a new snapshot.
+   */
   private @Nullable Input chunk(Effect.ReadSnapshotChunk wanted) {
     NodeId to = wanted.to();
     try {

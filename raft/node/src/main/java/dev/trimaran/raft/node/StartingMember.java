@@ -11,17 +11,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The member state with which a node starts.
+ * The member record with which a node starts. A member record is the content of the member file:
+ * the storage ID (a random number that identifies this node's data directory), the storage IDs of
+ * the peers, and whether this node may vote.
  *
- * @param stored the content of the member file, or null if there is none
- * @param now the state to start with, which may differ if the file was missing or data was lost
+ * @param stored the record found in the member file, or null if the file is missing or damaged
+ * @param now the record to start with. It differs from {@code stored} if the file was missing or
+ *     the node has lost data.
  */
 record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
 
   /**
-   * Reads the member file, or creates a new record if the file is damaged. The file holds the
-   * storage ID by which peers recognize this node, and the storage IDs of the peers. A voter with
-   * peers that loses the file must therefore rejoin, although it keeps its log.
+   * Reads the member file, or creates a new record if the file is missing or damaged. Peers
+   * recognize this node only by the storage ID in that file. If the file is damaged, a voter that
+   * has peers must therefore rejoin the group: it keeps its log, but may not vote until the leader
+   * readmits it.
    */
   static StartingMember read(World world, RaftNodeConfig config, StoredState stored)
       throws IOException {
@@ -70,8 +74,9 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
   }
 
   /**
-   * Creates the record for a directory without a member file. The node starts as a full member
-   * unless its directory is empty and it is one of several voters.
+   * Creates the record for a directory without a member file. If {@code isNew} is true, the
+   * directory is empty and the group has other voters, so the node must be admitted by its peers
+   * first. Otherwise the node starts as a full member.
    */
   private static MemberRecord begin(RaftNodeConfig config, boolean isNew, long newStorageId) {
     MemberState first = config.rejoin() ? MemberState.REJOINING : MemberState.NEWBORN;

@@ -12,16 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the recovered state durable at startup. The previous process may have exited before a sync
- * completed, or because a sync failed. Its last batch and its newest directory entries may then
- * exist only in the operating system's cache. After a failed sync, a later sync can succeed without
- * storing the data, so this class rewrites the batch first.
+ * completed, or because a sync failed. The last batch of the log and the newest directory entries
+ * may then exist only in the operating system's cache. Syncing again is not enough, because after a
+ * failed sync, a later sync can report success without storing the data. This class therefore
+ * rewrites the last batch before syncing it.
  *
- * <p>The node sends nothing until this has finished. Otherwise it could acknowledge entries or a
- * vote that a power failure might still erase.
+ * <p>The node sends nothing until the sync has finished. Otherwise the node could acknowledge
+ * entries or a vote that a power failure might still erase.
  */
 final class StartupSync {
 
-  /** The directories whose content other nodes rely on. */
+  /** The subdirectories that hold Raft state and must therefore be synced. */
   private static final List<String> DIRECTORIES = List.of("wal", "snapshot", "member");
 
   private final Runnable settled;
@@ -33,8 +34,8 @@ final class StartupSync {
    * Starts the sync.
    *
    * @param end the last batch of the log, or null if the log is empty
-   * @param settled called on a disk thread when {@link #isSynced} may have changed
-   * @param stop stops the node; called on the driver's loop
+   * @param settled called, possibly on a disk thread, when all operations have finished
+   * @param stop stops the node; called on the node's main event loop
    */
   StartupSync(
       Disk disk, RecoveredLog.@Nullable End end, Runnable settled, Consumer<IOException> stop)
@@ -67,8 +68,8 @@ final class StartupSync {
   }
 
   /**
-   * Returns whether everything is durable, and stops the node if a sync failed. Called on the
-   * driver's loop.
+   * Returns whether all recovered state is durable. Stops the node if a sync failed. Called on the
+   * node's main event loop.
    */
   boolean isSynced() {
     if (pending.get() > 0) {

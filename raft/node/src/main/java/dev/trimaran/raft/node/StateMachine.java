@@ -12,8 +12,8 @@ import java.io.InputStream;
 public interface StateMachine {
 
   /**
-   * The result of a command. The node keeps it until the proposer has received it, so that a
-   * retried command returns the same result.
+   * The result of a command. The node keeps the result until the proposer has received it, so that
+   * a retried command returns the same result.
    */
   interface Result {
 
@@ -41,17 +41,18 @@ public interface StateMachine {
 
   /**
    * Captures the current state. This method should return quickly. The node writes the snapshot to
-   * disk while it applies later commands, so the snapshot must not be affected by them.
+   * disk while it continues to apply commands, so later commands must not change the captured
+   * state.
    */
   Snapshot snapshot();
 
   /**
-   * Replaces the state with a snapshot, given as the concatenated chunks from {@link
+   * Replaces the state with a snapshot. The stream contains the concatenated chunks from {@link
    * Snapshot#next}.
    *
-   * @throws dev.trimaran.raft.node.model.ReplayNeededException if the snapshot is unusable and the
-   *     log must be replayed from its first entry, which requires {@code Retention.KEEP}. The state
-   *     machine must be empty when it throws this.
+   * @throws dev.trimaran.raft.node.model.ReplayNeededException if the snapshot is unusable. The
+   *     node then replays the log from its first entry, which is possible only with {@code
+   *     Retention.KEEP}. The state machine must be empty when it throws this exception.
    */
   void restore(InputStream snapshot) throws IOException;
 

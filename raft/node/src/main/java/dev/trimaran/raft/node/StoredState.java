@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state found on disk at startup: a snapshot and the log that follows it.
  *
- * @param snapshot the latest snapshot, or null
- * @param intact whether the snapshot is readable; if it is not, the log is uncompacted and contains
- *     all its entries
+ * @param snapshot the latest snapshot, or null if there is none
+ * @param intact whether the snapshot is readable. An unreadable snapshot is tolerated only if the
+ *     log is never compacted, because the state can then be rebuilt from the log.
  * @param log the log as read from disk
- * @param restored the state to pass to the core
- * @param resetTo the snapshot to which the log must be reset, or null. If a crash interrupts an
- *     installation after the snapshot is durable, the log may be empty, end before the snapshot or
- *     conflict with it.
+ * @param restored the state to pass to the consensus core
+ * @param resetTo the snapshot to which the log must be reset, or null if no reset is needed. A
+ *     reset is needed if the node crashed while installing a snapshot: the snapshot is durable, but
+ *     the old log may be empty, end before the snapshot or conflict with it.
  */
 record StoredState(
     SnapshotStore.@Nullable Stored snapshot,
@@ -69,9 +69,9 @@ record StoredState(
   }
 
   /**
-   * Reads an uncompacted log, starting at the snapshot's last entry. Earlier entries stay on disk.
-   * If the snapshot is damaged, only the index and term in its file name are used, because the log
-   * can rebuild its content.
+   * Reads a log that is never compacted. Only the entries from the snapshot's last index onward are
+   * loaded into memory. If the snapshot is damaged, its index and term are taken from its file
+   * name, and the state is later rebuilt from the log.
    */
   private static StoredState kept(World world, RaftNodeConfig config, FoundSnapshot found)
       throws IOException {

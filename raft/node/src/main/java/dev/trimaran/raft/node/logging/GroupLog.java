@@ -6,9 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The logger for one member of a Raft group. A process may run several groups and several nodes, so
- * each message starts with both IDs: {@code node 6d73, group 2: ...}. Messages use SLF4J
- * placeholders.
+ * The logger for one member of a Raft group. A process may run several nodes and several groups, so
+ * each message starts with the node ID and the group ID: {@code node 6d73, group 2: ...}. Messages
+ * use SLF4J placeholders.
  */
 public record GroupLog(StorageIdentity member) {
 

@@ -21,9 +21,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the member file. The file is small, so each update writes a new file and renames
- * it into place. Unchanged content is not rewritten. If the disk is full, the update waits instead
- * of failing, so that the node can still start. Runs on the driver's loop.
+ * Reads and writes the member file, which stores the random IDs that identify the data directories
+ * of this node and its peers (the storage IDs). The file is small, so each update writes a new file
+ * and renames it into place. Unchanged content is not rewritten. If the disk is full, an update
+ * waits for space instead of failing, so that the node can still start. This class runs on the
+ * node's main event loop.
  */
 public final class MemberFile {
 
@@ -35,7 +37,10 @@ public final class MemberFile {
   private static final int FIXED_BYTES = 64;
   private static final int MAX_NODES = 1 << 16;
 
-  /** The free space required for an update. It allows for whole blocks and the directory entry. */
+  /**
+   * The free space required for an update. The value leaves room for the file system's block
+   * rounding and for the directory entry.
+   */
   private static final int MIN_FREE_BYTES = 64 << 10;
 
   private record Save(MemberRecord content, Runnable then) {}
@@ -91,7 +96,7 @@ public final class MemberFile {
     }
   }
 
-  /** Makes {@code content} durable, then runs {@code then} on the loop. */
+  /** Makes {@code content} durable, and then runs the callback on the event loop. */
   public void save(MemberRecord content, Runnable then) {
     waiting.add(new Save(content, then));
     next();
@@ -113,7 +118,8 @@ public final class MemberFile {
       next();
       return;
     }
-    // Always attempt the first write, because peers recognize this node only by its storage ID.
+    // The first write is attempted even if space is low, because the node cannot contact its peers
+    // until its storage ID is durable.
     if (stored != null && !hasRoom()) {
       return;
     }
@@ -131,7 +137,8 @@ public final class MemberFile {
   }
 
   /**
-   * Continues after the write. A full disk causes a retry, and any other failure stops the node.
+   * Continues after the temporary file has been written. If the disk was full, the update is
+   * retried later. Any other failure stops the node.
    */
   private void written(DiskFile file, Save save, @Nullable IOException failure) {
     if (failure == null) {

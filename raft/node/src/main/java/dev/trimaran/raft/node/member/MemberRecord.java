@@ -7,8 +7,9 @@ import java.util.TreeMap;
 /**
  * The content of the member file.
  *
- * @param storage the storage ID: a nonzero random number generated when the directory was created
- * @param state the member state of this node
+ * @param storage the storage ID, a nonzero random number that identifies this node's data
+ *     directory. It is generated when the directory is created.
+ * @param state the extent to which this node participates in its group
  * @param known the storage IDs of the peers that this node has seen
  */
 public record MemberRecord(long storage, MemberState state, Map<NodeId, Long> known) {

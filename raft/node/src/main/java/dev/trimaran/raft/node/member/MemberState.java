@@ -3,18 +3,18 @@ package dev.trimaran.raft.node.member;
 /** The extent to which a node participates in its group, as recorded in its member file. */
 public enum MemberState {
   /**
-   * The directory is new, and a majority has not yet confirmed that the node is new too. The node
-   * sends only handshakes.
+   * The node's data directory is new, and its peers have not yet confirmed that the node has never
+   * participated with another directory. The node sends only handshakes.
    */
   NEWBORN,
-  /**
-   * The node lost its directory, and the operator has allowed it to rejoin. It receives the log but
-   * does not vote.
-   */
+  /** The node has lost data and is rejoining the group. It receives the log but does not vote. */
   REJOINING,
   /** The node participates fully. */
   MEMBER,
-  /** The node participates fully, but some voters do not know its new storage ID yet. */
+  /**
+   * The node has rejoined and participates fully. However, some voters have not yet recorded the ID
+   * of its new data directory, so the node keeps announcing that ID.
+   */
   REJOINED;
 
   /** Returns whether the node votes and can become leader. */

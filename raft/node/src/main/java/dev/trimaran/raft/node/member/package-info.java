@@ -1,6 +1,7 @@
 /**
- * The member file, which stores the random storage ID of this node's data directory and the IDs of
- * its peers' directories. Nodes use these IDs to detect that a peer has lost its data.
+ * The member file. Each data directory has a random storage ID, and the member file stores this
+ * node's storage ID and the storage IDs of its peers. If a peer appears with a different storage
+ * ID, that peer has lost its data.
  */
 @NullMarked
 package dev.trimaran.raft.node.member;

@@ -4,7 +4,7 @@ import dev.trimaran.base.port.Disk;
 import java.io.IOException;
 
 /**
- * Thrown when a stored file is corrupt and cannot be truncated without losing acknowledged data.
+ * Thrown when a stored file is corrupt and the damage may affect data that has been acknowledged.
  */
 public final class DamagedFileException extends IOException {
 
@@ -19,7 +19,8 @@ public final class DamagedFileException extends IOException {
   private final String fullName;
 
   /**
-   * Creates an exception without recovery instructions. They can be added with {@link #withRemedy}.
+   * Creates an exception without recovery instructions. Instructions can be added later with {@link
+   * #withRemedy}.
    */
   public DamagedFileException(String file, long offset, String what) {
     this(file, offset, what, "");

@@ -11,10 +11,10 @@ import java.time.Duration;
  *     OVERLOADED}
  * @param maxReads the maximum number of pending reads; further reads fail with {@code OVERLOADED}
  * @param inboxCapacity the maximum number of queued frames from peers; further frames are dropped
- * @param maxApplyLag the maximum number of committed but unapplied entries; beyond it, proposals
- *     fail with {@code OVERLOADED}
- * @param maxAskBytes the maximum size of a peer request or its response
- * @param proposalTimeout how long the node retries a proposal or a read before it fails
+ * @param maxApplyLag the maximum number of committed but unapplied entries; while this limit is
+ *     exceeded, proposals fail with {@code OVERLOADED}
+ * @param maxAskBytes the maximum size of a request or response of {@code RaftNode.ask}
+ * @param proposalTimeout how long the node retries a proposal or a read before reporting a failure
  * @param closeTimeout how long a graceful shutdown waits for the leadership transfer and pending
  *     writes
  */
@@ -29,9 +29,9 @@ public record NodeLimits(
     Duration closeTimeout) {
 
   /**
-   * The defaults: commands of 2 MiB, 16,384 pending proposals, 65,536 each of pending reads, queued
-   * frames and unapplied entries, peer requests of 1 MiB, a proposal timeout of 5 s and a close
-   * timeout of 2 s.
+   * The defaults. Commands are limited to 2 MiB and peer requests to 1 MiB. At most 16,384
+   * proposals may be pending. Pending reads, queued frames and unapplied entries are each limited
+   * to 65,536. The proposal timeout is 5 s and the close timeout is 2 s.
    */
   public static final NodeLimits DEFAULT =
       new NodeLimits(
@@ -45,8 +45,9 @@ public record NodeLimits(
           Duration.ofSeconds(2));
 
   /**
-   * The maximum range of outstanding sequence numbers in a session. It matches the window of the
-   * core's session table.
+   * The maximum distance between the sequence numbers of a node's oldest and newest pending
+   * proposals. The value matches the window within which the consensus core can detect duplicate
+   * commands.
    */
   public static final int MAX_WINDOW = 1 << 16;
 

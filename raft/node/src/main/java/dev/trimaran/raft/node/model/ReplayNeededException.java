@@ -3,10 +3,12 @@ package dev.trimaran.raft.node.model;
 import java.io.IOException;
 
 /**
- * Thrown by a state machine that cannot use its snapshot for a recoverable reason, for example
- * because a file derived from the log is missing or was written by another release. The state
- * machine must be empty when it throws this. A node with {@code Retention.KEEP} then replays the
- * log from the first entry. Any other node fails to start.
+ * Thrown by a state machine that cannot use its snapshot but can rebuild its state from the log.
+ * For example, one of the state machine's own files may be missing or may have been written by
+ * another release. The state machine must be empty when it throws this exception.
+ *
+ * <p>A node with {@code Retention.KEEP} then replays the log from the first entry. A node that
+ * compacts its log fails to start.
  */
 public final class ReplayNeededException extends IOException {
 

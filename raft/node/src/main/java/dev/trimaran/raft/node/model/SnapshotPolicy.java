@@ -3,14 +3,15 @@ package dev.trimaran.raft.node.model;
 import dev.trimaran.base.Checks;
 
 /**
- * Determines when a node takes a snapshot and compacts its log. A snapshot is due when either
- * threshold is reached. After a snapshot larger than 16 MiB, the next one also waits until the log
- * has grown by that snapshot's size.
+ * Determines when a node takes a snapshot and compacts its log. A snapshot is due when {@code
+ * everyEntries} or {@code everyLogBytes} is reached. After a snapshot larger than 16 MiB, the next
+ * snapshot also waits until the log has grown by the size of that large snapshot.
  *
  * @param everyEntries the number of entries between snapshots
  * @param everyLogBytes the number of command bytes between snapshots
- * @param retainedEntries the number of entries to keep before the snapshot, for followers that are
- *     slightly behind; fewer are kept if they exceed {@code everyLogBytes}
+ * @param retainedEntries the number of entries to keep even though the snapshot covers them, so
+ *     that followers that are slightly behind do not need a snapshot. Fewer entries are kept if
+ *     their total size would exceed {@code everyLogBytes}.
  */
 public record SnapshotPolicy(long everyEntries, long everyLogBytes, long retainedEntries) {
 

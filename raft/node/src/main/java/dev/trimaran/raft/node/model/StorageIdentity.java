@@ -3,7 +3,8 @@ package dev.trimaran.raft.node.model;
 import dev.trimaran.base.NodeId;
 
 /**
- * The owner of a set of files. It is stored in each file and checked at startup.
+ * Identifies the cluster, group and node that own a set of files. The identity is stored in each
+ * file and checked at startup.
  *
  * @param clusterId the ID of the cluster
  * @param group the ID of the Raft group within the cluster

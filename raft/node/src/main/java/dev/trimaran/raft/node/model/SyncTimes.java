@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /** A histogram of log sync latencies. One thread records, and any thread may read. */
 public final class SyncTimes {
 
-  /** Upper bounds of the buckets in microseconds; the last bucket is open. */
+  /** The upper bounds of the buckets, in microseconds. The last bucket has no upper bound. */
   private static final long[] BOUNDS = {
     50, 100, 200, 400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 102_400, 409_600, 1_638_400
   };

@@ -17,13 +17,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Multiplexes one network between all Raft groups of a node. Each incoming frame is routed by its
- * group ID. Low-priority frames ({@link Network#sendLater}) are collected and sent as one bundle
- * per peer at fixed intervals. Idle heartbeats and their responses therefore cost two frames per
- * pair of nodes and interval, regardless of the number of groups and of which nodes lead them.
+ * Lets all Raft groups of a node share one network. Each incoming frame contains a group ID and is
+ * delivered to that group.
  *
- * <p>Only the latest low-priority frame is kept for each group and peer, because it supersedes the
- * previous one. All other frames are sent immediately and may overtake the waiting frames.
+ * <p>This class also reduces the traffic of idle groups. An idle group sends its heartbeats and
+ * heartbeat responses as low-priority frames, using {@link Network#sendLater}. Low-priority frames
+ * are queued, and at a fixed interval all queued frames for a peer are combined into a single
+ * frame, called a bundle. In each interval, two idle nodes therefore exchange only one frame in
+ * each direction, no matter how many groups they run or which node leads each group.
+ *
+ * <p>The queue holds at most one frame per group and peer: a newer low-priority frame replaces the
+ * older one. Normal frames are sent immediately, so they may arrive before low-priority frames that
+ * were queued earlier.
  */
 public final class SharedNetwork implements Poller, Network.Receiver {
 
@@ -36,9 +41,10 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   private long due;
 
   /**
-   * Creates a multiplexer for {@code network}.
+   * Wraps {@code network} so that several groups can share it.
    *
-   * @param intervalNanos the maximum delay of a low-priority frame, normally the heartbeat interval
+   * @param intervalNanos the interval at which queued low-priority frames are sent, normally the
+   *     heartbeat interval
    */
   public SharedNetwork(Network network, long intervalNanos) {
     Checks.argument(intervalNanos > 0, "intervalNanos must be positive");
@@ -46,13 +52,21 @@ public final class SharedNetwork implements Poller, Network.Receiver {
     this.intervalNanos = intervalNanos;
   }
 
-  /** Starts receiving. {@code drivenBy} is the event loop that polls this object. */
+  /**
+   * Opens the underlying network and starts receiving frames.
+   *
+   * @param drivenBy the event loop that calls {@link #poll}; it is woken when a low-priority frame
+   *     is queued
+   */
   public void open(Loops.Loop drivenBy) {
     loop = drivenBy;
     network.open(this);
   }
 
-  /** Returns the network for one group. Closing it does not affect other groups. */
+  /**
+   * Returns one group's view of the shared network. Closing the returned network does not affect
+   * other groups.
+   */
   public Network of(long group) {
     return new GroupNetwork(group);
   }
@@ -65,7 +79,7 @@ public final class SharedNetwork implements Poller, Network.Receiver {
     return dropped.get();
   }
 
-  /** Closes the network of all groups. */
+  /** Closes the underlying network, which disconnects all groups. */
   public void close() {
     network.close();
     receivers.clear();

@@ -65,7 +65,9 @@ public final class Subdirectory implements Disk {
     return disk.usableBytes();
   }
 
-  /** A file that reports its path relative to the subdirectory, as it was opened. */
+  /**
+   * A file whose {@code path} is relative to the subdirectory rather than to the underlying disk.
+   */
   private record SubdirectoryFile(String path, DiskFile file) implements DiskFile {
 
     @Override

@@ -10,8 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads stored snapshots in chunks for followers. It verifies the whole file before returning the
- * first chunk, because a follower would detect corruption only after receiving every chunk.
+ * Reads stored snapshots in chunks, to be sent to followers. The whole file is verified before the
+ * first chunk is returned. Without this check, corruption would be detected only after the follower
+ * had received every chunk.
  */
 final class ChunkReader {
 
@@ -59,7 +60,10 @@ final class ChunkReader {
     return opened;
   }
 
-  /** Discards the cached state for a path, which may now refer to a different file. */
+  /**
+   * Discards the cached state for a path, because the file at that path may have been replaced or
+   * deleted.
+   */
   void forget(String path) {
     close();
     verified.remove(path);

@@ -8,16 +8,18 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * The format of a snapshot file. All numbers are big-endian.
+ * The format of a snapshot file, which consists of a header followed by chunks. All numbers are
+ * big-endian.
  *
  * <pre>
- *   header:  magic u64, version u32, cluster u64, group u64,
- *            length u32, encoded SnapshotMeta, CRC u32 of the preceding bytes
- *   chunk:   kind u8, length u32, CRC u32 of kind, length and data, data
+ *   header:  magic u64, version u32, cluster ID u64, group ID u64,
+ *            length u32, encoded SnapshotMeta, CRC u32 (of the preceding bytes)
+ *   chunk:   kind u8, length u32, CRC u32 (of the other three fields), data
  * </pre>
  *
- * <p>The first chunk holds the session table. Any number of state machine chunks follow. The final
- * chunk marks the end of the file and holds the number of preceding chunks.
+ * The first chunk holds the session table, which is used to detect duplicate commands. Any number
+ * of state machine chunks follow. The final chunk marks the end of the file and holds the number of
+ * preceding chunks.
  */
 final class Format {
 

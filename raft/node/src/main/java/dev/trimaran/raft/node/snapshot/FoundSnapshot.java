@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots that a node finds at startup. Older snapshots are deleted only after a newer one
- * has been fully verified. A damaged snapshot is kept until another replaces it.
+ * The snapshots that a node finds at startup. Older snapshots are deleted only after a newer
+ * snapshot has been fully verified. A damaged snapshot is kept until a new snapshot replaces it.
  *
  * @param intact the latest readable snapshot, or null if there is none
  * @param damaged the latest snapshot if it is damaged, otherwise null

@@ -62,7 +62,7 @@ public final class SnapshotReader implements Closeable {
     return meta;
   }
 
-  /** Returns the encoded session table. */
+  /** Returns the encoded session table, which is used to detect duplicate commands. */
   public byte[] sessions() {
     return sessions;
   }

@@ -16,13 +16,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the snapshot files of a node. It runs on its own event loop, which is allowed to block on
- * the disk, and writes one snapshot at a time. A file is renamed to its final name only after its
- * content is durable, and the listener is notified only after the rename is durable.
+ * Manages the snapshot files of a node. The store runs on its own event loop, which is allowed to
+ * block on the disk, and writes one snapshot at a time. A <em>local</em> snapshot is one that this
+ * node takes of its own state machine. A <em>received</em> snapshot comes from the leader.
+ *
+ * <p>A file is renamed to its final name only after its content is durable, and the listener is
+ * notified only after the rename is durable.
  */
 public final class SnapshotStore {
 
-  /** Called on the store's loop. */
+  /** Callbacks that run on the store's event loop. */
   public interface Listener {
 
     /** Called when a local snapshot is durable. */
@@ -41,7 +44,8 @@ public final class SnapshotStore {
     void chunkWritten(long snapshotIndex, long nextOffset);
 
     /**
-     * Called when a write or sync has failed or a received snapshot is corrupt. The node must stop.
+     * Called when a write or sync has failed, or when a received snapshot is corrupt. The node must
+     * stop.
      */
     void failed(IOException cause);
   }
@@ -59,8 +63,8 @@ public final class SnapshotStore {
   private static final long SYNC_BYTES = 8L << 20;
 
   /**
-   * The number of snapshots to keep. The previous one is kept because a follower may still be
-   * receiving it.
+   * The number of snapshots to keep. The second newest snapshot is kept because a follower may
+   * still be receiving it.
    */
   private static final int KEPT = 2;
 
@@ -72,7 +76,10 @@ public final class SnapshotStore {
   private @Nullable DiskFile pending;
   private final ChunkReader reading;
 
-  /** A retry of the step that is waiting for disk space or a file descriptor, or null. */
+  /**
+   * A task that retries the operation that is waiting for disk space or a file descriptor. Null if
+   * no operation is waiting.
+   */
   private @Nullable Runnable waiting;
 
   /**
@@ -101,7 +108,7 @@ public final class SnapshotStore {
   public void write(SnapshotMeta meta, byte[] sessions, ChunkSource machine) {
     Stored latest = stored.peekLast();
     if (latest != null && latest.meta().index() >= meta.index()) {
-      machine.close(); // a newer snapshot was installed in the meantime
+      machine.close(); // the store already has a snapshot at least this new
       listener.taken(latest.meta());
       return;
     }
@@ -125,8 +132,9 @@ public final class SnapshotStore {
   private record Writing(SnapshotMeta meta, DiskFile file, ChunkSource machine) {}
 
   /**
-   * Appends to a snapshot. If the disk is full, the snapshot is abandoned, which loses no data. Any
-   * other failure stops the node.
+   * Appends bytes to the snapshot file that is being written. If the disk is full, the snapshot is
+   * abandoned; no data is lost, because the log still has the entries. Any other failure stops the
+   * node.
    */
   private void append(Writing writing, long position, ByteBuffer bytes, Runnable then) {
     writing
@@ -157,7 +165,8 @@ public final class SnapshotStore {
     boolean last = data.length == 0;
     ByteBuffer chunk = last ? Format.end(chunks) : Format.chunk(Format.MACHINE, data);
     long next = position + chunk.remaining();
-    // Sync in small steps, because one large sync would stall the log's syncs until it finished.
+    // Sync after every few megabytes. One large sync at the end would block the log's syncs for a
+    // long time.
     boolean syncNow = !last && position / SYNC_BYTES != next / SYNC_BYTES;
     append(
         writing,
@@ -177,9 +186,10 @@ public final class SnapshotStore {
 
   /**
    * Reads a chunk of a stored snapshot, or returns null if the snapshot no longer exists. This
-   * method blocks, and the first chunk takes as long as reading the whole file.
+   * method blocks. Reading the first chunk is slow, because the whole file is verified first.
    *
-   * @throws IOException if any part of the snapshot is unreadable; the store then stops offering it
+   * @throws IOException if any part of the snapshot is unreadable. Later reads of that snapshot
+   *     return null.
    */
   public @Nullable Chunk read(long snapshotIndex, long offset, int maxBytes) throws IOException {
     for (Stored one : stored) {
@@ -266,7 +276,7 @@ public final class SnapshotStore {
     reading.close();
   }
 
-  /** Verifies all checksums of a received snapshot, then publishes it. */
+  /** Verifies all checksums of a received snapshot, and then renames it to its final name. */
   private void verify(DiskFile file, SnapshotMeta meta) {
     waiting = null;
     try (SnapshotReader reader = SnapshotReader.open(disk, PENDING, identity)) {
@@ -284,8 +294,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * Syncs the file, renames it and syncs the directory. Then deletes the oldest snapshot and
-   * reports the new one.
+   * Syncs the file, renames it to its final name and syncs the directory. Then deletes any snapshot
+   * that is no longer needed, and passes the new snapshot to the callback.
    */
   private void publish(DiskFile file, String temporary, SnapshotMeta meta, Consumer<Stored> then) {
     Stored done = new Stored(meta, Format.path(meta.index(), meta.term()));
@@ -311,7 +321,7 @@ public final class SnapshotStore {
   private void keep(Stored done) {
     Stored latest = stored.peekLast();
     if (latest != null && latest.meta().index() > done.meta().index()) {
-      disk.delete(done.path(), Disk.IoQueue.BULK, failure -> {}); // a newer one was installed
+      disk.delete(done.path(), Disk.IoQueue.BULK, failure -> {}); // superseded
       return;
     }
     stored.removeIf(old -> old.path().equals(done.path()));
@@ -334,8 +344,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * Opens a file. If that fails, for example because the disk is full or too many files are open,
-   * reports the error to {@code refused} and returns null.
+   * Opens a file. If opening fails, for example because the disk is full or too many files are
+   * open, this method passes the error to {@code refused} and returns null.
    */
   private @Nullable DiskFile opened(String path, Consumer<IOException> refused) {
     try {

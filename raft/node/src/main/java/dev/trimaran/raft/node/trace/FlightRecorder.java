@@ -11,8 +11,9 @@ import java.util.function.Consumer;
 
 /**
  * A bounded in-memory buffer of the most recent trace lines. Memory is allocated on demand, up to a
- * fixed maximum. Every byte written has a unique offset, so a reader can fetch what has been added
- * since its last read. This class is thread-safe.
+ * fixed maximum. Each byte has an offset, counted from the first byte ever written. A reader can
+ * therefore use an offset to fetch only the lines added since its last read. This class is
+ * thread-safe.
  */
 public final class FlightRecorder implements Consumer<String> {
 
@@ -61,9 +62,9 @@ public final class FlightRecorder implements Consumer<String> {
   }
 
   /**
-   * Returns the lines starting at an offset, or starting at the oldest line if the offset has been
-   * discarded. At most 64 KiB are returned, so that writers are not blocked for long. The result is
-   * empty if there are no more lines.
+   * Returns the lines that start at {@code offset}. If those lines have already been discarded, the
+   * result starts at the oldest remaining line. At most 64 KiB are returned, so that writers are
+   * not blocked for long. The result is empty if there are no more lines.
    *
    * @param offset 0, or the {@code next} offset of a previous result
    */
@@ -79,7 +80,10 @@ public final class FlightRecorder implements Consumer<String> {
     return new Part(new byte[0], end);
   }
 
-  /** Writes all lines starting at an offset, and returns the offset for the next read. */
+  /**
+   * Writes all lines from {@code offset} onward to the stream, and returns the offset for the next
+   * read.
+   */
   public long writeTo(OutputStream out, long offset) throws IOException {
     Part part = from(offset);
     for (; part.lines().length > 0; part = from(part.next())) {
