@@ -138,7 +138,7 @@ public final class Recovery {
         : damage(
             used.getLast().path(),
             endPosition,
-            "data that was synced from this offset on is no longer readable");
+            "synced data at and after this offset is no longer readable");
   }
 
   /**
@@ -245,7 +245,7 @@ public final class Recovery {
         continue;
       }
       if (unused != null) {
-        throw damage(unused, 0, "it has no readable header, and a used segment follows");
+        throw damage(unused, 0, "it has no readable header, although a later segment is in use");
       }
       if (used.isEmpty() && kept != null && number > 1) {
         throw damage(Layout.path(1), 0, "it is missing");
@@ -384,8 +384,9 @@ public final class Recovery {
       new GroupLog(identity)
           .warn(
               "{} ends with an incomplete batch at offset {}, which is discarded. The node stopped"
-                  + " while writing this batch, so no client received an acknowledgment that"
-                  + " depends on it, unless the disk corrupted the batch afterwards",
+                  + " while writing this batch, so the batch was never acknowledged and no"
+                  + " acknowledged write is lost (unless the disk corrupted a complete batch"
+                  + " later)",
               disk.describe(segment.path()),
               position);
     }

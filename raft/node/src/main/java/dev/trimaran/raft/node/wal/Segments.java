@@ -199,7 +199,7 @@ final class Segments {
 
   /** Drops full segments, oldest first, that hold only entries before {@code firstIndex}. */
   void dropBefore(long firstIndex) {
-    Checks.that(kept == null, "no segment is dropped from a log that is never compacted");
+    Checks.that(kept == null, "segments must not be dropped from a log that is never compacted");
     needed = Math.max(needed, firstIndex);
     drop(needed);
   }
@@ -212,7 +212,7 @@ final class Segments {
 
   /** Drops all full segments after the log has been reset. */
   void dropSealed() {
-    Checks.that(kept == null, "a log that is never compacted is never reset");
+    Checks.that(kept == null, "a log that is never compacted must not be reset");
     drop(Long.MAX_VALUE);
   }
 

@@ -133,7 +133,7 @@ public final class Wal {
     if ((sealed || !segments.hasRoom(firstItemBytes())) && !roll()) {
       return; // flush is called again once this segment is sealed and the next is ready
     }
-    Checks.that(segments.hasRoom(firstItemBytes()), "an entry fits a segment");
+    Checks.that(segments.hasRoom(firstItemBytes()), "an entry must fit into a segment");
     long sequence = nextSequence++;
     encoder.begin(segments.salt(), sequence, sequence - 1, chain);
     holdsEntry = false;
@@ -141,7 +141,7 @@ public final class Wal {
       encoder.hardState(hardState);
     }
     boolean resets = fill(then);
-    Checks.that(holdsEntry || !then.isEmpty(), "a batch is not empty");
+    Checks.that(holdsEntry || !then.isEmpty(), "a batch must not be empty");
     chain = encoder.finish();
     write(sequence, then, resets);
   }
@@ -298,7 +298,7 @@ public final class Wal {
 
   private void write(long sequence, List<Runnable> then, boolean resets) {
     DiskFile file = segments.current();
-    Checks.that(file != null, "a batch is written to a segment");
+    Checks.that(file != null, "there must be an active segment to write to");
     if (file == null) {
       return;
     }
