@@ -44,8 +44,8 @@ final class Endpoints implements AutoCloseable {
   }
 
   /**
-   * Returns the endpoint to try after {@code failed}. With {@code STICKY}, new calls switch to it
-   * too.
+   * Returns the endpoint to try after the endpoint {@code failed} has failed. With the {@code
+   * STICKY} policy, new calls also switch to the returned endpoint.
    */
   int after(int failed) {
     int next = (failed + 1) % channels.size();
@@ -55,7 +55,10 @@ final class Endpoints implements AutoCloseable {
     return next;
   }
 
-  /** Returns the channel of an endpoint, and cancels any reconnect backoff. */
+  /**
+   * Returns the channel of an endpoint. If the channel is waiting to reconnect, it is made to
+   * reconnect immediately.
+   */
   ManagedChannel channel(int index) {
     ManagedChannel channel = channels.get(index);
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {

@@ -156,9 +156,10 @@ public final class KvClient implements AutoCloseable {
 
   /**
    * Starts a watch. If its endpoint fails, the watch resumes at another endpoint without losing or
-   * repeating events; see {@link Watch} for an exception with fragmented responses.
+   * repeating events. The only exception is a watch that requests fragmented responses, which may
+   * repeat events; see {@link Watch}.
    *
-   * @return a handle that stops the watch when it is closed
+   * @return the watch; closing it stops the delivery of events
    */
   public Watch watch(WatchCreateRequest request, WatchListener listener) {
     Watch watch = new Watch(endpoints, request, listener);

@@ -11,11 +11,11 @@ import java.util.List;
  *     http://}
  * @param choice how the first endpoint of each call is selected
  * @param timeout the total timeout of a call, including all retries
- * @param attemptTimeout the timeout of one attempt of an idempotent call, after which the next
- *     endpoint is tried
+ * @param attemptTimeout the timeout for one attempt of an idempotent call; when it expires, the
+ *     next endpoint is tried
  * @param maxMessageBytes the maximum size of a response
- * @param waitForEndpoint whether a call keeps retrying until its timeout while no endpoint is
- *     reachable
+ * @param waitForEndpoint what a call does when no endpoint is reachable: if true, it keeps retrying
+ *     until its timeout; if false, it fails immediately
  */
 public record KvClientConfig(
     List<String> endpoints,
@@ -74,7 +74,8 @@ public record KvClientConfig(
   }
 
   /**
-   * Returns a copy with which a call fails as soon as every endpoint has refused the connection.
+   * Returns a copy that does not wait for an endpoint to become reachable. A call then fails as
+   * soon as every endpoint has refused the connection.
    */
   public KvClientConfig withoutWaiting() {
     return new KvClientConfig(endpoints, choice, timeout, attemptTimeout, maxMessageBytes, false);

@@ -30,9 +30,12 @@ final class UnaryCall<Q, R> {
   record Method<Q, R>(MethodDescriptor<Q, R> descriptor, boolean safe) {}
 
   /**
-   * Records whether an attempt reached an established connection. A node that is starting, or a
-   * proxy in front of a stopped node, accepts a connection and closes it before the handshake; the
-   * status alone does not tell that apart from a connection lost in the middle of a call.
+   * Records whether an attempt was actually sent on an established connection. If it was not, the
+   * request cannot have been executed and is safe to retry.
+   *
+   * <p>The gRPC status alone does not reveal this. A starting node, or a proxy in front of a
+   * stopped node, accepts a connection and then closes it before the handshake. That produces the
+   * same status as a connection that is lost in the middle of a call.
    */
   private static final class Transmission extends ClientStreamTracer.Factory {
 
@@ -61,8 +64,8 @@ final class UnaryCall<Q, R> {
   private int attempts;
 
   /**
-   * The failure to report if all attempts fail: the most informative one, and the latest among
-   * equals.
+   * The failure to report if all attempts fail. This is the failure with the highest {@link #rank};
+   * if several have the same rank, it is the most recent of them.
    */
   private @Nullable KvException lastFailure;
 
@@ -145,8 +148,8 @@ final class UnaryCall<Q, R> {
   }
 
   /**
-   * Ranks a failure by how informative it is: a server error ranks above a timeout, and a timeout
-   * above an unreachable endpoint.
+   * Ranks a failure by how informative it is. A server error ranks highest, followed by a timeout,
+   * and then by an unreachable endpoint.
    */
   private static int rank(KvException failure) {
     if (failure.kind() == KvException.Kind.UNREACHABLE) {

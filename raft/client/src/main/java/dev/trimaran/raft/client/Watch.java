@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running watch. It uses one stream at a time and tracks the next revision that the listener
+ * A running watch. It uses one gRPC stream at a time and tracks the next revision that the listener
  * needs. If the stream breaks, the watch resumes from that revision at the next endpoint.
  *
- * <p>The fragments of a response share one revision, so the tracked revision advances only with the
- * last fragment. If the stream breaks between fragments, the earlier fragments are delivered again.
- * This is the only case in which the listener receives an event twice, and it affects only watches
- * that request fragmentation.
+ * <p>If the watch requests fragmentation, the server may split a large response into fragments. The
+ * fragments share one revision, so the tracked revision advances only with the last fragment. If
+ * the stream breaks between fragments, the earlier fragments are delivered again. This is the only
+ * case in which the listener receives an event twice.
  */
 public final class Watch implements AutoCloseable {
 
@@ -90,8 +90,8 @@ public final class Watch implements AutoCloseable {
     if (events > 0) {
       nextRevision = response.getEvents(events - 1).getKv().getModRevision() + 1;
     } else if (nextRevision == 0 || !response.getCreated()) {
-      // A progress notification, or the creation of a watch without a start revision: all events up
-      // to the header's revision have been delivered.
+      // This is a progress notification, or it confirms the creation of a watch that has no start
+      // revision. In both cases, no events up to the header's revision remain to be delivered.
       nextRevision = Math.max(nextRevision, response.getHeader().getRevision() + 1);
     }
   }

@@ -9,9 +9,9 @@ import dev.trimaran.raft.client.etcd.WatchResponse;
 public interface WatchListener {
 
   /**
-   * Receives a response: the creation of the watch ({@code created} is set), events, or a progress
-   * notification (no events). The creation is reported only once, even if the watch later moves to
-   * another endpoint.
+   * Receives a response. There are three kinds: a confirmation that the watch was created ({@code
+   * created} is set), a list of events, and a progress notification (which has no events). The
+   * confirmation is delivered only once, even if the watch later moves to another endpoint.
    */
   void response(WatchResponse response);
 

@@ -21,19 +21,21 @@ import org.jspecify.annotations.Nullable;
  * sent or received. Every state line contains the complete state, so a reader can start anywhere in
  * the trace.
  *
- * <p>A busy leader sends about 100,000 messages per second. Routine lines, which describe normal
- * replication and reads, are therefore rate-limited per tick. All other lines are always written.
+ * <p>A busy leader sends about 100,000 messages per second, which is too many to trace. The number
+ * of <em>routine</em> lines per clock tick is therefore limited. Routine lines are those that
+ * describe normal replication and reads. All other lines are always written.
  */
 public final class Trace implements Consensus {
 
   /** The version of the trace format. */
   public static final int VERSION = 1;
 
-  /** No limit on routine lines. */
+  /** The value of {@code routineLines} that disables the rate limit. */
   public static final int EVERYTHING = Integer.MAX_VALUE;
 
   /**
-   * The burst limit for routine lines, in ticks' worth of lines. An election refills the allowance.
+   * The number of ticks for which the unused allowance of routine lines can accumulate. A change of
+   * role, term or vote resets the allowance to this maximum.
    */
   private static final int BURST_TICKS = 20;
 
@@ -43,12 +45,12 @@ public final class Trace implements Consensus {
   private static final int KEPT_TERMS = 16;
 
   /**
-   * The origin and rate limit of a trace.
+   * The settings of a trace: how its lines are labeled, and its rate limit.
    *
    * @param group the name of the Raft group
    * @param names maps node IDs to display names
-   * @param micros the current time in microseconds, from a clock that is as closely synchronized
-   *     between nodes as possible
+   * @param micros supplies the current time in microseconds. The clocks of all nodes should be
+   *     synchronized as closely as possible.
    * @param routineLines the maximum number of routine lines per tick, or {@link #EVERYTHING}
    */
   public record Source(
@@ -125,7 +127,10 @@ public final class Trace implements Consensus {
     return allowance > 0 || source.routineLines() == EVERYTHING;
   }
 
-  /** Tracks the terms in the log, and returns whether the role, term or vote has changed. */
+  /**
+   * Records the index at which each term starts in the log. Returns whether the effects show a
+   * change of role, term or vote.
+   */
   private boolean trackLog(List<Effect> effects) {
     boolean changed = false;
     for (int i = 0; i < effects.size(); i++) {
@@ -143,7 +148,7 @@ public final class Trace implements Consensus {
     return changed;
   }
 
-  /** Records that this entry is the last in the log. */
+  /** Records that the log now ends with an entry that has this index and term. */
   private void recordLastEntry(long index, long term) {
     while (!terms.isEmpty() && terms.getLast().index() >= index) {
       terms.removeLast();

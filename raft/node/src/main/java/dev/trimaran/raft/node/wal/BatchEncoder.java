@@ -8,7 +8,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes one log write, which is an optional segment header and one batch, into a reusable buffer.
+ * Encodes one write to the log into a reusable buffer. A write consists of one batch of records,
+ * preceded by the segment header if the batch is the first in its segment file.
  */
 final class BatchEncoder {
 

@@ -9,18 +9,27 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code wal/end}, which records a lower bound on the durable length of the log. Without
- * it, recovery would mistake a corrupt last batch for a torn write and could not detect a truncated
- * file. It is written at shutdown, and once per second while the log grows.
+ * The file {@code wal/end}, which records how far the write-ahead log is known to be durable. The
+ * log is a series of segment files, and each segment contains numbered batches of entries. This
+ * file stores the segment number and the sequence number of a batch that has been synced.
+ *
+ * <p>If recovery finds that the log ends before the recorded batch, then durable data has been
+ * lost. Without this file, a corrupt last batch or a truncated segment would look like an
+ * incomplete write during a crash, and recovery would silently accept the shorter log.
+ *
+ * <p>The file is written at shutdown, and once per second while the log grows. The log may
+ * therefore extend beyond the recorded batch. An outdated, missing or unreadable file never causes
+ * a false error; it only means that some damage may go undetected.
  *
  * <p>The format is big-endian: magic u64, version u32, CRC u32 (computed with this field zeroed),
- * cluster u64, group u64, node u64, segment number u64, and the sequence u64 of that segment's last
- * durable batch. This is smaller than a sector, so writes are atomic. The bound never becomes
- * wrong, so an outdated, missing or unreadable file is harmless and only detects less damage.
+ * cluster ID u64, group ID u64, node ID u64, segment number u64, and batch sequence number u64. The
+ * file is smaller than a disk sector, so each write is atomic.
  */
 final class EndFile {
 
-  /** A batch that is known to be durable. */
+  /**
+   * A batch that is known to be durable, identified by its segment number and its sequence number.
+   */
   record End(long segment, long sequence) {}
 
   static final String PATH = Layout.DIRECTORY + "/end";
@@ -35,7 +44,10 @@ final class EndFile {
   private @Nullable DiskFile file;
   private @Nullable End stored;
 
-  /** Set after a failed write, because the file must then be reopened. */
+  /**
+   * Whether the last write or sync failed, in which case the file must be reopened before the next
+   * write.
+   */
   private volatile boolean broken;
 
   EndFile(Disk disk, StorageIdentity identity) {
@@ -43,7 +55,10 @@ final class EndFile {
     this.identity = identity;
   }
 
-  /** Returns the recorded bound, or null if the file is missing or unusable. This method blocks. */
+  /**
+   * Returns the batch that the file records as durable, or null if the file is missing or unusable.
+   * This method blocks.
+   */
   static @Nullable End read(Disk disk, StorageIdentity identity) throws IOException {
     if (!disk.exists(PATH)) {
       return null;
@@ -53,7 +68,7 @@ final class EndFile {
     try {
       file.read(0, bytes);
     } catch (IOException e) {
-      return null; // a bad sector
+      return null; // treat an unreadable file as missing
     } finally {
       file.close();
     }
@@ -65,8 +80,8 @@ final class EndFile {
   }
 
   /**
-   * Writes the bound if it has changed. A failure is harmless, because the old bound is still
-   * valid.
+   * Records the given batch as durable, unless the file already records that batch. A failed write
+   * is harmless, because the previously recorded batch is still durable.
    */
   void write(End end) {
     if (broken) {
@@ -85,7 +100,7 @@ final class EndFile {
       to.write(0, encode(identity, end), this::done);
       to.sync(this::done);
     } catch (IOException e) {
-      stored = null; // too many files are open: the next call writes it
+      stored = null; // the file could not be opened; the next call retries
     }
   }
 

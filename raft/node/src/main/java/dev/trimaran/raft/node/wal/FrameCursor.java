@@ -11,8 +11,10 @@ import java.nio.channels.ClosedChannelException;
 import java.util.zip.CRC32C;
 
 /**
- * Iterates over the entries of one segment. It verifies the checksum of each entry that it returns.
- * For skipped entries, it only checks that the frame header is plausible.
+ * Iterates over the entries of one log segment file. In a segment, each entry is stored in a
+ * checksummed frame, and frames are grouped into batches. The cursor verifies the checksum of each
+ * entry that it returns. For an entry that it skips, the cursor checks only that the frame header
+ * is plausible.
  */
 final class FrameCursor {
 
@@ -35,7 +37,8 @@ final class FrameCursor {
   /**
    * Creates a cursor.
    *
-   * @param window a read buffer, which the cursor owns while it is in use
+   * @param salt the random number with which every batch in this segment starts
+   * @param window a read buffer, which the caller must not touch while the cursor is in use
    * @param ahead the read-ahead size in bytes
    */
   FrameCursor(DiskFile file, long salt, byte[] window, int ahead) {
@@ -144,7 +147,10 @@ final class FrameCursor {
     batchEnd = position + bytes;
   }
 
-  /** Loads {@code needed} bytes at the current position and returns their offset in the window. */
+  /**
+   * Ensures that the read buffer contains {@code needed} bytes from the current file position, and
+   * returns their offset in the buffer.
+   */
   private int view(int needed) throws IOException {
     if (position < windowStart || position + needed > windowStart + windowLength) {
       int wanted = Math.min(window.capacity(), Math.max(needed, ahead));
@@ -159,8 +165,8 @@ final class FrameCursor {
   }
 
   /**
-   * Fills the window. If the read-ahead hits a bad sector, retries with only the bytes that are
-   * needed.
+   * Fills the read buffer. If the read-ahead hits a bad sector, retries with only the bytes that
+   * are needed.
    */
   private int fill(int wanted, int needed) throws IOException {
     try {
@@ -175,7 +181,7 @@ final class FrameCursor {
     }
   }
 
-  /** Reads from the file, and reports a read error as damage. */
+  /** Reads from the file, and converts a read error into a {@link DamagedFileException}. */
   private int read(long at, ByteBuffer into) throws IOException {
     try {
       return file.read(at, into);

@@ -11,9 +11,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index file of a full segment in an uncompacted log. It holds the segment's seal and sparse
- * index, and is written once in the background. Its content is derived from the segment, so a
- * missing or unreadable file can be rebuilt.
+ * Reads and writes the index files of a log that is never compacted. Each full segment has one
+ * index file, which is written once, in the background.
+ *
+ * <p>The file holds a summary of the segment ({@link SegmentSeal}) and a sparse index, which maps
+ * some entry indexes to file offsets. It also holds the segment's salt, a random number that ties
+ * the index file to one version of the segment. All of this is derived from the segment, so a
+ * missing or unreadable index file can be rebuilt.
  */
 final class IndexFile {
 
@@ -60,8 +64,8 @@ final class IndexFile {
   }
 
   /**
-   * Reads the seal of a segment. Returns null if the index file is missing, is unreadable or
-   * belongs to another segment. This method blocks.
+   * Reads the summary of a segment from its index file. Returns null if the index file is missing,
+   * is unreadable or belongs to another segment. This method blocks.
    */
   @Nullable SegmentSeal seal(long number, long salt) throws IOException {
     ByteBuffer header = read(number, 0, HEADER_BYTES);
@@ -97,7 +101,7 @@ final class IndexFile {
       file.read(position, bytes);
       return bytes.flip();
     } catch (IOException e) {
-      return null; // a bad sector
+      return null; // treat an unreadable file as missing
     } finally {
       file.close();
     }

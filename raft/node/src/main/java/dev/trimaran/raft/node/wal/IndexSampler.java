@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Selects the entries for a segment's sparse index: the first entry, one entry per {@link
- * Layout#POSITION_STEP_BYTES}, and every entry that overwrites an earlier one. A reader that starts
- * at the nearest position at or before an index therefore finds the live entry, never an
- * overwritten one.
+ * Selects the entries whose file positions are stored in a segment's sparse index. The selected
+ * entries are the first entry, one entry per {@link Layout#POSITION_STEP_BYTES}, and every entry
+ * that overwrites an earlier entry with the same index.
+ *
+ * <p>To find an entry, a reader starts at the nearest selected position at or before that entry's
+ * index and scans forward. Because every overwriting entry is selected, the scan always finds the
+ * current version of the entry, never an overwritten one.
  */
 final class IndexSampler {
 

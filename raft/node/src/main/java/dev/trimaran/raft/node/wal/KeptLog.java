@@ -7,9 +7,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps entry indexes to segments in a log that is never compacted. The driver's loop records what
- * has become durable, and any thread may perform lookups. It uses 24 bytes per full segment, plus
- * the sparse index of the active segment.
+ * Maps entry indexes to segment files in a log that is never compacted. The node's main event loop
+ * records what has become durable, and any thread may perform lookups.
+ *
+ * <p>New entries are written to the <em>active</em> segment, which is <em>sealed</em> when it is
+ * full. An entry is <em>live</em> unless a later leader has overwritten its index. A segment's
+ * <em>sparse index</em> maps some of its entries to file offsets. This class uses 24 bytes per full
+ * segment, plus the sparse index of the active segment.
  */
 public final class KeptLog {
 
@@ -19,10 +23,12 @@ public final class KeptLog {
   /**
    * The location of an entry.
    *
-   * @param last the last live entry in the same segment
-   * @param salt the salt of the file to which {@code block} refers
-   * @param block the block that contains the entry, or null for a full segment, which has its own
-   *     index
+   * @param number the number of the segment that contains the entry
+   * @param last the index of the last live entry in that segment
+   * @param salt the random number that identifies the version of the segment file for which {@code
+   *     block} is valid
+   * @param block the range of the sparse index that contains the entry. Null for a full segment,
+   *     whose index file must be consulted instead.
    */
   record Place(long number, long last, long salt, @Nullable EntryBlock block) {}
 
@@ -62,7 +68,7 @@ public final class KeptLog {
     return positions.isEmpty() && !full.isEmpty() ? full.getLast().last() : last;
   }
 
-  /** Adds a full segment, given only its seal. */
+  /** Adds a full segment, given only its summary. */
   synchronized void add(SegmentSeal seal) {
     if (seal.firstIndex() > 0) {
       cut(seal.firstIndex());
@@ -78,8 +84,10 @@ public final class KeptLog {
   }
 
   /**
-   * Records a durable batch in the active segment, given its sampled positions and the new last
-   * index of the log.
+   * Records that a batch in the active segment has become durable.
+   *
+   * @param more the batch's additions to the sparse index
+   * @param lastIndex the new last index of the log
    */
   synchronized void durable(List<EntryPosition> more, long lastIndex) {
     for (EntryPosition sample : more) {
@@ -176,15 +184,15 @@ public final class KeptLog {
   }
 
   /**
-   * Removes {@code index} and all later indexes, which have been overwritten (Raft paper, section
-   * 5.3).
+   * Removes {@code index} and all later indexes from the map, because a new leader has overwritten
+   * those entries (Raft paper, section 5.3).
    */
   private void cut(long index) {
     while (!positions.isEmpty() && positions.getLast().index() >= index) {
       positions.removeLast();
     }
     if (!positions.isEmpty()) {
-      return; // earlier entries stay in this segment
+      return; // the overwritten entries are all in the active segment
     }
     while (!full.isEmpty() && full.getLast().last() >= index) {
       Span cut = full.removeLast();

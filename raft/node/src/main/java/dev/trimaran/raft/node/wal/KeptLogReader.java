@@ -16,20 +16,25 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads durable entries by index from a log that is never compacted. Reads block, and this class is
- * thread-safe.
+ * Reads durable entries by index from a log that is never compacted. The log is stored in segment
+ * files. Each segment has a sparse index, which divides the segment into blocks of consecutive
+ * entries and gives the file offset of each block. Reads block the calling thread, and this class
+ * is thread-safe.
  */
 public final class KeptLogReader {
 
-  /** The read size for a single small entry: slightly more than one step of the sparse index. */
+  /**
+   * The read size for fetching a single small entry. It is slightly larger than one block of the
+   * sparse index.
+   */
   private static final int ONE_BYTES = 20 << 10;
 
   private static final int WINDOW_BYTES = 64 << 10;
   private static final int KEPT_WINDOWS = 16;
 
   /**
-   * The maximum number of attempts per read. Interrupting one reader closes the channel for all
-   * readers, which then retry.
+   * The maximum number of attempts per read. Retries are needed because interrupting one reading
+   * thread closes the file channel for all other readers too.
    */
   private static final int ATTEMPTS = 5;
 
@@ -52,7 +57,7 @@ public final class KeptLogReader {
     return logger;
   }
 
-  /** Sets a listener that receives the number of any segment in which a damaged entry is found. */
+  /** Sets a listener that is called with the segment number whenever a damaged entry is found. */
   public void onDamage(LongConsumer listener) {
     onDamage = listener;
   }
@@ -84,8 +89,9 @@ public final class KeptLogReader {
   }
 
   /**
-   * Reads like {@link #read}, but from one full segment as it was sealed, including entries that a
-   * later segment has overwritten.
+   * Reads entries like {@link #read}, but from one full segment exactly as it was written. The
+   * result may therefore include entries that have since been overwritten by entries in a later
+   * segment.
    */
   List<Entry> readSealed(long number, long from, long last, int maxEntries, int maxBytes)
       throws IOException {
@@ -108,7 +114,7 @@ public final class KeptLogReader {
     files.close();
   }
 
-  /** Reads to the end of one block, or until the page is full. */
+  /** Adds entries to the result until the current block ends or the result is full. */
   private void read(Reading reading, KeptLog.Place place, long index, Page page)
       throws IOException {
     int before = page.count();
@@ -134,7 +140,7 @@ public final class KeptLogReader {
     }
   }
 
-  /** The entries read so far, and the limits on reading more. */
+  /** The result of a read: the entries collected so far, and the limits on adding more. */
   private static final class Page {
     private final List<Entry> entries = new ArrayList<>();
     private final long last;
@@ -216,7 +222,8 @@ public final class KeptLogReader {
     }
 
     /**
-     * Releases the segment so that it is reopened, after it was replaced or its channel was closed.
+     * Closes this read's segment so that the next attempt reopens it. Called when the file has been
+     * replaced or its channel has been closed.
      */
     void renew() {
       SegmentFiles.Opened current = segment;

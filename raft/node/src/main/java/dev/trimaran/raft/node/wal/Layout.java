@@ -3,22 +3,30 @@ package dev.trimaran.raft.node.wal;
 import java.util.Locale;
 
 /**
- * Sizes and offsets in the log's files. All numbers are big-endian. See docs/internals/storage.md.
+ * Sizes and offsets in the files of the write-ahead log. The log consists of segment files, a
+ * segment consists of batches, and a batch consists of frames, each of which holds one record. All
+ * numbers are big-endian. See {@code docs/internals/storage.md}.
  */
 final class Layout {
 
   static final String DIRECTORY = "wal";
 
-  /** One sector, so that the header is written atomically. */
+  /**
+   * The size of a segment header. It is one disk sector, so that the header is written atomically.
+   */
   static final int SEGMENT_HEADER_BYTES = 512;
 
   static final long SEGMENT_MAGIC = 0x5452494d57414c31L; // "TRIMWAL1"
   static final int VERSION = 1;
 
-  /** The header version of a rewritten segment, which older releases must reject. */
+  /**
+   * The format version in the header of a rewritten segment. It differs from {@link #VERSION} so
+   * that older releases, which cannot read such a segment, reject it.
+   */
   static final int REWRITTEN_VERSION = 2;
 
-  // A batch: salt u64, sequence u64, durable u64, length u32, count u32, previous crc, crc.
+  // The batch header: the segment's random salt u64, sequence number u64, sequence number of the
+  // last durable batch u64, length u32, frame count u32, previous batch's CRC u32, CRC u32.
   static final int BATCH_HEADER_BYTES = 40;
   static final int BATCH_SEQUENCE = 8;
   static final int BATCH_DURABLE = 16;
@@ -27,7 +35,8 @@ final class Layout {
   static final int BATCH_PREVIOUS_CRC = 32;
   static final int BATCH_CRC = 36;
 
-  // A frame: kind u8, entry kind u8, reserved u16, length u32, crc u32, index u64, term u64.
+  // The frame header: frame kind u8, entry kind u8, reserved u16, length u32, CRC u32, index u64,
+  // term u64.
   static final int FRAME_HEADER_BYTES = 28;
   static final int FRAME_ENTRY_KIND = 1;
   static final int FRAME_LENGTH = 4;
@@ -43,10 +52,14 @@ final class Layout {
   /** Batches start at multiples of this many bytes. */
   static final int ALIGNMENT = 8;
 
-  /** The spacing, in segment bytes, of the (index, offset) pairs in an index frame. */
+  /**
+   * The distance in bytes between the entries that are listed in the index at the end of a segment.
+   */
   static final int INDEX_STEP_BYTES = 64 << 10;
 
-  /** The spacing, in segment bytes, of the positions in an index file. */
+  /**
+   * The distance in bytes between the entries that are listed in a segment's separate index file.
+   */
   static final int POSITION_STEP_BYTES = 16 << 10;
 
   private static final String TEMPORARY = ".tmp";
@@ -57,15 +70,18 @@ final class Layout {
     return (length + ALIGNMENT - 1) & -ALIGNMENT;
   }
 
-  /** Returns the space reserved at the end of a segment for its index batch. */
+  /**
+   * Returns the number of bytes reserved for the final batch of a segment, which holds the
+   * segment's index.
+   */
   static int indexReserve(int segmentBytes) {
     int pairs = segmentBytes / INDEX_STEP_BYTES + 1;
     return aligned(BATCH_HEADER_BYTES + FRAME_HEADER_BYTES + pairs * 16);
   }
 
   /**
-   * Returns a temporary name for a file that will replace {@code path}. Each attempt uses a
-   * different salt.
+   * Returns a temporary name for a file that will replace {@code path}. The name includes the
+   * random {@code salt} of the new segment, so each attempt uses a different name.
    */
   static String temporary(String path, long salt) {
     return path + String.format(Locale.ROOT, ".%016x", salt) + TEMPORARY;

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The sparse index of a full segment, which maps entry indexes to nearby file offsets. It uses 16
- * bytes per 16 KiB of log.
+ * The sparse index of a full log segment. It stores the file offsets of some entries, and the other
+ * entries are found by scanning forward. The index uses 16 bytes per 16 KiB of log.
  */
 final class OffsetIndex {
 
@@ -28,7 +28,10 @@ final class OffsetIndex {
     }
   }
 
-  /** Returns the block that contains {@code index}, which must not precede the first position. */
+  /**
+   * Returns the run of entries that contains {@code index}, starting at the nearest indexed entry.
+   * {@code index} must not be less than the first indexed entry.
+   */
   EntryBlock block(long index) {
     int found = java.util.Arrays.binarySearch(indexes, index);
     int slot = found >= 0 ? found : -found - 2;

@@ -12,11 +12,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares the next segment in advance. The file is fully allocated, so syncing it later writes no
- * metadata. A segment freed by compaction is reused if possible; otherwise a new file is filled
- * with zeros. The first segment is small so that a new log starts quickly, and the second is not
- * prepared until the first starts to fill. Runs on the driver's loop and uses the {@code BULK} I/O
- * queue.
+ * Prepares the next segment file of the log in advance. The file is fully allocated, so later syncs
+ * do not have to write file system metadata. A segment that compaction has freed is reused if
+ * possible. Otherwise a new file is filled with zeros.
+ *
+ * <p>The first segment is small, so that a new log is ready quickly. The second segment is not
+ * prepared until the first segment starts to fill up. This class runs on the node's main event loop
+ * and uses the {@code BULK} I/O queue.
  */
 final class PreallocatedSegments {
 
@@ -54,8 +56,8 @@ final class PreallocatedSegments {
   }
 
   /**
-   * Collects the files left by a previous process and starts preparing segment {@code nextNumber}.
-   * This method blocks.
+   * Starts preparing segment {@code nextNumber}. First collects the spare segments that a previous
+   * process has left, and deletes its temporary files. This method blocks.
    */
   void open(long nextNumber) throws IOException {
     number = nextNumber;
@@ -125,8 +127,8 @@ final class PreallocatedSegments {
   }
 
   /**
-   * Stops the node if a segment could not be removed. If it remained while the next one was
-   * removed, the log would have a gap.
+   * Stops the node if a segment could not be removed. If the node continued and then removed a
+   * later segment, the log would have a gap.
    */
   private void dropped(@Nullable IOException failure) {
     if (failure != null) {
@@ -164,8 +166,8 @@ final class PreallocatedSegments {
   }
 
   /**
-   * Returns the size of a file left by a previous process. Overwriting those bytes needs no
-   * additional space.
+   * Returns the size of the file if a previous process has already created it, otherwise 0.
+   * Overwriting existing bytes needs no additional disk space.
    */
   private long existingBytes(String path) throws IOException {
     if (!disk.exists(path)) {

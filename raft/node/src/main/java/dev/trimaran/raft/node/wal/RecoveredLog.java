@@ -7,16 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as recovered at startup.
+ * The write-ahead log as recovered at startup. The log is stored in segment files, which consist of
+ * numbered batches of entries.
  *
  * @param hardState the latest term and vote
- * @param entries the consecutive live entries
+ * @param entries the consecutive entries of the log, excluding entries that have been overwritten
  * @param base the index after which the log starts; earlier entries exist only in a snapshot
- * @param shorter an error describing where the log ends if it is known to have been longer,
- *     otherwise null
+ * @param shorter an error if {@code wal/end} shows that durable entries are missing from the end of
+ *     the log, otherwise null
  * @param tail the position at which writing continues
- * @param indexSampler the sampler that continues the sparse index
- * @param kept the map from indexes to segments, or null if the log is compacted
+ * @param indexSampler the object that selects entries for the sparse index of the current segment
+ * @param kept the map from entry indexes to segments, or null if the log is compacted
  */
 public record RecoveredLog(
     HardState hardState,
@@ -46,8 +47,8 @@ public record RecoveredLog(
       @Nullable End end) {}
 
   /**
-   * The part of a segment that may not be durable: the last batch, together with the segment header
-   * if that batch is the segment's first.
+   * The byte range at the end of the log that may not be durable yet. The range covers the last
+   * batch. If that batch is the first in its segment, the range also covers the segment header.
    */
   public record End(String path, long position, long length) {}
 

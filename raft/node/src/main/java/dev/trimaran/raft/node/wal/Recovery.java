@@ -18,14 +18,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log at startup. A torn write at the end is discarded, and any other damage is an error.
- * All methods block.
+ * Reads the write-ahead log at startup. An incomplete write at the end of the log (a torn write) is
+ * discarded, and any other damage is an error. All methods block.
+ *
+ * <p>The log is stored in segment files, which consist of numbered batches of entries. Each batch
+ * contains the CRC of the previous batch, so the batches form a chain. A full segment ends with a
+ * special batch, the <em>seal</em>. An entry is <em>live</em> unless a later leader has overwritten
+ * its index.
  */
 public final class Recovery {
 
   private record Used(SegmentHeader header, String path) {}
 
-  /** The seal and sparse index rebuilt by reading a full segment. */
+  /** The summary and sparse index of a full segment, rebuilt by reading the segment. */
   record Reindexed(SegmentSeal seal, OffsetIndex index) {}
 
   /** A read size that is large enough for a header or a seal. */
@@ -41,7 +46,10 @@ public final class Recovery {
   private long endPosition;
   private int chain;
 
-  /** The file after the last segment if its header is neither valid nor blank, otherwise null. */
+  /**
+   * The path of a segment file whose header is neither valid nor all zeros, or null if there is no
+   * such file.
+   */
   private @Nullable String unreadable;
 
   private Recovery(Disk disk, StorageIdentity identity, @Nullable KeptLog kept) {
@@ -112,7 +120,7 @@ public final class Recovery {
     }
     if (unreadable != null && (used.isEmpty() || replay.sealed())) {
       throw damage(unreadable, 0, "the header of the segment is unreadable");
-    } // Otherwise the file was only preallocated, because the previous segment is not sealed.
+    } // If the last segment is not sealed, the damaged file was never used.
     DamagedFileException shorter = shorter(used);
     long last = sealPosition == Layout.SEGMENT_HEADER_BYTES ? 0 : sealPosition;
     End end = used.isEmpty() ? null : new End(used.getLast().path(), last, endPosition - last);
@@ -123,7 +131,10 @@ public final class Recovery {
         replay.hardState(), replay.entries(), base, shorter, tail, replay.indexSampler(), kept);
   }
 
-  /** Returns an error if the log is shorter than {@code wal/end} records, otherwise null. */
+  /**
+   * Returns an error if the log ends before the batch that {@code wal/end} records as durable.
+   * Otherwise returns null.
+   */
   private @Nullable DamagedFileException shorter(List<Used> used) throws IOException {
     EndFile.End end = EndFile.read(disk, identity);
     if (end == null || end.sequence() < sequence) {
@@ -142,8 +153,8 @@ public final class Recovery {
   }
 
   /**
-   * Adds the segments that end before {@code from} by reading only their seals, and returns how
-   * many there are.
+   * Registers the segments that end before index {@code from} without reading their entries; only
+   * their seals are checked. Returns the number of these segments.
    */
   private int skip(KeptLog log, List<Used> used, long from) throws IOException {
     List<SegmentSeal> seals = new ArrayList<>();
@@ -201,7 +212,7 @@ public final class Recovery {
     replay.resume(seal.hardState());
   }
 
-  /** Writes the index file of a full segment that has none. */
+  /** Writes the index file of a full segment if that file is missing. */
   private void sealAgain(OpenSegment segment) throws IOException {
     KeptLog log = kept;
     if (log == null) {
@@ -313,8 +324,8 @@ public final class Recovery {
   }
 
   /**
-   * Restores the original batch chain after a rewritten segment, because the next segment still
-   * continues that chain.
+   * Restores the expected sequence number and CRC after a rewritten segment. Rewriting changes a
+   * segment's batches, but the next segment still refers to the last batch of the original file.
    */
   private void endOf(SegmentHeader header) {
     SegmentHeader.Continuation continuation = header.continuation();
@@ -367,7 +378,8 @@ public final class Recovery {
     if (segment.header().continuation() != null) {
       throw damage(segment.path(), position, "a batch of a rewritten segment is unreadable");
     }
-    // A segment is sealed and durable before the next one starts, so this is not a torn write.
+    // A segment is sealed and synced before the next segment is started. An unreadable batch in any
+    // segment but the last therefore cannot be a torn write.
     if (!last) {
       throw damage(segment.path(), position, "a batch is unreadable, and a segment follows");
     }

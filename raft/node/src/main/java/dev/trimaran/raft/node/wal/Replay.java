@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Rebuilds the state of the log by replaying its frames in order. */
+/**
+ * Rebuilds the entries, the term and the vote by replaying the records (frames) of the write-ahead
+ * log in order. The log is stored in segment files, and the frames of a segment are grouped into
+ * batches.
+ */
 final class Replay {
 
   private static final EntryKind[] KINDS = EntryKind.values();
@@ -27,7 +31,10 @@ final class Replay {
   private boolean sealed;
   private boolean fromNewerRelease;
 
-  /** Resumes after skipped segments, with the term and vote from the last seal. */
+  /**
+   * Sets the term and vote that were in effect at the end of the segments that recovery has
+   * skipped.
+   */
   void resume(HardState state) {
     hardState = state;
   }
@@ -64,7 +71,10 @@ final class Replay {
     return fromNewerRelease;
   }
 
-  /** Returns whether the segment's final index batch has been read. */
+  /**
+   * Returns whether the current segment's final batch has been read, which marks the segment as
+   * full.
+   */
   boolean sealed() {
     return sealed;
   }

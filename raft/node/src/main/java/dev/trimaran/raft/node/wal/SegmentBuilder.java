@@ -7,8 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes a replacement for a full segment: the header, the batches of entries, and the seal. The
- * segment's final term and vote are written at the start of the first batch, which is safe because
+ * Encodes a replacement for a full log segment. The new file consists of the header, the batches of
+ * entries, and the seal, which is the final batch that marks a segment as full.
+ *
+ * <p>The term and vote are written only once, at the start of the first batch, using the values
+ * that were in effect at the end of the original segment. Writing them early is safe because
  * recovery always replays a whole segment.
  */
 final class SegmentBuilder {
@@ -44,8 +47,8 @@ final class SegmentBuilder {
   }
 
   /**
-   * Returns whether the entry does not fit into the current batch, in which case the caller must
-   * call {@link #take} first.
+   * Returns whether the current batch is too full for the entry. If so, the caller must call {@link
+   * #take} before adding the entry.
    */
   boolean isFull(Entry entry) {
     return !empty && encoder.batchBytes() + BatchEncoder.frameBytes(entry) > batchBytes;
@@ -82,7 +85,10 @@ final class SegmentBuilder {
     return end();
   }
 
-  /** Returns the seal for the index file, given the bytes returned by {@link #seal}. */
+  /**
+   * Returns the summary of the segment for its index file. The argument must be the bytes returned
+   * by {@link #seal}.
+   */
   SegmentSeal sealed(ByteBuffer seal) {
     long at = position - seal.remaining();
     return new SegmentSeal(

@@ -14,7 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread-safe cache of recently read segments, which holds their open files and sparse indexes.
+ * A thread-safe cache of recently read log segments. For each segment, the cache holds the open
+ * file and the sparse index, which maps entry indexes to file offsets.
  */
 final class SegmentFiles {
 
@@ -27,7 +28,8 @@ final class SegmentFiles {
     private int users;
 
     /**
-     * Whether the file was replaced or its channel was closed, so that new readers must reopen it.
+     * Whether this segment has been removed from the cache because its file was replaced or its
+     * channel was closed. New readers then open the file again.
      */
     private boolean detached;
 
@@ -101,7 +103,7 @@ final class SegmentFiles {
 
   /**
    * Removes a segment from the cache, so that the next {@link #acquire} reopens its file. The
-   * caller must still release it.
+   * caller must still pass the segment to {@link #release}.
    */
   synchronized void detach(Opened segment) {
     if (open.remove(segment.number, segment)) {
@@ -109,7 +111,10 @@ final class SegmentFiles {
     }
   }
 
-  /** Returns the block of a full segment that contains the given index. */
+  /**
+   * Looks up an entry index in the sparse index of a full segment, and returns the run of entries
+   * that contains it.
+   */
   EntryBlock block(Opened segment, long index) throws IOException {
     synchronized (segment) {
       OffsetIndex positions = segment.index;
@@ -135,7 +140,7 @@ final class SegmentFiles {
     open.clear();
   }
 
-  /** Returns the seal of a full segment. */
+  /** Returns the summary of a full segment, from its index file if possible. */
   SegmentSeal seal(Opened segment) throws IOException {
     SegmentSeal stored = indexes.seal(segment.number(), segment.salt());
     return stored != null ? stored : reindex(segment).seal();
@@ -150,7 +155,10 @@ final class SegmentFiles {
     return stored != null ? stored : reindex(segment).index();
   }
 
-  /** Rebuilds the index from the open file, because its path may already refer to a replacement. */
+  /**
+   * Rebuilds the index from the file that is already open. The file must not be opened again,
+   * because a rewrite may have put a different file at the same path.
+   */
   private Recovery.Reindexed reindex(Opened segment) throws IOException {
     return Recovery.reindex(disk, identity, segment.header, segment.file);
   }

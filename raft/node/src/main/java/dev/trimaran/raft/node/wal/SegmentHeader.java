@@ -7,20 +7,23 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first sector of a segment. The format is big-endian: magic u64, version u32, CRC u32
- * (computed with this field zeroed), cluster u64, group u64, node u64, number u64, salt u64, first
- * sequence u64, previous CRC u32, flags u32 (1 if the log is never compacted), and zero padding. A
- * rewritten segment has version 2, and its flags are followed by the sequence u64 and the CRC u32
- * with which the next segment continues.
+ * The header of a log segment file, which occupies the first disk sector. The header is followed by
+ * numbered batches of entries. Each batch contains the CRC of the previous batch, so the batches of
+ * all segments form a chain.
+ *
+ * <p>The format is big-endian: magic u64, version u32, CRC u32 (computed with this field zeroed),
+ * cluster ID u64, group ID u64, node ID u64, segment number u64, salt u64, first sequence number
+ * u64, previous CRC u32, flags u32 (1 if the log is never compacted), and zero padding. A rewritten
+ * segment has version 2 and two more fields after the flags: the sequence number u64 and the CRC
+ * u32 of its {@link Continuation}.
  *
  * @param number the position of the segment in the log, starting at 1
- * @param salt a random number that starts every batch in the segment, so that stale or user data
- *     cannot be mistaken for a batch
+ * @param salt a random number with which every batch in the segment starts. It prevents user data,
+ *     or old data in a reused file, from being mistaken for a batch.
  * @param firstSequence the sequence number of the first batch
  * @param previousCrc the CRC of the last batch in the previous segment
  * @param kept whether the log is never compacted
- * @param continuation the end of the original batch chain if the segment was rewritten, otherwise
- *     null
+ * @param continuation the link to the next segment if this segment was rewritten, otherwise null
  */
 record SegmentHeader(
     StorageIdentity identity,
@@ -32,10 +35,12 @@ record SegmentHeader(
     @Nullable Continuation continuation) {
 
   /**
-   * The end of the original batch chain, from which the segment after a rewritten one continues.
+   * The link from a rewritten segment to the next segment. Rewriting changes a segment's batches,
+   * but the next segment still refers to the last batch of the original file. These are the values
+   * that the next segment expects.
    *
    * @param sequence the sequence number of the next segment's first batch
-   * @param crc the previous CRC recorded in the next segment
+   * @param crc the CRC of the last batch of the original file
    */
   record Continuation(long sequence, int crc) {}
 

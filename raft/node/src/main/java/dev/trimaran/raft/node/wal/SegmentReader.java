@@ -7,7 +7,11 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the batches of one segment sequentially, using large reads. */
+/**
+ * Reads the batches of one log segment file sequentially, using large reads. A batch is a
+ * checksummed group of records (frames). Every batch starts with the segment's salt, a random
+ * number that distinguishes a real batch header from other data.
+ */
 final class SegmentReader {
 
   private static final int WINDOW_BYTES = 4 << 20;
@@ -91,10 +95,10 @@ final class SegmentReader {
   }
 
   /**
-   * Searches from {@code position} for a valid batch that proves that batch {@code sequence} was
-   * durable.
+   * Searches from {@code position} for a later valid batch whose header shows that the batch with
+   * the given sequence number had already been synced.
    *
-   * @return the position of that batch, or -1 if there is none
+   * @return the position of the later batch, or -1 if there is none
    */
   long findProofOfDurability(long position, long salt, long sequence) throws IOException {
     for (long at = position; at + Layout.BATCH_HEADER_BYTES <= size; ) {

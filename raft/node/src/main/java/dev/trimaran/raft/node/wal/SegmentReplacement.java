@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces one full segment. Each step starts after the previous one has succeeded:
+ * Replaces one full segment file of the log with a rewritten copy. Each step starts after the
+ * previous step has succeeded:
  *
  * <pre>
  *   write the segment and its index file under temporary names
@@ -22,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  *   let readers open the new file
  * </pre>
  *
- * <p>The replacement can be abandoned until the first rename. Between the renames, the index file's
- * salt does not match the segment's, so the index file is treated as missing. The old file stays
- * open throughout, so that no reader opens the new file before its name is durable.
+ * The replacement can be abandoned at any time before the first rename. A crash between the two
+ * renames is harmless: each version of a segment has a random salt that is also stored in its index
+ * file, so the old index file is recognized as stale and treated as missing. The old segment file
+ * stays open throughout, so that no reader opens the new file before the rename is durable.
  */
 final class SegmentReplacement {
 
@@ -86,7 +88,7 @@ final class SegmentReplacement {
     return done;
   }
 
-  /** Returns the last index of the log at the time when the segment was sealed. */
+  /** Returns the index at which the log ended when the original segment became full. */
   long lastSealed() {
     return seal.lastIndex();
   }
@@ -104,7 +106,10 @@ final class SegmentReplacement {
     builder.add(entry);
   }
 
-  /** Finishes the new segment after its last entry, or discards it if nothing has changed. */
+  /**
+   * Finishes the new segment after the last entry has been added. Discards the new segment if no
+   * entry has changed.
+   */
   void finish() throws IOException {
     if (!changed) {
       discard();
@@ -131,7 +136,7 @@ final class SegmentReplacement {
     }
   }
 
-  /** Abandons the replacement; the old segment stays. */
+  /** Abandons the replacement and leaves the old segment in place. */
   void abandon() {
     discard();
     files.release(old);
@@ -180,7 +185,7 @@ final class SegmentReplacement {
       if (first != null) {
         fault(first);
       } else if (files.isClosed()) {
-        abandon(); // the next process may already be reading these files
+        abandon(); // the node has stopped, and a new process may be using the files
       } else {
         rename();
       }
@@ -221,8 +226,8 @@ final class SegmentReplacement {
   }
 
   /**
-   * Stops the node for any failure other than a full disk, which is only reported to the caller. No
-   * data is lost in either case.
+   * Stops the node if an operation failed for any reason other than a full disk. A full disk only
+   * causes the rewrite to fail. No data is lost in either case. Returns its argument.
    */
   private @Nullable IOException reported(@Nullable IOException failure) {
     if (failure != null && !(failure instanceof DiskFullException)) {

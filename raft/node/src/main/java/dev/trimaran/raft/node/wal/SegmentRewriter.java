@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Replaces full segments of an uncompacted log with copies that contain different data. Any thread
- * may call it, but only one rewrite can run at a time.
+ * Replaces full segment files with copies that contain different data. The log must be one that is
+ * never compacted. Any thread may call these methods, but only one rewrite can run at a time.
  *
- * <p>Invariant: a segment's path always refers to a complete, durable segment whose batch chain
- * connects to the previous and the next segment.
+ * <p>Invariant: a segment's path always refers to a complete, durable segment, and that segment's
+ * sequence numbers and CRCs link it to the previous and the next segment.
  */
 public final class SegmentRewriter {
 
@@ -34,16 +34,16 @@ public final class SegmentRewriter {
   private static final int PAGE_BYTES = 1 << 20;
 
   /**
-   * A full segment.
+   * A full segment. An entry is <em>live</em> unless a later leader has overwritten its index.
    *
-   * @param first the first live index
-   * @param last the last live index
+   * @param first the index of the first live entry
+   * @param last the index of the last live entry
    * @param bytes the size of the file
    */
   public record Full(long number, long first, long last, long bytes) {}
 
   /**
-   * The node services that a rewrite uses.
+   * The parts of the node that a rewrite uses.
    *
    * @param onFault called on a disk thread after a failed sync; it must stop the node
    */
@@ -102,8 +102,8 @@ public final class SegmentRewriter {
   }
 
   /**
-   * Returns the indexes of the unreadable entries in a segment. The result is empty unless the
-   * segment is full and completely applied. This method blocks.
+   * Returns the indexes of the unreadable entries in a segment. Returns an empty list if the
+   * segment is not full or if some of its entries have not been applied yet. This method blocks.
    */
   public List<Long> lost(long number, long applied) throws IOException {
     KeptLog.Span span = log.span(number);
@@ -199,8 +199,8 @@ public final class SegmentRewriter {
   }
 
   /**
-   * Returns an empty placeholder for an entry that a later segment has overwritten. The placeholder
-   * keeps the indexes consecutive during recovery.
+   * Returns an empty placeholder for an entry whose index has been overwritten in a later segment.
+   * The entry cannot be omitted, because recovery requires consecutive indexes.
    */
   private static Entry emptied(Entry entry) {
     return entry.data().length == 0

@@ -17,7 +17,11 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The active segment and the sealed segments before it. */
+/**
+ * The segment files of the write-ahead log. New batches of entries are written to the
+ * <em>active</em> segment. When that segment is full, it is <em>sealed</em> with a final batch, and
+ * the next segment becomes active.
+ */
 final class Segments {
 
   private record Hint(long index, long position) {}
@@ -30,12 +34,13 @@ final class Segments {
   private final Deque<Segment> sealed;
 
   /**
-   * The previous segment, until the active segment has a durable batch. It must not be deleted
-   * before then, because it holds the only durable copy of the term and vote.
+   * The segment before the active segment, or null once the active segment has a durable batch.
+   * Until that batch is durable, the previous segment holds the only durable copy of the term and
+   * vote and must not be deleted.
    */
   private @Nullable Segment last;
 
-  /** The first entry that is still needed. */
+  /** The index of the first entry that is still needed. */
   private long needed;
 
   private final List<Hint> hints = new ArrayList<>();
@@ -49,7 +54,10 @@ final class Segments {
   private long maxIndex;
   private boolean lowOnSpace;
 
-  /** The positions of a batch for the sparse index, and the last index of the log after it. */
+  /**
+   * The update to apply when a batch becomes durable: the entry positions to add to the segment's
+   * sparse index, and the new last index of the log.
+   */
   record Durable(List<EntryPosition> positions, long lastIndex) {}
 
   Segments(
@@ -98,7 +106,10 @@ final class Segments {
     return number + 1;
   }
 
-  /** Generates a salt for the next segment. */
+  /**
+   * Generates a salt for the next segment. The salt is a random number with which every batch in a
+   * segment starts.
+   */
   long drawSalt() {
     return randomness.nextLong() | 1;
   }
@@ -109,7 +120,8 @@ final class Segments {
   }
 
   /**
-   * Returns whether a batch of {@code bytes}, excluding its header, fits into the active segment.
+   * Returns whether a batch fits into the active segment. {@code bytes} is the size of the batch
+   * without its header.
    */
   boolean hasRoom(int bytes) {
     if (current == null) {
@@ -117,7 +129,8 @@ final class Segments {
     }
     long start = Math.max(position, Layout.SEGMENT_HEADER_BYTES);
     long end = start + Layout.aligned(Layout.BATCH_HEADER_BYTES + bytes);
-    // The log's first entry may be larger than the small first segment, which then grows.
+    // The first segment is smaller than the others. If the log's first entry does not fit, let that
+    // segment grow to the normal size.
     int size = fresh() ? config.segmentBytes() : config.bytesOf(number);
     return end <= size - Layout.indexReserve(config.segmentBytes());
   }

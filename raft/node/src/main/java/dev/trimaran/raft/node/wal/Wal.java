@@ -18,15 +18,17 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the write-ahead log. Runs on the driver's loop. Everything that is appended while a write
- * and its sync are in progress forms the next batch, which provides group commit without a timer.
+ * Writes the write-ahead log. The log is stored in segment files, and each write appends one batch
+ * of records and syncs it. Everything that is appended while a write is in progress forms the next
+ * batch, so those records share one sync (group commit). When a segment is full, it is
+ * <em>sealed</em> with a final batch. This class runs on the node's main event loop.
  *
- * <p>Invariant: nothing is reported as durable before its sync has succeeded, and nothing at all is
- * reported as durable after a write or sync has failed.
+ * <p>Invariant: a write is reported as durable only after its sync has succeeded. Once any write or
+ * sync has failed, no further writes are reported as durable.
  */
 public final class Wal {
 
-  /** Callbacks that run on the driver's loop. */
+  /** Callbacks that run on the node's main event loop. */
   public interface Listener {
 
     /** Called when write {@code sequence} and all earlier writes are durable. */
@@ -55,7 +57,7 @@ public final class Wal {
   private final BatchEncoder encoder = new BatchEncoder();
   private final Deque<Item> queue = new ArrayDeque<>();
 
-  /** The number of entries from the first queued item that are already in a batch. */
+  /** The number of entries of the first queued item that have already been added to a batch. */
   private int taken;
 
   private HardState hardState;
@@ -63,7 +65,8 @@ public final class Wal {
   private int chain;
 
   /**
-   * Whether the batch being encoded has an entry. Its first entry may exceed the batch size limit.
+   * Whether the batch being encoded already contains an entry. Only the first entry of a batch may
+   * exceed the batch size limit.
    */
   private boolean holdsEntry;
 
@@ -78,11 +81,11 @@ public final class Wal {
   private boolean failed;
 
   /**
-   * The node services that the log uses.
+   * The parts of the node that the log uses.
    *
-   * @param loop runs tasks on the driver's loop
-   * @param acknowledgeEarly enables the planted bug of acknowledging before the sync; true only in
-   *     tests
+   * @param loop runs tasks on the node's main event loop
+   * @param acknowledgeEarly whether to report writes as durable before their sync. This is a
+   *     deliberate bug, which only tests enable.
    */
   public record Context(
       World world,
@@ -116,14 +119,17 @@ public final class Wal {
   }
 
   /**
-   * Queues a record that invalidates all earlier entries. {@code then} runs once the record is
+   * Queues a record that invalidates all earlier entries. The callback runs once the record is
    * durable.
    */
   public void reset(SnapshotMeta meta, Runnable then) {
     queue.add(new Reset(meta, then));
   }
 
-  /** Starts the next batch unless one is in progress. Called at the end of each poll. */
+  /**
+   * Starts writing the next batch unless a write is in progress. Called after each iteration of the
+   * event loop.
+   */
   public void flush() {
     if (writing || failed || queue.isEmpty()) {
       return;
@@ -131,7 +137,7 @@ public final class Wal {
     List<Runnable> then = new ArrayList<>();
     encoder.clear();
     if ((sealed || !segments.hasRoom(firstItemBytes())) && !roll()) {
-      return; // flush is called again once this segment is sealed and the next is ready
+      return; // retried after the seal is durable and the next segment is ready
     }
     Checks.that(segments.hasRoom(firstItemBytes()), "an entry must fit into a segment");
     long sequence = nextSequence++;
@@ -197,9 +203,10 @@ public final class Wal {
   }
 
   /**
-   * Moves to the next segment, or returns false if it is not ready yet. The current segment's seal
-   * must be durable first, because recovery treats any unreadable batch as corruption if another
-   * segment follows.
+   * Switches to the next segment, or returns false if the switch is not possible yet. The current
+   * segment's seal must be durable before the next segment is used. Otherwise a crash could leave
+   * an incomplete batch in a segment that is not the last, and recovery would report that batch as
+   * corruption.
    */
   private boolean roll() {
     DiskFile old = segments.current();
@@ -239,7 +246,8 @@ public final class Wal {
   }
 
   /**
-   * Encodes as much of the queue as fits into one batch, and returns whether it includes a reset.
+   * Encodes as much of the queue as fits into one batch. Returns whether the batch contains a
+   * {@link #reset} record.
    */
   private boolean fill(List<Runnable> then) {
     boolean resets = false;

@@ -6,22 +6,24 @@ import dev.trimaran.base.Checks;
  * The size limits of the write-ahead log.
  *
  * @param segmentBytes the size of a segment file
- * @param maxBatchBytes the maximum size of one write; a single entry may exceed it
- * @param spareSegments the number of compacted segment files to keep for reuse
- * @param lowWaterBytes the minimum free disk space; below it, the node rejects new proposals
+ * @param maxBatchBytes the maximum size of one write; a single entry may exceed this limit
+ * @param spareSegments the number of segment files to keep for reuse after compaction has freed
+ *     them
+ * @param lowWaterBytes the minimum free disk space; with less free space, the node rejects new
+ *     proposals
  */
 public record WalConfig(
     int segmentBytes, int maxBatchBytes, int spareSegments, long lowWaterBytes) {
 
   /**
-   * The maximum size of the first segment. It is small because a new log cannot be written until
-   * the segment has been allocated.
+   * The maximum size of the first segment. The first segment is small because a new log cannot
+   * accept writes until that segment has been allocated.
    */
   static final int FIRST_SEGMENT_BYTES = 4 << 20;
 
   /**
-   * The defaults: segments of 64 MiB, batches of 4 MiB, one spare segment and 256 MiB of free
-   * space.
+   * The defaults: segments of 64 MiB, batches of 4 MiB, one spare segment, and a minimum of 256 MiB
+   * of free disk space.
    */
   public static final WalConfig DEFAULT = new WalConfig(64 << 20, 4 << 20, 1, 256L << 20);
 
@@ -34,7 +36,10 @@ public record WalConfig(
     Checks.argument(lowWaterBytes >= 0, "lowWaterBytes must not be negative");
   }
 
-  /** Returns the preallocated size of a segment. The segment's first entry may exceed it. */
+  /**
+   * Returns the preallocated size of a segment. The file grows beyond this size if its first entry
+   * does not fit.
+   */
   int bytesOf(long segment) {
     return segment == 1 ? Math.min(FIRST_SEGMENT_BYTES, segmentBytes) : segmentBytes;
   }

@@ -6,9 +6,12 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Combines frames from several groups to the same peer into one frame. The format is big-endian:
- * version u8, kind u8 (5), count u16, a zero u64 in place of the group, and then each frame
- * prefixed with its u32 length.
+ * Combines several frames for the same peer into one frame, called a bundle. The frames may belong
+ * to different Raft groups.
+ *
+ * <p>The format is big-endian: version u8, kind u8 (always 5), frame count u16, and a u64 that is
+ * zero (an ordinary frame has its group ID there). Each frame follows, prefixed with its u32
+ * length.
  */
 public final class Bundle {
 

@@ -4,7 +4,10 @@ import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Message;
 import java.util.List;
 
-/** One frame between two nodes of a group. */
+/**
+ * The decoded content of one network frame between two nodes of a Raft group. Every frame also
+ * carries the sender's storage ID, a random number that identifies the sender's data directory.
+ */
 public sealed interface Frame {
 
   /** Raft messages, in order. */
@@ -16,35 +19,42 @@ public sealed interface Frame {
   /** The response to an {@link Ask}, or an error message if {@code failed} is true. */
   record Answer(long id, boolean failed, byte[] answer) implements Frame {}
 
-  /** A request for committed entries from a node whose own copies are unreadable. */
+  /**
+   * A request for committed entries. A node sends it when its own copies of those entries are
+   * unreadable.
+   */
   record EntriesWanted(long id, long first, long last) implements Frame {}
 
   /**
-   * A consecutive prefix of the requested entries, which is empty if the peer cannot read them
-   * either.
+   * The response to {@link EntriesWanted}. It contains the requested entries, or only the first few
+   * of them. The list is empty if the responding node cannot read the entries either.
    */
   record EntriesFound(long id, long first, List<Entry> entries) implements Frame {}
 
   /**
-   * The handshake that a node with a new data directory sends to all voters until it is admitted.
+   * The handshake with which a node announces a new data directory. The node repeats it to all
+   * voters until they have admitted the node to the group.
    *
-   * @param rejoining whether the node has lost its directory and the operator has allowed it to
-   *     rejoin
+   * @param rejoining true if the node was a member before and has lost its data, false if the node
+   *     is new
    */
   record Handshake(boolean rejoining) implements Frame {}
 
   /**
-   * The response to a handshake, sent after the node's storage ID has been durably recorded.
+   * The response to a {@link Handshake}. The responder accepts a storage ID only after durably
+   * recording it.
    *
-   * @param directory the storage ID from the handshake
-   * @param refused whether the responder knows the node under a different storage ID
+   * @param directory the storage ID that this response refers to
+   * @param refused whether the responder has recorded a different storage ID for the sender of the
+   *     handshake
    * @param newborn whether the responder itself started with an empty directory
    */
   record HandshakeResponse(long directory, boolean refused, boolean newborn) implements Frame {}
 
   /**
-   * The startup check, in which a member reports the term and last index on its disk before it
-   * sends any other frame.
+   * The startup check, which detects a data directory that was restored from an older copy. Before
+   * sending any other frame, a starting node reports the term and the last log index that it found
+   * on its disk.
    *
    * @param start a random ID for this startup
    */
@@ -54,8 +64,8 @@ public sealed interface Frame {
    * The response to a {@link StartCheck}.
    *
    * @param start the startup ID from the request
-   * @param more whether the responder has seen a vote or acknowledgment that the starting node has
-   *     lost
+   * @param more whether the responder has received a vote or acknowledgment from the starting node
+   *     that is missing from that node's disk
    */
   record StartCheckReply(long start, boolean more) implements Frame {}
 }

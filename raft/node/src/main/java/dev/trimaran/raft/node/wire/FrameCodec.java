@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes and decodes the frames of one Raft group. The header is big-endian: version u8, kind u8,
- * message count u16 (0 for other kinds), group u64, and the sender's storage ID u64. It is followed
- * by the messages, or by the fields of a request or response.
+ * Encodes and decodes the network frames of one Raft group. A frame contains either Raft messages
+ * or a single request or response of another kind.
+ *
+ * <p>The header is big-endian: version u8, kind u8, message count u16 (0 unless the frame contains
+ * Raft messages), group ID u64, and the sender's storage ID u64. The storage ID is a random number
+ * that identifies a node's data directory.
  */
 public final class FrameCodec {
 
@@ -129,7 +132,7 @@ public final class FrameCodec {
         .done();
   }
 
-  /** Encodes a member's startup check. */
+  /** Encodes the check that a node sends at startup to find out whether it has lost data. */
   public ByteBuffer encode(Frame.StartCheck found) {
     return head(START_CHECK, SMALL_BYTES)
         .i64(found.start())

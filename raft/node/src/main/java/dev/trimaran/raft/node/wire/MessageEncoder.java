@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes messages: a type, the term, then the other fields. */
+/**
+ * Encodes Raft messages. Each message consists of a type byte, the term, and then the other fields.
+ */
 final class MessageEncoder {
 
   static final int VOTE_REQUEST = 1;
