@@ -10,7 +10,7 @@
  *             └ World       clock, randomness, disk, network, event loops
  * </pre>
  *
- * A node accesses its environment only through the interfaces in {@link
+ * <p>A node accesses its environment only through the interfaces in {@link
  * dev.trimaran.base.port.World}, so production code runs here unchanged. Everything that takes time
  * is an event, such as the arrival of a frame, the completion of a write or the poll of an event
  * loop. The scheduler runs one event at a time and then advances the clock to the next event. Hours

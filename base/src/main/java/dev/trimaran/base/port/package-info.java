@@ -7,8 +7,8 @@
  *              └── module simulation:  virtual time, random faults derived from a seed
  * </pre>
  *
- * A node accesses the clock, the disk and the network only through these interfaces. The same code
- * therefore runs in production and in a deterministic simulation, as described in {@code
+ * <p>A node accesses the clock, the disk and the network only through these interfaces. The same
+ * code therefore runs in production and in a deterministic simulation, as described in {@code
  * docs/internals/tests.md}.
  *
  * <p>Slow operations are asynchronous. The node submits an operation and receives the result later

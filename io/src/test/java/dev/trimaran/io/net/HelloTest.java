@@ -39,7 +39,7 @@ class HelloTest {
     assertThat(new Hello(1, 7, A, B, "").refusalBy(B, 7)).isEmpty();
     assertThat(new Hello(2, 7, A, B, "").refusalBy(B, 7)).contains("protocol version 2");
     assertThat(new Hello(1, 8, A, B, "").refusalBy(B, 7))
-        .isEqualTo("node 1 belongs to cluster 8, node 2 to cluster 7");
+        .isEqualTo("node 1 belongs to cluster 8, but node 2 belongs to cluster 7");
     assertThat(new Hello(1, 7, A, new NodeId(3), "").refusalBy(B, 7)).contains("not node 3");
     assertThat(new Hello(1, 7, B, B, "").refusalBy(B, 7)).contains("two nodes use the id 2");
   }

@@ -44,7 +44,7 @@ class DecoratorTest {
     data.put(3, (byte) 1);
     assertThatThrownBy(() -> simulation.run(Duration.ofSeconds(1)))
         .isInstanceOf(InvariantViolation.class)
-        .hasMessageContaining("does not change");
+        .hasMessageContaining("must not change");
   }
 
   @Test

@@ -9,10 +9,10 @@
  *     └ GrpcFailures  decides whether a failed request may have been executed
  * </pre>
  *
- * The protobuf messages and gRPC stubs are generated into {@code dev.trimaran.raft.client.etcd} and
- * {@code dev.trimaran.raft.client.mvcc}. On top of the stubs, the client adds timeouts, failover
- * between endpoints, and retries where they are safe. Its errors indicate whether a write may have
- * taken effect.
+ * <p>The protobuf messages and gRPC stubs are generated into {@code dev.trimaran.raft.client.etcd}
+ * and {@code dev.trimaran.raft.client.mvcc}. On top of the stubs, the client adds timeouts,
+ * failover between endpoints, and retries where they are safe. Its errors indicate whether a write
+ * may have taken effect.
  */
 @NullMarked
 package dev.trimaran.raft.client;

@@ -7,7 +7,7 @@
  *                                    └───────────── completions ◄────────────┘
  * </pre>
  *
- * The core performs no I/O and uses no threads, clocks, locks or loggers. Its only source of
+ * <p>The core performs no I/O and uses no threads, clocks, locks or loggers. Its only source of
  * randomness is supplied by the caller. The core returns <em>effects</em>, which describe work to
  * be done, such as a disk write or a message to send. The calling code, known as the
  * <em>driver</em>, executes the effects and reports their completion as new inputs. The same inputs

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  *       survive anyway. This rule lets a group start before all of its nodes are up.
  * </ol>
  *
- * The second rule wrongly admits a node if three conditions hold at the same time: one voter has
+ * <p>The second rule wrongly admits a node if three conditions hold at the same time: one voter has
  * never contacted any other node, a second voter has lost its directory, and a network partition
  * separates these two voters from the rest.
  *

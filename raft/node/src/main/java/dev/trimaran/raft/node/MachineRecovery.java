@@ -56,7 +56,7 @@ final class MachineRecovery {
       config
           .logger()
           .warn(
-              "replaying the log from the first entry to entry {}, because {}",
+              "this node applies its log from the first entry to entry {}, because {}",
               snapshot.meta().index(),
               e.getMessage());
       ReplicatedState fresh = new ReplicatedState(machine, initial);

@@ -11,9 +11,9 @@
  *                                 └── completions ◄──────────┘
  * </pre>
  *
- * The core performs no I/O. The {@link dev.trimaran.raft.node.Driver} passes one input at a time to
- * the core and executes the actions (effects) that the core returns. The completion of a write is
- * just another input. In a node with peers, the driver's event loop therefore never blocks, and
+ * <p>The core performs no I/O. The {@link dev.trimaran.raft.node.Driver} passes one input at a time
+ * to the core and executes the actions (effects) that the core returns. The completion of a write
+ * is just another input. In a node with peers, the driver's event loop therefore never blocks, and
  * heartbeats are sent on time even when the disk or the state machine is slow.
  *
  * <p>{@link dev.trimaran.raft.node.Proposals} retries a command whose outcome is unknown. The

@@ -316,7 +316,7 @@ class WipedVoterTest {
       var refused = cluster.propose(id, "x");
       var read = cluster.node(id).readIndex();
       cluster.await(() -> refused.isDone() && read.isDone());
-      assertThat(refused.exceptionNow()).hasMessageContaining("directory away on each node");
+      assertThat(refused.exceptionNow()).hasMessageContaining("data directory on each node");
       assertThat(read.exceptionNow()).hasMessageContaining("3 of the 3 voters of group 1");
     }
     for (NodeId id : cluster.ids) {

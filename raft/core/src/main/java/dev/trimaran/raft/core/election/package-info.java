@@ -10,7 +10,7 @@
  *   5. Votes      counts the votes; with a quorum, this node becomes leader
  * </pre>
  *
- * A node votes at most once per term and a candidate needs a majority, so a term has at most one
+ * <p>A node votes at most once per term and a candidate needs a majority, so a term has at most one
  * leader. A node votes only for a candidate whose log is at least as up to date as the node's own
  * log, so the leader has every committed entry.
  *

@@ -8,9 +8,9 @@
  *             flush ───────► requests to followers, one write, committed entries ──► List of Effect
  * </pre>
  *
- * First, a handler updates the state. Then {@code flush} compares the state with what has already
- * been sent and written, and emits effects (actions for the caller to perform) for whatever is
- * still outstanding. Ten proposals in one input therefore produce one disk write and one request
+ * <p>First, a handler updates the state. Then {@code flush} compares the state with what has
+ * already been sent and written, and emits effects (actions for the caller to perform) for whatever
+ * is still outstanding. Ten proposals in one input therefore produce one disk write and one request
  * per follower, and no handler needs to know what other handlers did to the log.
  *
  * <p>A message that a node sends to itself is handled within the same step, so a candidate counts

@@ -7,10 +7,10 @@
  *    in a snapshot │ applied  │ ready to apply │ on local disk  │ being written   │
  * </pre>
  *
- * The indexes always satisfy {@code snapshot <= applied <= committed <= durable <= last}. Entries
- * are appended in memory first and become durable later, when the core is notified that their disk
- * write has completed. A new leader may overwrite uncommitted entries, but a committed entry never
- * changes. See {@code docs/internals/consensus.md}.
+ * <p>The indexes always satisfy {@code snapshot <= applied <= committed <= durable <= last}.
+ * Entries are appended in memory first and become durable later, when the core is notified that
+ * their disk write has completed. A new leader may overwrite uncommitted entries, but a committed
+ * entry never changes. See {@code docs/internals/consensus.md}.
  */
 @NullMarked
 package dev.trimaran.raft.core.log;

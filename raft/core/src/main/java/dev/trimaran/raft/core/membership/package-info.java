@@ -9,11 +9,11 @@
  *                          └ takes effect again if the log is truncated at entry 15
  * </pre>
  *
- * A configuration is stored in a log entry, so all nodes agree on its position. A node must use the
- * configuration without waiting for the entry to be committed, because committing the entry already
- * requires a majority of the new voters. An uncommitted entry can still be overwritten, so {@link
- * dev.trimaran.raft.core.membership.Membership} remembers every configuration that a truncation
- * could restore. Older configurations are discarded with each snapshot.
+ * <p>A configuration is stored in a log entry, so all nodes agree on its position. A node must use
+ * the configuration without waiting for the entry to be committed, because committing the entry
+ * already requires a majority of the new voters. An uncommitted entry can still be overwritten, so
+ * {@link dev.trimaran.raft.core.membership.Membership} remembers every configuration that a
+ * truncation could restore. Older configurations are discarded with each snapshot.
  *
  * <p>{@link dev.trimaran.raft.core.quorum.Quorum} computes majorities for the current
  * configuration. See {@code docs/internals/consensus.md}.

@@ -7,7 +7,7 @@
  *        ──► the client's node applies entries up to the read index, then serves the read
  * </pre>
  *
- * A leader may have been replaced without knowing it, so its state could be stale. The heartbeat
+ * <p>A leader may have been replaced without knowing it, so its state could be stale. The heartbeat
  * round proves that the node was still the leader after the read arrived. This proof needs no disk
  * write and does not rely on clocks. A follower asks the leader for the read index and then serves
  * the read from the follower's own state. See {@code docs/internals/consensus.md}.

@@ -9,8 +9,8 @@
  *         sees a higher term or another leader, loses the vote, or loses its quorum
  * </pre>
  *
- * A role change creates a new object, so no state from the old role can leak into the new one. Vote
- * counts, follower progress and pending reads are discarded with the old object. Before that
+ * <p>A role change creates a new object, so no state from the old role can leak into the new one.
+ * Vote counts, follower progress and pending reads are discarded with the old object. Before that
  * happens, {@link dev.trimaran.raft.core.state.Transitions} rejects the pending reads so that their
  * clients can retry.
  *

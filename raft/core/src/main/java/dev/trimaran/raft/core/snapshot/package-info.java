@@ -14,7 +14,7 @@
  *   sends log entries again   ◄──── SnapshotResponse ─── reports the installation
  * </pre>
  *
- * See {@code docs/internals/consensus.md}.
+ * <p>See {@code docs/internals/consensus.md}.
  */
 @NullMarked
 package dev.trimaran.raft.core.snapshot;

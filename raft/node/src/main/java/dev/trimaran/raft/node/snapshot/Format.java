@@ -17,9 +17,9 @@ import java.util.zip.CRC32C;
  *   chunk:   kind u8, length u32, CRC u32 (of the other three fields), data
  * </pre>
  *
- * The first chunk holds the session table, which is used to detect duplicate commands. Any number
- * of state machine chunks follow. The final chunk marks the end of the file and holds the number of
- * preceding chunks.
+ * <p>The first chunk holds the session table, which is used to detect duplicate commands. Any
+ * number of state machine chunks follow. The final chunk marks the end of the file and holds the
+ * number of preceding chunks.
  */
 final class Format {
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   let readers open the new file
  * </pre>
  *
- * The replacement can be abandoned at any time before the first rename. A crash between the two
+ * <p>The replacement can be abandoned at any time before the first rename. A crash between the two
  * renames is harmless: each version of a segment has a random salt that is also stored in its index
  * file, so the old index file is recognized as stale and treated as missing. The old segment file
  * stays open throughout, so that no reader opens the new file before the rename is durable.

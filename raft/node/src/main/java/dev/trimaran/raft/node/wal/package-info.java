@@ -10,7 +10,7 @@
  *   frame:    header (28)  | payload
  * </pre>
  *
- * When a segment is full, it is <em>sealed</em> with a final batch, the <em>seal</em>, which
+ * <p>When a segment is full, it is <em>sealed</em> with a final batch, the <em>seal</em>, which
  * contains an index of the segment's entries.
  *
  * <p>Each batch header names the last batch that was durable at the time of writing. Recovery uses
