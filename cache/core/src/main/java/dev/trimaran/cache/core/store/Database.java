@@ -279,7 +279,7 @@ final class Database implements Keyspace {
   public CollectionValue collection(long handle) {
     CollectionValue collection = records.overflow(handle).collection;
     if (collection == null) {
-      throw new InvariantViolation("an entry accessed as a collection holds a collection");
+      throw new InvariantViolation("an entry accessed as a collection does not hold a collection");
     }
     return collection;
   }

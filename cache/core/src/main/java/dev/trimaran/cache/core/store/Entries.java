@@ -224,7 +224,7 @@ final class Entries {
   private void check() {
     Checks.that(
         ownedCount >= 0 && volatileCount >= 0 && Math.max(ownedCount, volatileCount) <= count,
-        "the owned entries and the entries with a TTL are subsets of all entries",
+        "the owned and TTL entry counts must be between 0 and the total count",
         ownedCount,
         volatileCount);
   }

@@ -144,14 +144,14 @@ final class Index {
     IndexSegment segment = segment(hash);
     long tag = segment.tagOf(hash);
     int at = segment.indexOf(tag, from);
-    Checks.that(at >= 0, "a moved entry is in the index");
+    Checks.that(at >= 0, "the entry to move must be in the index");
     segment.slots[at] = tag << 40 | to;
   }
 
   void remove(long hash, long handle) {
     IndexSegment segment = segment(hash);
     int at = segment.indexOf(segment.tagOf(hash), handle);
-    Checks.that(at >= 0, "a removed entry is in the index");
+    Checks.that(at >= 0, "the entry to remove must be in the index");
     segment.removeAt(at);
     entries--;
     if (segment.count < MERGE_BELOW && segment.depth > 0 && merge(segment, hash)) {
@@ -252,7 +252,7 @@ final class Index {
 
   private void split(IndexSegment segment, long hash) {
     if (segment.depth == depth) {
-      Checks.that(depth < MAX_DEPTH, "the directory has up to 2^24 entries");
+      Checks.that(depth < MAX_DEPTH, "the directory must not exceed 2^24 entries");
       IndexSegment[] doubled = new IndexSegment[2 * directory.length];
       for (int i = 0; i < doubled.length; i++) {
         doubled[i] = directory[i / 2];

@@ -32,6 +32,6 @@ final class Ledger {
   void add(long delta) {
     bytes += delta;
     peak = Math.max(peak, bytes);
-    Checks.that(bytes >= 0, "no more bytes are freed than were allocated", bytes, delta);
+    Checks.that(bytes >= 0, "more bytes were freed than were allocated", bytes, delta);
   }
 }

@@ -218,7 +218,10 @@ final class Log {
   /** Verifies the counters. Called once for each new slab. */
   private void check() {
     Checks.that(
-        live >= 0 && live <= filled, "live bytes are between 0 and the filled bytes", live, filled);
-    Checks.that(filled <= bytes, "filled bytes do not exceed the size of the slabs", filled, bytes);
+        live >= 0 && live <= filled,
+        "live bytes must be between 0 and the filled bytes",
+        live,
+        filled);
+    Checks.that(filled <= bytes, "filled bytes must not exceed the slab bytes", filled, bytes);
   }
 }

@@ -26,7 +26,7 @@ final class OverflowTable {
   OverflowValue get(int id) {
     OverflowValue overflow = chunks[id >> CHUNK_BITS][id & (CHUNK - 1)];
     if (overflow == null) {
-      throw new InvariantViolation("a record's overflow ID refers to a value");
+      throw new InvariantViolation("a record's overflow ID does not refer to a value");
     }
     return overflow;
   }

@@ -136,7 +136,7 @@ final class Sampler {
       }
     }
     if (last == null) {
-      throw new InvariantViolation("at least one database has entries");
+      throw new InvariantViolation("at least one database must have entries");
     }
     return last;
   }

@@ -41,7 +41,7 @@ final class Slabs {
   Slab at(int number) {
     Slab slab = slabs[number];
     if (slab == null) {
-      throw new InvariantViolation("a slab number in use refers to a slab");
+      throw new InvariantViolation("a slab number in use must refer to a slab");
     }
     return slab;
   }
@@ -85,7 +85,7 @@ final class Slabs {
       bytes += length;
     }
     int number = freeCount > 0 ? free[--freeCount] : used++;
-    Checks.that(number < MAX_SLABS, "slabs are numbered with 22 bits");
+    Checks.that(number < MAX_SLABS, "slab numbers must fit in 22 bits");
     if (number == slabs.length) {
       slabs = Arrays.copyOf(slabs, 2 * number);
       arrays = Arrays.copyOf(arrays, 2 * number);

@@ -118,7 +118,7 @@ final class Strings {
     if (Records.kind(meta) == Records.STRING_OVERFLOW) {
       resizeOverflow(records.overflow(handle), length);
     } else {
-      Checks.that(Records.kind(meta) == Records.INLINE, "only strings are resized");
+      Checks.that(Records.kind(meta) == Records.INLINE, "only a string can be resized");
       long shape = records.shape(handle);
       int before = Records.valuePart(shape);
       int slack = before + Records.slack(shape) - length;

@@ -52,7 +52,7 @@ final class StreamEntries {
 
   private StreamId edge(boolean last) {
     StreamCursor cursor = range(StreamId.MIN, StreamId.MAX, last);
-    Checks.that(cursor.next(), "a stream with a nonzero length has an entry");
+    Checks.that(cursor.next(), "a stream with a nonzero length must have an entry");
     return cursor.entry().id();
   }
 

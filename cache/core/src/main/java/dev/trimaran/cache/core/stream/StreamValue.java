@@ -105,7 +105,7 @@ public final class StreamValue implements CollectionValue {
    * first}.
    */
   void append(StreamId id, Arguments fields, int first, ValueLimits limits) {
-    Checks.that(id.isAfter(lastId), "stream IDs are strictly increasing");
+    Checks.that(id.isAfter(lastId), "stream IDs must be strictly increasing");
     entries.append(id, fields, first, limits);
     lastId = id;
     entriesAdded++;
