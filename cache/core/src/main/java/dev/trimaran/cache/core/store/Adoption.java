@@ -4,9 +4,11 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enables eviction and expiry for the entries of virtual nodes whose primary this node has just
- * become. While they were replicas, these entries were outside the eviction queues, and their
- * expiry timers may have fired without removing them. The work is done incrementally.
+ * Enables eviction and expiry for the entries of a virtual node (a shard of the keys) after this
+ * node has become the primary of that virtual node. A replica neither evicts nor expires entries.
+ * It keeps the entries outside the eviction queues, and ignores their expiry timers. After a
+ * promotion, this class therefore moves the entries into the main eviction queue and rearms their
+ * timers. The work is done in small batches.
  */
 final class Adoption {
 

@@ -4,8 +4,9 @@ import dev.trimaran.cache.core.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
 /**
- * Reports large entries to the store's listener. An entry is reported when it reaches {@link
- * StoreState#reportFrom} bytes, and again each time it has grown by an eighth.
+ * Reports large entries to the store's listener. An entry is reported when its size reaches {@link
+ * StoreState#reportFrom} bytes, and again each time it has grown by an eighth of its size. Only
+ * entries with an {@link OverflowValue} (a long string or a collection) can be large.
  */
 final class BigKeyDetector {
 
@@ -20,8 +21,8 @@ final class BigKeyDetector {
   }
 
   /**
-   * Called after an overflow value was modified in place. Updates its memory accounting and clears
-   * its soft TTL.
+   * Called after an overflow value was modified in place. Updates the value's memory accounting,
+   * clears its soft TTL, and reports the entry if it is large.
    */
   void changed(long handle, OverflowTable overflowTable) {
     OverflowValue overflow = records.overflow(handle);
@@ -30,7 +31,9 @@ final class BigKeyDetector {
     check(handle);
   }
 
-  /** Reports a new or modified entry if it is large, and returns its handle. */
+  /**
+   * Reports a new or modified entry if it is large. Returns {@code handle} unchanged, for chaining.
+   */
   long check(long handle) {
     if (!records.isInline(handle)) {
       OverflowValue overflow = records.overflow(handle);

@@ -3,13 +3,20 @@ package dev.trimaran.cache.core.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compacts one log incrementally. It appends the live records of a slab with many dead records to
- * the end of the log, which frees that slab. Records are moved in batches. The index slots of a
- * whole batch are prefetched first, so that their CPU cache misses overlap.
+ * Compacts one {@link Log} incrementally. A log is a list of slabs (large byte arrays) that contain
+ * the entries' records. When an entry is removed or rewritten, its old record becomes dead and
+ * wastes space. The cleaner selects a slab with many dead records, copies the slab's live records
+ * to the end of the log, and frees the slab.
+ *
+ * <p>Records are moved in batches. Each move must update the index, so the index slots of a whole
+ * batch are first loaded into the CPU cache. The CPU can then handle the cache misses in parallel.
  */
 final class Cleaner {
 
-  /** The fixed cost of a cleaning step, expressed in bytes and added to the size of its records. */
+  /**
+   * The fixed cost of one batch, in bytes. It is added to the size of the batch's records when the
+   * work done is measured.
+   */
   private static final int STEP = 16;
 
   private static final int BATCH = 16;
@@ -35,8 +42,8 @@ final class Cleaner {
   }
 
   /**
-   * Cleans about {@code walk} bytes of slabs, or less if no slab is worth cleaning. Returns whether
-   * any work was done.
+   * Processes about {@code walk} bytes of records, or fewer if no slab is worth cleaning. Returns
+   * whether any work was done.
    */
   boolean run(int walk) {
     int left = walk;
@@ -60,7 +67,7 @@ final class Cleaner {
     return left < walk;
   }
 
-  /** Collects the next batch of live records, and returns its size. */
+  /** Collects the next batch of live records, and returns the number of records in the batch. */
   private int gather(Slab slab) {
     Records records = entries.records;
     int count = 0;

@@ -15,8 +15,12 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * One database. Implements the commands' {@link Keyspace} interface on top of the records, indexes
- * and logs.
+ * One database. This class implements the {@link Keyspace} interface on top of the storage
+ * structures in {@link Entries}.
+ *
+ * <p>Each entry is stored as a <i>record</i> in a large byte array, and is identified by a
+ * <i>handle</i>, which is the record's address. A short string is stored <i>inline</i>, in the
+ * record itself. A long string or a collection is stored in a separate {@link OverflowValue}.
  */
 final class Database implements Keyspace {
 
@@ -92,16 +96,17 @@ final class Database implements Keyspace {
   }
 
   /**
-   * Returns the handle of a key. An expired entry is removed, unless it is a replica, whose removal
-   * is left to its primary.
+   * Returns the handle of a key, or {@code ABSENT}. If the entry has expired, it is removed and
+   * {@code ABSENT} is returned. If this node is only a replica for the key, an expired entry is
+   * returned as usual, because only the primary decides to remove it.
    */
   private long locate(byte[] key, int offset, int length, long hash) {
     return locate(key, offset, length, hash, true);
   }
 
   /**
-   * Returns the handle of a key. If {@code removes} is false, an expired entry is hidden rather
-   * than removed.
+   * Returns the handle of a key, or {@code ABSENT}. If {@code removes} is false, an expired entry
+   * is reported as absent but is not removed.
    */
   private long locate(byte[] key, int offset, int length, long hash, boolean removes) {
     long handle = entries.index(hash).find(key, offset, length, hash);
@@ -208,8 +213,8 @@ final class Database implements Keyspace {
   }
 
   /**
-   * Returns the value of an entry that is about to be removed as an overflow value for a new
-   * record.
+   * Creates an overflow value that holds an entry's value, for use in a new record. The caller must
+   * remove the original entry afterward.
    */
   private OverflowValue detached(long handle) {
     OverflowValue made = new OverflowValue();
@@ -333,8 +338,9 @@ final class Database implements Keyspace {
   }
 
   /**
-   * Scans one of the chosen virtual nodes. When that one is finished, the returned cursor points to
-   * the start of the next.
+   * Scans part of one virtual node (a shard of the keys), skipping virtual nodes that {@code
+   * chosen} rejects. When a virtual node has been scanned completely, the returned cursor points to
+   * the start of the next virtual node.
    */
   private long scan(long cursor, int count, IntPredicate chosen, Visitor visitor) {
     if (entries.indexes.length == 1) {
@@ -411,7 +417,10 @@ final class Database implements Keyspace {
     remove(handle);
   }
 
-  /** Evicts an entry. If it has already expired, it is counted as expired instead. */
+  /**
+   * Evicts an entry. If the entry has already expired, it is counted as expired rather than
+   * evicted.
+   */
   void evict(long handle) {
     if (isExpired(records.meta(handle))) {
       expire(handle);

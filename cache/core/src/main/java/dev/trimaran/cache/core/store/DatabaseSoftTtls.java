@@ -5,8 +5,12 @@ import dev.trimaran.cache.core.keyspace.SoftTtls;
 import java.util.Arrays;
 
 /**
- * The soft TTLs of a database. A soft TTL is stored in the entry's overflow value. An inline string
- * is first converted to an overflow value, so that ordinary records need no space for a soft TTL.
+ * The soft TTLs of a database. When its soft TTL runs out, a string is stale but can still be read.
+ *
+ * <p>A soft TTL is stored in the entry's {@link OverflowValue}, the separate object that normally
+ * holds only long strings and collections. A short string is stored inside the entry's record, so
+ * it is moved to an overflow value when it is given a soft TTL. This way, ordinary records need no
+ * space for a soft TTL.
  */
 final class DatabaseSoftTtls implements SoftTtls {
 

@@ -7,10 +7,20 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
- * The storage structures of one database: two logs that are the small and main queues of S3-FIFO, a
- * third log for replicated entries, which are never evicted locally, one index per virtual node,
- * and the overflow values. This class keeps these structures consistent, while {@link Database}
- * implements the semantics of each operation.
+ * The storage structures of one database. This class keeps the structures consistent with each
+ * other, while {@link Database} implements the semantics of each operation.
+ *
+ * <p>Each entry is stored as a <i>record</i> in a {@link Log}, and is identified by a
+ * <i>handle</i>, which is the record's address. A record is <i>dead</i> if it does not belong to
+ * any entry. The structures are:
+ *
+ * <ul>
+ *   <li>two logs that serve as the small and main queues of the S3-FIFO eviction policy;
+ *   <li>a third log for the entries of which this node is only a replica, which are never evicted
+ *       locally;
+ *   <li>one {@link Index} for each virtual node (a shard of the keys);
+ *   <li>the table of overflow values, which are values that are too large for a record.
+ * </ul>
  */
 final class Entries {
 
@@ -29,13 +39,13 @@ final class Entries {
   private final StoreState state;
   private final Database owner;
 
-  /**
-   * The numbers of all entries, of owned entries, and of entries with a TTL. Each is between 0 and
-   * {@code count}.
-   */
+  /** The total number of entries. The other two counts are between 0 and this number. */
   private int count;
 
+  /** The number of owned entries, which are the entries for which this node is the primary. */
   private int ownedCount;
+
+  /** The number of entries with a TTL. */
   private int volatileCount;
 
   private long expirySum;
@@ -77,14 +87,18 @@ final class Entries {
     ownedCount += (state.owned[vnode] ? 1 : -1) * (int) indexes[vnode].entries();
   }
 
-  /** Returns the number of entries in the current scope. */
+  /**
+   * Returns the number of entries in the current {@link StoreState#scope scope}: either one virtual
+   * node, or all owned entries.
+   */
   int size() {
     return state.scope == VNodeStore.OWNED ? ownedCount : (int) indexes[state.scope].entries();
   }
 
   /**
-   * Returns the handle of a uniformly random entry, either in the current scope or among all owned
-   * entries. At least one must exist.
+   * Returns the handle of an entry chosen uniformly at random. If {@code inScope} is true, the
+   * entry is chosen from the current scope; otherwise, from all owned entries. At least one such
+   * entry must exist.
    */
   long random(boolean inScope) {
     if (indexes.length == 1 || (inScope && state.scope != VNodeStore.OWNED)) {
@@ -113,7 +127,8 @@ final class Entries {
   }
 
   /**
-   * Reserves a record and sets its version and shape; the record is dead until {@link #markLive}.
+   * Reserves space for a record, and writes its version, lengths and access statistics. The record
+   * counts as dead until {@link #markLive} is called.
    */
   long allocate(Log log, int keyPart, int valuePart, int slack, int use) {
     long shape = Records.shape(use, slack, keyPart, valuePart);
@@ -171,7 +186,7 @@ final class Entries {
     records.version(handle, state.versions.getAsLong());
   }
 
-  /** Records an access to the entry for eviction. */
+  /** Updates the entry's access statistics, which the eviction policy uses. */
   void use(long handle) {
     long shape = records.shape(handle);
     int before = Records.use(shape);
@@ -181,7 +196,10 @@ final class Entries {
     }
   }
 
-  /** Points the index at the new record of an entry, and frees the old one if there is any. */
+  /**
+   * Points the index at an entry's new record. Frees the entry's previous record, unless {@code
+   * old} is {@code ABSENT}.
+   */
   void settle(long hash, long old, long made) {
     if (old == Keyspace.ABSENT) {
       index(hash).insert(hash, made);
@@ -212,7 +230,7 @@ final class Entries {
     markDead(handle);
   }
 
-  /** Performs pending cleaning work, up to {@code max} bytes per log. */
+  /** Performs pending compaction of the logs, processing up to {@code max} bytes per log. */
   void clean(int max) {
     check();
     smallCleaner.run(small.due(max));
@@ -220,7 +238,9 @@ final class Entries {
     replicaCleaner.run(replicas.due(max));
   }
 
-  /** Verifies the counters. Runs between commands, and only when cleaning is pending. */
+  /**
+   * Verifies the counters. This check runs between commands, and only when compaction is pending.
+   */
   private void check() {
     Checks.that(
         ownedCount >= 0 && volatileCount >= 0 && Math.max(ownedCount, volatileCount) <= count,
@@ -230,8 +250,8 @@ final class Entries {
   }
 
   /**
-   * Cleans up to {@code walk} bytes of each log, even if no cleaning is pending. Returns whether
-   * any work was done.
+   * Compacts up to {@code walk} bytes of each log, even if no compaction is pending. Returns
+   * whether any work was done.
    */
   boolean reclaim(int walk) {
     return smallCleaner.run(walk) | mainCleaner.run(walk) | replicaCleaner.run(walk);

@@ -4,8 +4,10 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scans a log from its oldest record, treating the log as a FIFO queue for eviction. The caller
- * must move or remove every record returned, so that a slab is empty once it has been scanned.
+ * Scans a {@link Log} starting at its oldest record, so that the log acts as a FIFO queue for
+ * eviction. A log stores its records in slabs (large byte arrays). The caller must move or remove
+ * every record that the scan returns, so that a slab is empty and can be freed once it has been
+ * scanned.
  */
 final class EvictionScan {
 
@@ -24,7 +26,10 @@ final class EvictionScan {
     slab = null;
   }
 
-  /** Returns the handle of the oldest live record, or {@link Keyspace#ABSENT}. */
+  /**
+   * Returns the handle (the address) of the oldest live record, or {@link Keyspace#ABSENT} if there
+   * is none.
+   */
   long next() {
     while (true) {
       Slab current = slab == null ? begin() : slab;
@@ -43,8 +48,8 @@ final class EvictionScan {
   }
 
   /**
-   * Must be called after the record has been moved or removed. Frees the slab after its last
-   * record.
+   * Signals that the record returned by {@link #next} has been moved or removed. If it was the last
+   * record of its slab, the slab is freed.
    */
   void taken() {
     Slab current = slab;

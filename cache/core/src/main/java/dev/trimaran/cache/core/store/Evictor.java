@@ -8,22 +8,30 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the store within its memory limit. Memory is freed only in whole slabs, so a single
- * eviction usually frees none. The evictor therefore starts two slabs below the limit, and each
- * call evicts about as many bytes as were written since the previous call. That way, no call has to
- * empty a whole slab. If the store still exceeds the limit, the evictor immediately evicts more.
+ * Keeps the store within its memory limit by evicting entries.
+ *
+ * <p>Entries are stored as records in slabs (large byte arrays), and memory is freed only when a
+ * whole slab is empty. Evicting a single entry therefore usually frees no memory. To avoid having
+ * to empty a whole slab in one call, eviction starts when memory usage comes within two slabs of
+ * the limit. From then on, each call to {@link #makeRoom} evicts about as many bytes as were
+ * written since the previous call. If the store exceeds the limit nevertheless, the call keeps
+ * evicting until the store is within the limit.
  */
 final class Evictor {
 
-  /** The fixed cost of examining a record, expressed in bytes and added to the bytes freed. */
+  /**
+   * The fixed cost of examining one record, in bytes. It is added to the bytes freed when the work
+   * done is measured.
+   */
   private static final int STEP = 16;
 
   private static final int MAX_BYTES_PER_CALL = 64 << 10;
   private static final int WALK = 64 << 10;
 
   /**
-   * The maximum number of consecutive records that are kept because they were accessed. The next
-   * record is evicted regardless.
+   * The maximum number of consecutive records that S3-FIFO requeues instead of evicting them
+   * because they were accessed. After that many, the next record is evicted even if it was
+   * accessed.
    */
   private static final int MAX_SPARED = 256;
 
@@ -34,7 +42,8 @@ final class Evictor {
   private int spared;
 
   /**
-   * Whether {@link #shrink} may be able to free memory. Becomes false when it finds nothing to do.
+   * Whether {@link #shrink} may be able to free memory. Set to false when {@code shrink} finds
+   * nothing to free.
    */
   private boolean mayShrink;
 
@@ -77,7 +86,8 @@ final class Evictor {
     if (more > state.memory) {
       return false; // No eviction would be enough.
     }
-    // The next write may exceed the limit. In a cluster, the primaries decide what to evict.
+    // The next write may exceed the limit, so allow background eviction. This does not apply in a
+    // cluster, where the primaries decide what to evict.
     mayShrink |= !state.isShared && state.policy.ranking() != Policy.Ranking.NONE;
     long max = Math.min(limit(), state.memory - more);
     if (state.usedBytes() <= max - 3L * Slab.MAX_LENGTH) {
@@ -88,8 +98,8 @@ final class Evictor {
   }
 
   /**
-   * Cleans as much as is useful, and returns the number of bytes by which the store still exceeds
-   * its limit.
+   * Frees as much memory as possible without evicting entries, stopping once the store is within
+   * its limit. Returns the number of bytes by which the store still exceeds the limit.
    */
   long excess() {
     long max = Math.min(limit(), state.memory);
@@ -113,7 +123,7 @@ final class Evictor {
     return state.maxBytes == 0 ? Long.MAX_VALUE : state.maxBytes;
   }
 
-  /** Returns how many bytes below the limit eviction starts. */
+  /** Returns the distance from the limit, in bytes, at which eviction starts. */
   private long reserve(long limit) {
     return 2L * Slab.footprint(state.slabs.nextLength(limit, 0));
   }
@@ -147,8 +157,8 @@ final class Evictor {
   }
 
   /**
-   * Performs one step, which evicts an entry or requeues an accessed one. Returns false if there is
-   * no entry to process.
+   * Performs one eviction step, which either evicts an entry or requeues an entry that was
+   * accessed. Returns false if there is no entry to process.
    */
   private boolean evict() {
     released = 0;
@@ -166,8 +176,9 @@ final class Evictor {
   }
 
   /**
-   * Evicts an entry that would not fit even in an empty store. The policy would select this newest
-   * entry last, after needlessly evicting all other entries.
+   * Evicts the entry with this key if the entry would not fit even in an empty store. Such an entry
+   * has just been written, so the policy would select it last, after needlessly evicting all other
+   * entries.
    */
   private boolean evictOversized(DatabaseKey key) {
     state.oversized = null;
@@ -254,8 +265,8 @@ final class Evictor {
   }
 
   /**
-   * Moves an entry out of the eviction queues if this node is no longer its primary. Returns
-   * whether it did.
+   * Moves an entry out of the eviction queues if this node is no longer the entry's primary.
+   * Returns whether the entry was moved.
    */
   private boolean moveIfReplica(Entries entries, long handle) {
     if (state.owns(entries.records, handle)) {

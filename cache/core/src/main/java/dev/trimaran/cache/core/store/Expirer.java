@@ -4,16 +4,19 @@ import dev.trimaran.cache.core.expiry.TimerWheel;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
 /**
- * Removes expired entries one page at a time, as the pages' timers fire. A page's timer is due no
- * later than its earliest expiry time. It may be early if the entry that set it was removed or
- * given a longer TTL. In that case the page is scanned once without effect, and the timer is
- * rearmed for the actual earliest expiry time.
+ * Removes expired entries in the background. Entries are stored in slabs (large byte arrays) that
+ * are divided into pages, and each page has one timer. When a timer fires, this class scans the
+ * page and removes its expired entries.
+ *
+ * <p>A page's timer is due no later than the earliest expiry time in the page. The timer may fire
+ * too early if the entry that expires first was removed or given a longer TTL. The scan then finds
+ * nothing to remove, and the timer is rearmed for the actual earliest expiry time.
  */
 final class Expirer {
 
   /**
-   * When a page is scanned late, the scan also removes entries that expired up to a sixteenth of
-   * that delay after the timer.
+   * The divisor for catching up. If a timer is processed with a delay, the scan also removes
+   * entries that expired within {@code delay / CATCH_UP} after the timer was due.
    */
   private static final int CATCH_UP = 16;
 

@@ -5,10 +5,11 @@ import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.ring.Slots;
 
 /**
- * A 64-bit hash function for keys, in the family of wyhash and xxh3, which multiply to 128 bits and
- * fold the result. Each pair of words is mixed with secrets before the multiplication, so a client
- * that does not know the secrets cannot construct keys that collide in one index segment. In a
- * sharded cluster, the low bits of the hash are the number of the key's virtual node.
+ * A 64-bit hash function for keys. Like wyhash and xxh3, it multiplies pairs of 64-bit words and
+ * combines the two halves of the 128-bit product. Each pair of words is mixed with secret values
+ * before the multiplication, so a client that does not know the secrets cannot construct colliding
+ * keys. In a sharded cluster, the low bits of the hash are replaced with the number of the key's
+ * virtual node (its shard).
  */
 final class Hasher {
 

@@ -6,13 +6,21 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import java.util.Arrays;
 
 /**
- * Maps keys to handles with extendible hashing (Fagin et al. 1979). The directory selects a segment
- * by the high bits of the hash. A full segment grows until it reaches its maximum size, and then
- * splits in two. Two small neighboring segments are merged. The index therefore resizes a few
- * hundred entries at a time, and never copies all of them.
+ * The hash index of a database. It maps each key to a <i>handle</i>, the address of the record in
+ * which the key's entry is stored.
  *
- * <p>Each segment is sorted by hash, so the whole index is too. A scan cursor is a hash value below
- * which all entries have been visited. It stays valid when segments split or merge.
+ * <p>The index uses extendible hashing (Fagin et al. 1979). It is divided into segments, each of
+ * which is a small hash table, and a directory selects a segment by the high bits of the hash. A
+ * full segment grows until it reaches its maximum size, and then splits in two. Two small
+ * neighboring segments are merged. A resize therefore moves only a few hundred entries, never all
+ * entries of the index.
+ *
+ * <p>A segment does not store keys. With each handle it stores a <i>tag</i>, 24 bits of the key's
+ * hash. A lookup compares the key itself only if the tag matches.
+ *
+ * <p>The entries of each segment are sorted by hash, and so are the segments. A scan can therefore
+ * use a hash value as its cursor: all entries with a lower hash have been visited. Such a cursor
+ * stays valid when segments split or merge.
  */
 final class Index {
 
@@ -29,7 +37,10 @@ final class Index {
   private IndexSegment[] directory = new IndexSegment[1];
   private int depth;
   private final int[] segmentsOfDepth = new int[MAX_DEPTH + 1];
+
+  /** An upper bound on the number of slots in any segment, used for random sampling. */
   private int widest;
+
   private long entries;
 
   Index(Records records, Hasher hasher, Ledger ledger) {
@@ -120,15 +131,19 @@ final class Index {
     entries++;
   }
 
-  /** Prefetches the home slot of a hash into the CPU cache. The return value has no meaning. */
+  /**
+   * Loads into the CPU cache the slot at which a lookup of this hash starts. The return value has
+   * no meaning; it only prevents the compiler from optimizing the read away.
+   */
   long warm(long hash) {
     IndexSegment segment = segment(hash);
     return segment.slots[segment.home(segment.tagOf(hash))];
   }
 
   /**
-   * Returns the handle of the first entry whose tag matches the hash, without comparing keys, or
-   * {@link Keyspace#ABSENT}.
+   * Returns the handle of the first entry whose stored hash bits (its tag) match the hash, or
+   * {@link Keyspace#ABSENT} if there is none. Keys are not compared, so the result may belong to a
+   * different key.
    */
   long likely(long hash) {
     IndexSegment segment = segment(hash);
@@ -163,10 +178,11 @@ final class Index {
   }
 
   /**
-   * Visits at least {@code count} entries, unless the scan ends first.
+   * Visits at least {@code count} entries in hash order, or fewer if the scan reaches {@code end}
+   * or passes through many empty segments.
    *
    * @param end the cursor at which to stop, exclusive; {@link #END} scans everything
-   * @return the next cursor, or 0 at the end
+   * @return the next cursor, or 0 if the scan is complete
    */
   long scan(long cursor, long end, int count, Keyspace.Visitor visitor) {
     long at = cursor << CURSOR_SHIFT;
@@ -192,7 +208,9 @@ final class Index {
         last = tag;
         left--;
       }
-      left--; // Count the segment itself, so that scanning empty segments is bounded too.
+      // Count each segment as one entry, so that a call does limited work even if segments are
+      // empty.
+      left--;
       at = segment.depth == 0 ? 0 : begin + (1L << (64 - segment.depth));
       if (at == 0 || at >>> CURSOR_SHIFT >= end) {
         return 0;
@@ -280,7 +298,7 @@ final class Index {
     replace(hash & -bit << 1 | bit, high);
   }
 
-  /** Merges a segment with its neighbor if both are small. */
+  /** Merges a segment with its neighbor if both are small. Returns whether they were merged. */
   private boolean merge(IndexSegment segment, long hash) {
     long bit = 1L << (64 - segment.depth);
     IndexSegment other = segment(hash ^ bit);
@@ -309,7 +327,10 @@ final class Index {
     depth--;
   }
 
-  /** Puts a segment into the directory for all hashes that share its first {@code depth} bits. */
+  /**
+   * Points the directory at {@code segment} for all hashes that have the same first {@code
+   * segment.depth} bits as {@code hash}.
+   */
   private void replace(long hash, IndexSegment segment) {
     int span = span(segment);
     int first = depth == 0 ? 0 : (int) (hash >>> (64 - depth)) / span * span;

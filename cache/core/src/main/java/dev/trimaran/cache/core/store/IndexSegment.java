@@ -3,14 +3,19 @@ package dev.trimaran.cache.core.store;
 import java.util.Arrays;
 
 /**
- * One segment of the index, holding the entries whose hashes share the same first {@code depth}
- * bits. It is a single array that uses linear probing and is kept sorted by hash.
+ * One segment of the {@link Index}. A segment holds the entries whose hashes start with the same
+ * {@code depth} bits. It is a hash table in a single array, uses linear probing, and is kept sorted
+ * by hash.
  *
- * <p>A slot contains the tag, which is the next {@value #TAG_BITS} bits of the hash, followed by
- * the 40-bit handle. An empty slot is 0. A tag's home slot is tag * capacity / 2^{@value
- * #TAG_BITS}, so home slots increase with tags and the capacity need not be a power of two. An
- * entry is in its home slot or in the contiguous run of used slots after it. A run may extend into
- * the spill area after the last home slot. The last slot of the array is always empty.
+ * <p>An empty slot is 0. A used slot contains a tag followed by a handle. The <i>tag</i> is the
+ * {@value #TAG_BITS} hash bits that follow the common prefix. The <i>handle</i> is the 40-bit
+ * address of the entry's record.
+ *
+ * <p>Probing for a tag starts at its <i>home slot</i>, which is tag * capacity / 2^{@value
+ * #TAG_BITS}. With this formula, a higher tag never has a lower home slot, and the capacity need
+ * not be a power of two. An entry is stored in its home slot or in one of the consecutive used
+ * slots after it. Probing does not wrap around; instead, the array has extra slots after the last
+ * home slot. The last slot of the array is always empty.
  */
 final class IndexSegment {
 
@@ -73,8 +78,8 @@ final class IndexSegment {
   }
 
   /**
-   * Returns the first slot, starting at the tag's home, that is empty or has an equal or greater
-   * tag.
+   * Returns the first slot that is empty or has a tag greater than or equal to {@code tag}. The
+   * search starts at the tag's home slot.
    */
   int lowerBound(long tag) {
     int at = home(tag);

@@ -9,7 +9,10 @@ final class Ledger {
   private long peak;
   private long unit;
 
-  /** Sets the granularity in which the heap allocates large arrays, or 0 if there is none. */
+  /**
+   * Sets the granularity, in bytes, to which the JVM rounds up the size of large arrays. 0 means
+   * that sizes are not rounded.
+   */
   void unit(long bytes) {
     unit = bytes;
   }

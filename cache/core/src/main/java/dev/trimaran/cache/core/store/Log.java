@@ -4,10 +4,15 @@ import dev.trimaran.base.Checks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A linked list of slabs, oldest first. Records are appended to the newest slab. A slab without
- * live records is freed immediately. In other slabs, dead records waste space. While more than a
- * sixteenth of the log is wasted, each record that is appended or marked dead increases {@code
- * debt}, the number of bytes that the cleaner must process.
+ * An in-memory, append-only sequence of records, each of which stores one cache entry. The log is a
+ * linked list of slabs (large byte arrays), oldest first, and records are appended to the newest
+ * slab.
+ *
+ * <p>A record becomes <i>dead</i> when its entry is removed or moved to another record. A slab
+ * without live records is freed immediately. In all other slabs, dead records waste space until the
+ * {@link Cleaner} compacts the slab. The amount of compaction work is proportional to the write
+ * rate: while more than a sixteenth of the log is wasted, each record that is appended or marked
+ * dead increases {@code debt}, the number of bytes that the cleaner must process.
  */
 final class Log {
 
@@ -20,13 +25,13 @@ final class Log {
   private @Nullable Slab newest;
   private @Nullable Slab open;
 
-  /**
-   * The total bytes of all slabs, of their records, and of their live records. Invariant: {@code
-   * live <= filled <= bytes}.
-   */
+  /** The total size of all slabs. Invariant: {@code live <= filled <= bytes}. */
   private long bytes;
 
+  /** The total size of all records, live or dead. */
   private long filled;
+
+  /** The total size of the live records. */
   private long live;
 
   /** The bytes that the cleaner must still process, from 0 to {@link #MAX_DEBT}. */
@@ -56,8 +61,8 @@ final class Log {
   }
 
   /**
-   * Returns the total size of the dead records. The unused tail of a slab is excluded, because
-   * cleaning would not free it.
+   * Returns the total size of the dead records. Unused space at the end of a slab is not counted,
+   * because compaction would not reclaim it.
    */
   long wasted() {
     return filled - live;
@@ -68,7 +73,9 @@ final class Log {
     return wasted > bytes / 16 && wasted > 2L * state.slabs.nextLength(state.maxBytes, 0);
   }
 
-  /** Reserves space for a record of the given size, and returns its handle. */
+  /**
+   * Reserves space for a record of the given size, and returns the record's handle (its address).
+   */
   long reserve(int size) {
     Slab slab = open;
     if (slab == null || !slab.fits(size)) {
@@ -121,7 +128,7 @@ final class Log {
     state.slabs.close(slab);
   }
 
-  /** Closes the open slab, so that the next record starts a new one. */
+  /** Stops appending to the current slab, so that the next record starts a new slab. */
   void seal() {
     Slab slab = open;
     open = null;
@@ -146,8 +153,8 @@ final class Log {
   }
 
   /**
-   * Subtracts up to {@code max} bytes from the debt, and returns the amount that the cleaner must
-   * process now.
+   * Subtracts up to {@code max} bytes from the debt, and returns the amount subtracted. The cleaner
+   * must now process that many bytes.
    */
   int due(int max) {
     int paid = (int) Math.min(debt, max);
@@ -159,9 +166,9 @@ final class Log {
   }
 
   /**
-   * Chooses the next slab to clean. The candidates are the most wasteful slab seen recently and a
-   * random sample of other slabs. Returns the candidate with the most waste, or null if cleaning
-   * would free too little.
+   * Chooses the next slab to compact. The candidates are the most wasteful slab seen recently and a
+   * random sample of other slabs. Returns the candidate with the most wasted space, or null if
+   * compacting it would free too little.
    */
   @Nullable Slab victim() {
     Slab best = worst;

@@ -4,7 +4,11 @@ import dev.trimaran.base.InvariantViolation;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The overflow values of a database, indexed by an integer ID. The table grows in chunks. */
+/**
+ * The table of a database's overflow values: long strings, long keys and collections, which do not
+ * fit in an entry's record. A record refers to its overflow value by an integer ID, which is an
+ * index into this table. The table grows in fixed-size chunks.
+ */
 final class OverflowTable {
 
   private static final int CHUNK_BITS = 10;

@@ -4,7 +4,8 @@ import dev.trimaran.cache.core.keyspace.CollectionValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of an entry that do not fit in its record: a long string, a collection, or a long key.
+ * The parts of a cache entry that are stored as a separate object: a long string, a collection, or
+ * a long key. The rest of the entry is stored in a compact record; see {@link Records}.
  */
 final class OverflowValue {
 
@@ -22,10 +23,10 @@ final class OverflowValue {
   /** The time at which the value becomes stale, or -1 if it has no soft TTL. */
   long softMs = -1;
 
-  /** The bytes that the {@link Ledger} counts for this value. */
+  /** The size in bytes that the {@link Ledger} currently counts for this value. */
   long accounted;
 
-  /** The size at which this value's growth is next reported to the listener. */
+  /** The size in bytes at which the store's listener is next notified that this value has grown. */
   long reportFrom;
 
   /** Computes the current memory usage, in bytes. */

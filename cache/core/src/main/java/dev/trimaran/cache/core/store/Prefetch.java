@@ -5,9 +5,10 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
 
 /**
- * Prefetches the memory for upcoming lookups into the CPU cache: first the index slots of all keys,
- * then their records. In a large store, each of these reads is a cache miss. Because the reads are
- * independent of each other, the misses overlap.
+ * Loads the memory that upcoming lookups will read into the CPU cache. The index slots of all keys
+ * are loaded first, and then the records that hold the keys' entries. In a large store, each of
+ * these reads is a CPU cache miss. Because the reads for different keys do not depend on each
+ * other, the CPU can handle the misses in parallel.
  */
 final class Prefetch {
 

@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
-/** Selects uniformly random unexpired entries from a database. */
+/** Selects unexpired entries from a database uniformly at random. */
 final class RandomEntries {
 
   private static final int TRIES = 64;
@@ -16,7 +16,9 @@ final class RandomEntries {
     this.of = of;
   }
 
-  /** Returns the handle of a random entry, or {@link Keyspace#ABSENT}. */
+  /**
+   * Returns the handle of a random unexpired entry, or {@link Keyspace#ABSENT} if there is none.
+   */
   long draw() {
     if (of.size() == 0) {
       return Keyspace.ABSENT;

@@ -4,7 +4,10 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.Arrays;
 
-/** Allocates the records of a database. The caller adds them to the index. */
+/**
+ * Allocates the records in which a database stores its entries; see {@link Records} for the layout.
+ * The caller must add each new record to the index.
+ */
 final class RecordAllocator {
 
   private final StoreState state;
@@ -21,9 +24,13 @@ final class RecordAllocator {
   }
 
   /**
-   * Selects the log and the access statistics for the next record. A record that replaces {@code
-   * old} stays in the same log and inherits its statistics. A new key starts in the small log, or
-   * in the main log if it is in the ghost queue. Replicated entries have their own log.
+   * Selects the log (the eviction queue) and the access statistics for the next record to be
+   * allocated. If the record replaces {@code old}, it goes into the same log as {@code old} and
+   * inherits its statistics.
+   *
+   * <p>A new key is placed according to the S3-FIFO policy. It starts in the small log, or in the
+   * main log if the key was evicted recently. If this node is only a replica for the key, the
+   * record goes into the separate log for replicated entries.
    */
   RecordAllocator replacing(long hash, long old) {
     if (old == Keyspace.ABSENT) {
@@ -42,7 +49,10 @@ final class RecordAllocator {
     return keyLength <= Records.MAX_INLINE_KEY && valueLength <= Records.MAX_INLINE_VALUE;
   }
 
-  /** Allocates a record and copies the key into it, leaving space for the value and slack. */
+  /**
+   * Allocates a record and copies the key into it. The record has room for a value of {@code value}
+   * bytes, plus {@code slack} spare bytes.
+   */
   long inline(byte[] key, int offset, int length, int value, int slack) {
     long handle = entries.allocate(log, length, value, slack, use);
     System.arraycopy(
@@ -51,8 +61,8 @@ final class RecordAllocator {
   }
 
   /**
-   * Allocates a record that refers to an overflow value. A long key is stored in the overflow value
-   * too.
+   * Allocates a record that refers to an {@link OverflowValue}. If the key is too long for a
+   * record, the key is also stored in the overflow value.
    */
   long overflow(byte[] key, int offset, int length, OverflowValue overflow) {
     boolean isLong = length > Records.MAX_INLINE_KEY;

@@ -4,7 +4,9 @@ import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.Arrays;
 
 /**
- * Accessors for the fields of a database's records, by handle. The layout of a record is:
+ * Accessors for the fields of records. A <i>record</i> is the range of bytes in which one entry of
+ * a database is stored. It is identified by its <i>handle</i>, which combines the number of a byte
+ * array (a slab) with an offset in that array. A record starts with three 64-bit words:
  *
  * <pre>
  *   0         8               16                         24
@@ -12,30 +14,41 @@ import java.util.Arrays;
  *     64 bits   56      8       12     12   8      32
  * </pre>
  *
- * <p>The third word holds the lengths of the value, key and slack, and the access statistics. The
- * slack is spare space into which the value can grow. If the value is not inline, the value field
- * contains the four-byte ID of an {@link OverflowValue}.
+ * <p>The second word, called {@code meta} in this class, holds the expiry time and the flags. The
+ * third word, called {@code shape}, holds the lengths of the value, key and slack, and the access
+ * statistics. The <i>slack</i> is spare space into which the value can grow.
+ *
+ * <p>A short string is stored <i>inline</i>, in the record itself. For any other value, the record
+ * contains the four-byte ID of an {@link OverflowValue} instead.
  */
 final class Records {
 
   static final int HEADER = 24;
 
-  /** The maximum lengths of a key and of a string that are stored inline. */
+  /** The maximum length of a key that is stored in the record itself. */
   static final int MAX_INLINE_KEY = 1024;
 
+  /** The maximum length of a string that is stored in the record itself. */
   static final int MAX_INLINE_VALUE = 4095;
+
   static final int MAX_SLACK = 255;
 
-  /** Flags for the kind of value. A record without a kind is dead. */
+  /** The kind of a record whose value is an inline string. A kind of 0 marks an unused record. */
   static final int INLINE = 1;
 
+  /** The kind of a record whose string is stored in an overflow value. */
   static final int STRING_OVERFLOW = 2;
+
+  /** The kind of a record whose value is a collection. */
   static final int COLLECTION = 3;
+
+  /** The mask that selects the kind from the flags. */
   static final int KIND = 3;
 
-  /** Flags that mark an edited string, and a key stored in the overflow value. */
+  /** The flag for a string that has been edited in place. */
   static final int EDITED = 4;
 
+  /** The flag for a key that is stored in the overflow value. */
   static final int KEY_OVERFLOW = 16;
 
   private static final long LATEST = (1L << 55) - 1;
@@ -78,8 +91,8 @@ final class Records {
   }
 
   /**
-   * Packs an expiry time and flags into one word. -1 means no TTL. Times are capped at about the
-   * year 1,000,000.
+   * Packs an expiry time and flags into one word. An expiry time of -1 means no TTL. Expiry times
+   * are capped at about the year 1,000,000.
    */
   static long metaOf(long expiryMs, int flags) {
     return Math.clamp(expiryMs, -1, LATEST) << 8 | flags;
@@ -180,7 +193,7 @@ final class Records {
     return keyPart(shape) == length && LittleEndian.same(array, begin, key, offset, length);
   }
 
-  /** Compares a long or empty key, neither of which has bytes in the record. */
+  /** Compares a key that is long or empty. Such a key has no bytes in the record itself. */
   private boolean hasOddKey(long handle, byte[] key, int offset, int length) {
     if (keyLength(handle) != length) {
       return false;

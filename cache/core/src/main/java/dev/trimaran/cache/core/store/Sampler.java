@@ -8,14 +8,15 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements Redis's eviction policies, which evict the best of a random sample of entries, or the
- * entry that expires first.
+ * Implements Redis's eviction policies. The LRU and LFU policies take a random sample of entries
+ * and evict the best candidate. The random policies evict a random entry, and {@code volatile-ttl}
+ * evicts the entry that expires first.
  */
 final class Sampler {
 
   /**
-   * If fewer than one in {@value} entries has a TTL, the timer wheel finds such entries faster than
-   * random sampling does.
+   * The threshold for finding entries with a TTL through the timer wheel. If fewer than one in
+   * {@value} entries has a TTL, the timer wheel is faster than random sampling.
    */
   private static final int RARE = 16;
 
@@ -33,14 +34,14 @@ final class Sampler {
   }
 
   /**
-   * Discards all candidates. This is needed when the policy changes their ranks or SWAPDB changes
-   * their databases.
+   * Discards all eviction candidates. This is needed after a policy change, which invalidates their
+   * ranks, and after {@code SWAPDB}, which invalidates their database numbers.
    */
   void clearCandidates() {
     candidates.clear();
   }
 
-  /** Evicts one entry and returns its size in bytes, or 0 if there is nothing to evict. */
+  /** Evicts one entry and returns its size in bytes. Returns 0 if there is nothing to evict. */
   long take() {
     return switch (state.policy.ranking()) {
       case NONE, QUEUES -> 0;
@@ -83,7 +84,7 @@ final class Sampler {
     return bytes;
   }
 
-  /** The entry with the highest rank is evicted first. */
+  /** Returns an entry's eviction rank. The entry with the highest rank is evicted first. */
   private long rank(Database database, long handle) {
     if (state.policy.ranking() == Policy.Ranking.FREQUENCY) {
       return Use.NEW_FREQUENCY - database.frequency(handle);
@@ -96,7 +97,10 @@ final class Sampler {
         && (!state.policy.volatileOnly() || database.expiryTime(handle) != Keyspace.NO_EXPIRY);
   }
 
-  /** Returns the handle of a random entry that the policy may evict, or {@link Keyspace#ABSENT}. */
+  /**
+   * Returns the handle of a random entry that the policy may evict, or {@link Keyspace#ABSENT} if
+   * there is none.
+   */
   private long draw() {
     long all = 0;
     long some = 0;

@@ -3,15 +3,19 @@ package dev.trimaran.cache.core.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A byte array of records in append order, divided into pages of {@value #PAGE} bytes. A record
- * belongs to the page in which it starts. Each page has one expiry timer for all of its records.
+ * A large byte array that stores cache entries as records, in the order in which they were
+ * appended. A slab is divided into pages of {@value #PAGE} bytes, and a record belongs to the page
+ * in which it starts. Each page has one expiry timer for all of its records.
  */
 final class Slab {
 
   static final int PAGE = 2048;
   static final int PAGES = 128;
 
-  /** The maximum slab length. Together with the array header, it is a power of two. */
+  /**
+   * The maximum slab length. It is chosen so that the array, including its 16-byte header, has a
+   * size that is a power of two.
+   */
   static final int MAX_LENGTH = PAGE * PAGES - 16;
 
   final int number;
@@ -23,15 +27,15 @@ final class Slab {
   /** The offset of the next record. Invariant: {@code 0 <= live <= end <= bytes.length}. */
   int end;
 
-  /** The total size of the live records. */
+  /** The total size of the live records, which are the records that still belong to an entry. */
   int live;
 
-  /** Whether a scan is reading this slab, in which case it must not be freed. */
+  /** Whether a scan is reading this slab. If so, the slab must not be freed. */
   boolean walked;
 
   /**
-   * The offset of each page's first record. For any page but the first, 0 means that no record
-   * starts in it.
+   * The offset of each page's first record. For every page except page 0, an offset of 0 means that
+   * no record starts in the page.
    */
   private final int[] firsts;
 
@@ -63,7 +67,9 @@ final class Slab {
     return at;
   }
 
-  /** Returns the offset of a page's first record, or {@link #end} if it has none. */
+  /**
+   * Returns the offset of a page's first record, or {@link #end} if no record starts in the page.
+   */
   int first(int page) {
     return page > 0 && firsts[page] == 0 ? end : firsts[page];
   }

@@ -7,10 +7,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The slabs of all databases, by number. A handle is a slab number followed by {@value
- * #OFFSET_BITS} bits of offset. Slabs are small while the store is small, so that an empty database
- * uses little memory and a low limit can be enforced. The most recently freed array is kept for
- * reuse.
+ * The table of all slabs, by number. A slab is a large byte array that stores cache entries as
+ * records. A record is identified by its <i>handle</i>: the slab number, followed by {@value
+ * #OFFSET_BITS} bits for the offset within the slab.
+ *
+ * <p>While the store is small, new slabs are small too. This keeps the memory usage of a nearly
+ * empty database low, and makes it possible to enforce a low memory limit. The most recently freed
+ * array is kept for reuse.
  */
 final class Slabs {
 
@@ -61,9 +64,9 @@ final class Slabs {
   }
 
   /**
-   * Returns the length of the next slab, which grows with the store's size and limit. A slab whose
-   * first record has {@code size} bytes has room for eight such records, so that little space is
-   * wasted at its end.
+   * Returns the length for the next slab. The length increases with the store's size and memory
+   * limit. The slab also has room for at least eight records of {@code size} bytes, so that little
+   * space is wasted at its end.
    */
   int nextLength(long maxBytes, int size) {
     long base = maxBytes > 0 ? Math.min(bytes / 16, maxBytes / 128) : bytes / 16;

@@ -11,16 +11,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of a node: numbered databases that share one clock and one memory limit. It must be
- * used by a single thread.
+ * The store of a node: numbered databases that share one clock and one memory limit. The store must
+ * be used by a single thread.
  *
- * <p>Cleaning, eviction and expiry move or remove records. They run only in {@link #now}, {@link
- * #makeRoom}, {@link #shrink} and {@link #expire}, so they never invalidate a handle during a
- * command.
+ * <p>Commands refer to entries by <i>handles</i>, which are the entries' addresses in memory.
+ * Compaction, eviction and expiry move or remove entries, and therefore invalidate handles. These
+ * tasks run only in {@link #now}, {@link #makeRoom}, {@link #shrink} and {@link #expire}, which are
+ * called between commands.
  */
 public final class Store implements MaintainedDatabases {
 
-  /** The maximum number of bytes per log that one call of {@link #now} cleans. */
+  /** The maximum number of bytes of each {@link Log} that one call to {@link #now} compacts. */
   private static final int CLEANING_STEP = 16 << 10;
 
   private final StoreState state;
@@ -46,7 +47,7 @@ public final class Store implements MaintainedDatabases {
     expirer = new Expirer(state);
   }
 
-  /** Returns the per-virtual-node view of this store, which the cluster uses. */
+  /** Returns the cluster's view of this store, in which the keys are sharded into virtual nodes. */
   public VNodeStore vnodes() {
     return vnodes;
   }

@@ -21,8 +21,8 @@ public record StoreConfig(
   /**
    * The settings that must be the same for all stores of a cluster.
    *
-   * @param hashSeed a secret seed, shared so that every node orders the keys of a virtual node in
-   *     the same way
+   * @param hashSeed a secret hash seed; all nodes use the same seed so that they iterate over keys
+   *     in the same order
    */
   public record Sharing(Slots slots, long hashSeed) {}
 

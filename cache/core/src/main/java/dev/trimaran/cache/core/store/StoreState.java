@@ -28,18 +28,21 @@ final class StoreState {
   final boolean isShared;
 
   /**
-   * For each virtual node, whether this node is its primary. Only the primary expires or evicts
-   * entries.
+   * For each virtual node (a shard of the keys), whether this node is its primary. Only the primary
+   * expires or evicts entries.
    */
   final boolean[] owned;
 
-  /** The virtual node to which whole-database commands apply, or {@link VNodeStore#OWNED}. */
+  /**
+   * The virtual node to which whole-database commands such as {@code DBSIZE} apply. The value
+   * {@link VNodeStore#OWNED} selects all virtual nodes of which this node is the primary.
+   */
   int scope = VNodeStore.OWNED;
 
   /** A counter that increases whenever entries are removed. */
   long removals;
 
-  /** Whether a replica of the virtual node in scope is out of memory. */
+  /** Whether another node that replicates the virtual node in {@link #scope} is out of memory. */
   boolean fullElsewhere;
 
   long now;
@@ -56,7 +59,7 @@ final class StoreState {
   long expired;
   long evicted;
 
-  /** The size in bytes at which an entry is reported to the listener. */
+  /** The size in bytes at which the listener is notified of a large entry. */
   long reportFrom = Long.MAX_VALUE;
 
   /** Whether lookups and writes update the access statistics of entries. */
@@ -65,13 +68,16 @@ final class StoreState {
   /** See {@link Store#frozen(boolean)}. */
   boolean frozen;
 
-  /** The key of the last entry that grew so large that it alone may exceed the limit. */
+  /**
+   * The key of the most recent entry that grew so large that it may exceed the memory limit on its
+   * own.
+   */
   @Nullable DatabaseKey oversized;
 
-  /** Whether any log has pending cleaning work. */
+  /** Whether any {@link Log} has pending compaction work. */
   boolean inDebt;
 
-  /** Bytes of records allocated since the last {@link Store#makeRoom}. */
+  /** The number of bytes allocated for records since the last call to {@link Store#makeRoom}. */
   long written;
 
   private long randomState;
@@ -126,7 +132,10 @@ final class StoreState {
     return (int) (randomState >>> 32);
   }
 
-  /** Arms the timer of the page that contains the entry, unless it is already due earlier. */
+  /**
+   * Arms the expiry timer of the slab page that contains the entry. Does nothing if that timer is
+   * already due earlier.
+   */
   void armTimer(long handle, long expiryMs) {
     int timer = slabs.of(handle).timer(Records.offset(handle));
     long due = expiryMs + 1;
@@ -137,12 +146,15 @@ final class StoreState {
     }
   }
 
-  /** Returns whether the key with this hash is in the ghost queue of S3-FIFO. */
+  /**
+   * Returns whether the key with this hash is in S3-FIFO's ghost queue, which remembers recently
+   * evicted keys.
+   */
   boolean isGhost(long hash) {
     return policy.ranking() == Policy.Ranking.QUEUES && ghosts.remembers(hash);
   }
 
-  /** Adds a key that S3-FIFO evicted from its small queue to the ghost queue. */
+  /** Adds a key to the ghost queue after S3-FIFO has evicted the key from its small queue. */
   void addGhost(long hash) {
     long before = ghosts.bytes();
     ghosts.add(hash);

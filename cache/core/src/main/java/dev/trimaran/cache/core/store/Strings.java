@@ -5,8 +5,10 @@ import dev.trimaran.cache.core.keyspace.StringValue;
 import java.util.Arrays;
 
 /**
- * Reads and writes the strings of a database. A short string is stored inline in its record, and a
- * long string in an {@link OverflowValue}. An edited string is given spare room to grow.
+ * Reads and writes the strings of a database. A short string is stored <i>inline</i>, inside the
+ * record that holds its entry. A long string is stored in a separate {@link OverflowValue}. A
+ * string that is edited in place, for example by {@code APPEND}, is given spare room (<i>slack</i>)
+ * into which it can grow.
  */
 final class Strings {
 
@@ -26,8 +28,8 @@ final class Strings {
   }
 
   /**
-   * Allocates and fills the record for a string, using the log selected by {@link
-   * RecordAllocator#replacing}. The caller adds it to the index.
+   * Allocates and fills the record for a string. The caller must first call {@link
+   * RecordAllocator#replacing}, and must add the returned record to the index.
    */
   long make(byte[] key, int offset, int length, StringValue value, long expiryMs) {
     int flags = value.raw() ? Records.EDITED : 0;
@@ -51,7 +53,7 @@ final class Strings {
 
   /**
    * Overwrites a string in place if the new value fits in the record without wasting much space.
-   * Returns whether it did.
+   * Returns whether the string was overwritten.
    */
   boolean overwrite(long handle, StringValue value, long expiryMs) {
     long meta = records.meta(handle);
@@ -67,14 +69,15 @@ final class Strings {
 
   /**
    * Changes the length of a string in place if the new length fits without wasting much space.
-   * Returns whether it did.
+   * Returns whether the length was changed.
    */
   private boolean fitsOver(long handle, long meta, int length) {
     if (Records.kind(meta) == Records.INLINE) {
       long shape = records.shape(handle);
       int room = Records.valuePart(shape) + Records.slack(shape);
       int slack = room - length;
-      // Including its slack, a record may have more room than the length field can represent.
+      // The value and the slack together may be longer than the length field can represent, so
+      // check the maximum length separately.
       if (length > Records.MAX_INLINE_VALUE
           || slack < 0
           || slack > Math.min(Math.max(NARROW_SLACK, room / 4), Records.MAX_SLACK)) {
@@ -183,8 +186,8 @@ final class Strings {
   }
 
   /**
-   * Returns the capacity to allocate. As in Redis, this is twice the length, or 1 MiB more for a
-   * string above 1 MiB.
+   * Returns the capacity to allocate for a string that is growing. As in Redis, the capacity is
+   * twice the length. For a string longer than 1 MiB, it is the length plus 1 MiB.
    */
   private static int roomFor(int length) {
     return (int) Math.min(Integer.MAX_VALUE - 16L, length + Math.min((long) length, LARGE_STEP));

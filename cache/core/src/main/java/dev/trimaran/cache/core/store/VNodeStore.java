@@ -11,22 +11,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's view of the store as a set of virtual nodes. This node is the primary of some
- * virtual nodes and holds replicas of others. Each virtual node is divided into hash ranges, which
- * are the unit in which two nodes compare their data.
+ * The cluster's view of the store. In a cluster, the keys are sharded into <i>virtual nodes</i>.
+ * This node is the primary of some virtual nodes, which it is said to <i>own</i>, and holds
+ * replicas of others. Each virtual node is further divided into ranges of key hashes. Two nodes
+ * compare their data one range at a time.
  *
- * <p>Except for explicit eviction, these operations do not expire entries, update access statistics
- * or notify the store's listener.
+ * <p>Except for {@link #evictBytes}, the methods of this class do not expire entries, update access
+ * statistics or notify the store's listener.
  */
 public final class VNodeStore {
 
-  /** The scope that covers all virtual nodes that this node owns. */
+  /** The argument for {@link #scope} that selects all virtual nodes that this node owns. */
   public static final int OWNED = -1;
 
   /**
-   * The number of hash bits omitted from a {@code SCAN} cursor, which consists of the virtual node
-   * followed by the high bits of the hash. This keeps cursors below 2^53, because JavaScript
-   * clients store them in a double.
+   * The number of low hash bits that are omitted from a {@code SCAN} cursor. A cursor consists of
+   * the virtual node number followed by the high bits of the hash. Omitting these bits keeps
+   * cursors below 2^53, which is necessary because JavaScript clients store a cursor in a double.
    */
   static final int DROPPED_BITS = 4;
 
@@ -53,8 +54,8 @@ public final class VNodeStore {
   }
 
   /**
-   * Returns the virtual node in which a scan of a sharded cluster continues. The result is not
-   * validated.
+   * Returns the virtual node to which a {@code SCAN} cursor of a sharded cluster points. The caller
+   * must check that the result is a valid virtual node number.
    */
   public static int vnodeOfCursor(long cursor) {
     return (int) (cursor >>> HASH_BITS);
@@ -89,8 +90,8 @@ public final class VNodeStore {
    * FLUSHDB} apply to.
    *
    * @param vnode a virtual node, or {@link #OWNED}
-   * @param fullElsewhere whether a replica is out of memory, in which case this store reports that
-   *     it is full too
+   * @param fullElsewhere whether a replica of that virtual node is out of memory; if so, this store
+   *     also reports that it is full
    */
   public void scope(int vnode, boolean fullElsewhere) {
     state.scope = vnode;
@@ -98,8 +99,8 @@ public final class VNodeStore {
   }
 
   /**
-   * Overrides the time that a replicated effect sees, and returns the previous time. Timers are not
-   * affected.
+   * Overrides the store's current time while a replicated write is applied, and returns the
+   * previous time. Expiry timers are not affected.
    */
   public long overrideTime(long nowMs) {
     long before = state.now;
@@ -134,7 +135,10 @@ public final class VNodeStore {
     return inUse().mapToLong(database -> database.entries().ownedCount()).sum();
   }
 
-  /** Returns the handle of a key even if it has expired, or {@link Keyspace#ABSENT}. */
+  /**
+   * Looks up a key, even if it has expired. Returns the handle that identifies its entry, or {@link
+   * Keyspace#ABSENT}.
+   */
   public long peek(int database, View key) {
     Database of = databases[database];
     long hash = state.hasher.hash(key.array(), key.offset(), key.length());
@@ -143,13 +147,16 @@ public final class VNodeStore {
         : of.entries().index(hash).find(key.array(), key.offset(), key.length(), hash);
   }
 
-  /** Returns the version of a key even if it has expired, or 0 if the key is absent. */
+  /** Returns the version of a key, even if the key has expired. Returns 0 if the key is absent. */
   public long version(int database, View key) {
     long handle = peek(database, key);
     return handle == Keyspace.ABSENT ? 0 : store.database(database).version(handle);
   }
 
-  /** Returns the number of hash ranges per virtual node, which equals its number of slots. */
+  /**
+   * Returns the number of hash ranges per virtual node. It equals the number of Redis Cluster hash
+   * slots per virtual node.
+   */
   public int ranges() {
     return state.slots.width();
   }
@@ -218,8 +225,9 @@ public final class VNodeStore {
   }
 
   /**
-   * Returns whether the store is too far over its limit to accept more replicated data. The margin
-   * is a quarter of the limit (at least 4 MiB), or an eighth of the heap budget.
+   * Returns whether the store is too far over its limit to accept more replicated data. The store
+   * may exceed its memory limit by a quarter, or by 4 MiB if that is more. It may exceed its heap
+   * budget by an eighth.
    */
   public boolean isPastReserve() {
     long used = state.usedBytes();

@@ -4,12 +4,13 @@ import dev.trimaran.cache.core.expiry.TimerWheel;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
 /**
- * Finds entries with a TTL, which Redis calls volatile, by using the timer wheel to locate their
- * pages.
+ * Finds entries that have a TTL, which Redis calls volatile keys. Entries are stored in pages, and
+ * each page that contains such entries has a timer. This class uses the timer wheel to find those
+ * pages, and then scans them.
  */
 final class VolatileEntries {
 
-  /** The maximum number of pages that are compared within one slot of the wheel. */
+  /** The maximum number of pages whose timers are compared within one slot of the timer wheel. */
   private static final int COMPARED = 64;
 
   private final StoreState state;
@@ -19,8 +20,9 @@ final class VolatileEntries {
   }
 
   /**
-   * Returns the handle of the entry that expires next. The result is approximate if a slot of the
-   * wheel has more than {@value #COMPARED} pages, because only that many are compared.
+   * Returns the handle of the entry that expires next, or {@link Keyspace#ABSENT} if there is none.
+   * At most {@value #COMPARED} pages of a timer wheel slot are compared, so the result is
+   * approximate if the slot has more pages.
    */
   long nextToExpire() {
     TimerWheel wheel = state.wheel;
@@ -45,8 +47,9 @@ final class VolatileEntries {
   }
 
   /**
-   * Returns the handle of the entry that expires first in a random page. The choice is not exactly
-   * uniform.
+   * Returns the handle of a random entry with a TTL, or {@link Keyspace#ABSENT} if there is none.
+   * The method picks a random page and returns the entry in it that expires first, so the choice is
+   * not uniform.
    */
   long any() {
     TimerWheel wheel = state.wheel;

@@ -1,5 +1,5 @@
 /**
- * The store, which holds all entries of a cache. It must be used by a single thread.
+ * The store, which holds all entries of a cache. The store must be used by a single thread.
  *
  * <pre>
  *   key -> hash -> Index -> handle -> Slabs -> record: version, expiry, usage, key, value
@@ -7,29 +7,37 @@
  *                    Log: small, main --+               OverflowTable: long strings, collections
  * </pre>
  *
- * <p>An entry is a record in a large byte array, called a slab, rather than a Java object. Millions
- * of entries therefore add no work for the garbage collector. An entry's handle consists of a slab
- * number and an offset in that slab. Slabs are chained into logs. If a new value does not fit in
- * the existing record, a new record is appended to a log and the old record becomes dead. Cleaning
- * reclaims that space: it copies the live records out of a slab with many dead records, and frees
- * the slab.
+ * <p>An entry is not a Java object. It is stored as a <i>record</i>, a range of bytes in a large
+ * byte array that is called a <i>slab</i>. Millions of entries therefore add no work for the
+ * garbage collector. An entry is identified by its <i>handle</i>, a {@code long} that consists of
+ * the slab number and the record's offset in that slab. Long strings and collections do not fit in
+ * a record, so they are stored as separate objects, called <i>overflow values</i>.
  *
- * <p>Each database has two logs that serve as the queues of the S3-FIFO eviction policy. New keys
- * are appended to the small log, and eviction moves keys that have been accessed again to the main
- * log. Expiry uses one timer for each page of a slab instead of one for each entry, so most TTL
- * changes need no timer update.
+ * <p>Slabs are chained into append-only lists, called <i>logs</i>. These logs exist only in memory.
+ * If a new value does not fit in the entry's existing record, a new record is appended to a log and
+ * the old record becomes <i>dead</i>. <i>Cleaning</i> reclaims the space of dead records: it copies
+ * the live records out of a slab with many dead records, and then frees the slab.
  *
- * <p>In a cluster, each virtual node has its own index, and only its primary expires or evicts its
- * entries; see {@link dev.trimaran.cache.core.store.VNodeStore}. An entry is <i>owned</i> if this
- * node is its primary.
+ * <p>Each database has a small log and a main log, which serve as the two queues of the S3-FIFO
+ * eviction policy. New keys are appended to the small log. When eviction reaches a key that has
+ * been accessed repeatedly, it moves the key to the main log instead of evicting it.
+ *
+ * <p>For expiry, each slab is divided into <i>pages</i> of 2 KiB. There is one timer for each page
+ * instead of one for each entry, so most TTL changes need no timer update.
+ *
+ * <p>In a cluster, the keys are sharded into virtual nodes, and each virtual node has its own
+ * index. An entry is <i>owned</i> if this node is the primary of the entry's virtual node. A node
+ * expires and evicts only the entries that it owns; see {@link
+ * dev.trimaran.cache.core.store.VNodeStore}.
  *
  * <p>Invariants:
  *
  * <ul>
  *   <li>The index has exactly one handle for each live record.
- *   <li>{@code 0 <= live <= filled <= bytes} for each log, and {@code 0 <= live <= end} for each
- *       slab.
- *   <li>A page's timer is due no later than the earliest expiry time of its owned entries.
+ *   <li>For each log, the size of the live records is at most the size of all records, which is at
+ *       most the size of the slabs ({@code live <= filled <= bytes}). For each slab, {@code 0 <=
+ *       live <= end}.
+ *   <li>A page's timer is due no later than the earliest expiry time of the page's owned entries.
  *   <li>{@link dev.trimaran.cache.core.store.Ledger} accounts for every byte in use.
  * </ul>
  *

@@ -6,7 +6,8 @@ import dev.trimaran.cache.core.rdb.ListpackWriter;
 import java.util.function.Consumer;
 
 /**
- * A cursor over the entries of a {@link StreamChunk}. It becomes invalid when an entry is appended.
+ * A cursor over the entries of a {@link StreamChunk}. The cursor becomes invalid when an entry is
+ * appended to the chunk.
  */
 final class ChunkReader {
 
@@ -79,8 +80,9 @@ final class ChunkReader {
   }
 
   /**
-   * Validates an imported entry: its counts must be consistent, and its flags must be a single byte
-   * that can be updated in place.
+   * Validates an entry that was read from a {@code RESTORE} payload. The entry's field and element
+   * counts must be consistent. Its flags must be encoded in a single byte, so that they can be
+   * updated in place.
    */
   boolean isWellFormed() {
     ListpackReader first = chunk.elements(entryAt);

@@ -8,9 +8,10 @@ import dev.trimaran.cache.core.model.Word;
 /**
  * The options of {@code XCLAIM}.
  *
- * <p>{@code DELIVEREDAT} is a Trimaran extension for the journal. It works like {@code TIME},
- * except that it keeps a time in the future, because the clock during a replay may be behind the
- * time of the delivery.
+ * <p>{@code DELIVEREDAT} is a Trimaran extension that is used in the append-only log. Like {@code
+ * TIME}, it sets the delivery time. Unlike {@code TIME}, it does not replace a future time with the
+ * current time. The difference matters when the log is replayed, because the clock may then be
+ * behind the original delivery time.
  *
  * @param deliveries the new delivery count, or a negative value if none is given
  * @param force whether to claim an entry that is not pending

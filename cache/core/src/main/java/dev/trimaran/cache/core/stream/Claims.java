@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** {@code XCLAIM} and {@code XAUTOCLAIM}, which transfer pending entries to another consumer. */
+/**
+ * {@code XCLAIM} and {@code XAUTOCLAIM}, which transfer pending (delivered but unacknowledged)
+ * entries to another consumer.
+ */
 final class Claims {
 
   private static final Word COUNT = Word.of("COUNT");
@@ -25,7 +28,10 @@ final class Claims {
   private static final long DEFAULT_COUNT = 100;
   private static final long MAX_COUNT = Long.MAX_VALUE / 16;
 
-  /** {@code XAUTOCLAIM} examines at most {@code COUNT} times this many pending entries. */
+  /**
+   * The number of pending entries that {@code XAUTOCLAIM} may examine for each entry requested with
+   * {@code COUNT}.
+   */
   private static final long ATTEMPTS_PER_CLAIM = 10;
 
   private final StreamJournal journal;
@@ -77,8 +83,8 @@ final class Claims {
   }
 
   /**
-   * Returns the delivery count after a claim. An entry that was not pending counts as having been
-   * delivered once.
+   * Returns an entry's delivery count after a claim. If the entry was not pending, its count before
+   * the claim is taken to be 1.
    */
   private static long deliveries(@Nullable PendingEntry pending, boolean idsOnly) {
     if (pending == null) {

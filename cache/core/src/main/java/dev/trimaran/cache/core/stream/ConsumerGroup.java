@@ -13,8 +13,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer group: its position in the stream, its consumers, and its pending entries. Each
- * pending entry is in the group's table and in the table of exactly one consumer.
+ * A consumer group: its position in the stream, its consumers, and its pending entries. An entry is
+ * <i>pending</i> if it has been delivered but not yet acknowledged. Each pending entry is listed in
+ * the group's table and in the table of exactly one consumer.
  */
 final class ConsumerGroup {
 
@@ -24,7 +25,10 @@ final class ConsumerGroup {
   private static final int OWN_BYTES = 208 + Bytes.ARRAY + Footprint.TREE_NODE;
   private static final int CONSUMER_BYTES = 48 + Bytes.ARRAY + Footprint.TREE_NODE;
 
-  /** The size of a slot in {@link #byNumber}, which remains after its consumer is removed. */
+  /**
+   * The size in bytes of a slot in {@link #byNumber}. The slot remains allocated after its consumer
+   * is removed.
+   */
   private static final int NUMBER_BYTES = 24;
 
   private final Name name;
@@ -58,14 +62,17 @@ final class ConsumerGroup {
     return lastId;
   }
 
-  /** Returns the number of entries ever added up to {@link #lastId}, or {@link #UNKNOWN}. */
+  /**
+   * Returns the number of entries that were ever added to the stream with an ID up to {@link
+   * #lastId}. Returns {@link #UNKNOWN} if that number cannot be determined.
+   */
   long entriesRead() {
     return entriesRead;
   }
 
   /**
-   * Sets the last delivered ID and the number of entries read. A count that has overflowed becomes
-   * unknown.
+   * Sets the last delivered ID and the number of entries read. A negative count, which can result
+   * from overflow, is stored as {@link #UNKNOWN}.
    */
   void moveTo(StreamId id, long read) {
     lastId = id;
@@ -131,15 +138,15 @@ final class ConsumerGroup {
     return row == null ? null : entry(row, 0);
   }
 
-  /** Returns the first pending entry at or after an ID, or null. */
+  /** Returns the first pending entry at or after an ID, or null if there is none. */
   @Nullable PendingEntry pendingFrom(StreamId from) {
     List<PendingEntry> first = pending(null, from, 1);
     return first.isEmpty() ? null : first.getFirst();
   }
 
   /**
-   * Returns up to {@code max} pending entries at or after an ID, for one consumer or, if {@code
-   * owner} is null, for all.
+   * Returns up to {@code max} pending entries of {@code owner} at or after an ID. If {@code owner}
+   * is null, returns the entries of all consumers.
    */
   List<PendingEntry> pending(@Nullable GroupConsumer owner, StreamId from, long max) {
     List<PendingEntry> found = new ArrayList<>();

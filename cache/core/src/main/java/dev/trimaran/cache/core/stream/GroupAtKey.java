@@ -13,15 +13,16 @@ import dev.trimaran.cache.core.model.Name;
 record GroupAtKey(int key, StreamValue stream, ConsumerGroup group) {
 
   /**
-   * Returns the group named by argument 2 in the stream at argument 1, or throws the error reply.
+   * Returns the consumer group named by argument 2, in the stream whose key is argument 1. Throws
+   * the error reply if the stream or the group does not exist.
    */
   static GroupAtKey require(Call call) {
     return require(call, 1, 2, "");
   }
 
   /**
-   * Returns the group named by argument {@code name} in the stream at argument {@code key}, or
-   * throws the error reply.
+   * Returns the consumer group named by argument {@code name}, in the stream whose key is argument
+   * {@code key}. Throws the error reply if the stream or the group does not exist.
    *
    * @param context text to append to the error message
    */

@@ -36,8 +36,8 @@ final class GroupConsumer {
   }
 
   /**
-   * Returns the time of the last read or claim attempt, whether or not it succeeded. This time is
-   * not journaled.
+   * Returns the time of the consumer's last attempt to read or claim entries, whether or not the
+   * attempt succeeded. Changes to this time are not written to the append-only log.
    */
   long seenMs() {
     return seenMs;

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The changes that one call makes to one consumer group on behalf of one consumer. Reads and claims
- * modify a group only through this class, which ensures that every change is journaled. Consecutive
+ * The changes that one command makes to one consumer group on behalf of one consumer. Commands that
+ * read or claim entries modify a group only through this class. The class ensures that every change
+ * is <i>journaled</i>, that is, written to the append-only log and to replicas. Consecutive
  * deliveries with the same time and delivery count are journaled as one request.
  */
 final class GroupUpdate {
@@ -30,7 +31,10 @@ final class GroupUpdate {
   private final boolean createdConsumer;
   private long changes;
 
-  /** Starts an update. Creates the consumer if necessary, and marks it as seen now. */
+  /**
+   * Starts an update. Creates the consumer if necessary, and sets its last-seen time to the current
+   * time.
+   */
   GroupUpdate(Call call, StreamJournal journal, GroupAtKey found, Name consumerName) {
     this.call = call;
     this.journal = journal;
@@ -67,7 +71,7 @@ final class GroupUpdate {
     delivered.add(entry);
   }
 
-  /** Removes a pending entry that has been deleted from the stream. */
+  /** Removes an ID from the pending entries, because its entry has been deleted from the stream. */
   void removeDeleted(StreamId id) {
     if (group.acknowledge(id)) {
       changes++;
@@ -92,8 +96,9 @@ final class GroupUpdate {
   }
 
   /**
-   * Publishes the events. Must be called after the reply is complete, because the client may itself
-   * be a subscriber.
+   * Publishes the keyspace events. This method must be called after the reply is complete. The
+   * client may itself subscribe to the events, and a message must not appear in the middle of its
+   * reply.
    */
   void publishEvents() {
     if (createdConsumer) {

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses stream IDs from the arguments of a call. Like Redis, it ignores anything after a zero
- * byte.
+ * Parses stream IDs from the arguments of a command. As in Redis, anything after a zero byte is
+ * ignored.
  */
 final class IdArguments {
 
@@ -99,8 +99,8 @@ final class IdArguments {
   }
 
   /**
-   * Returns an argument without its first {@code skipped} bytes, or an empty string if it is too
-   * long to be an ID.
+   * Returns an argument without its first {@code skipped} bytes. Returns an empty string if the
+   * argument is too long to be an ID.
    */
   private static String text(Call call, int index, int skipped) {
     Arguments all = call.arguments();
@@ -132,9 +132,10 @@ final class IdArguments {
   }
 
   /**
-   * Parses a number like C's {@code strtoull}: leading whitespace, a sign and leading zeros are
-   * allowed, and a negative number wraps around from 2^64. Only a negative number in canonical form
-   * is rejected.
+   * Parses a number like C's {@code strtoull}. Leading whitespace, a sign and leading zeros are
+   * allowed. As in Redis, a negative number in its usual form, such as {@code -5}, is rejected. A
+   * negative number with leading whitespace or leading zeros is accepted, and wraps around to 2^64
+   * minus its magnitude.
    */
   private static long unsigned(String text, int from, int end) {
     int at = from;

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A table of rows sorted by stream ID. A row consists of the two parts of the ID and a fixed number
- * of {@code long} values. Rows are stored in blocks of {@code long} arrays in a tree, so there is
- * no object per row.
+ * of {@code long} values. Consecutive rows are packed into blocks, each of which is one {@code
+ * long} array, and the blocks are kept in a tree. No object is therefore needed per row.
  */
 final class IdTable {
 
@@ -21,8 +21,8 @@ final class IdTable {
   private static final int BLOCK_BYTES = 24 + Bytes.ARRAY + Footprint.TREE_NODE;
 
   /**
-   * The blocks. A block's key is at most its first ID, and greater than the last ID of the previous
-   * block.
+   * The blocks of rows. A block's key is less than or equal to the block's first ID, and greater
+   * than the last ID of the previous block.
    */
   private final TreeMap<StreamId, RowBlock> blocks = new TreeMap<>();
 
@@ -124,8 +124,9 @@ final class IdTable {
   }
 
   /**
-   * Splits a full block to make room for an ID. Appending to the last block starts a new block
-   * instead, so that ascending IDs produce full blocks.
+   * Splits a full block to make room for an ID. If the ID goes at the end of the last block, starts
+   * a new block instead. That way, IDs that are added in ascending order fill each block
+   * completely.
    */
   private void split(RowBlock block, int row, StreamId id) {
     if (row == BLOCK_ROWS && block == blocks.lastEntry().getValue()) {

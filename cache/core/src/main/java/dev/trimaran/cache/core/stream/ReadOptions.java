@@ -11,11 +11,11 @@ import dev.trimaran.cache.core.model.Word;
  * The options of {@code XREAD} and {@code XREADGROUP}.
  *
  * @param count the maximum number of entries per stream, or 0 for all
- * @param deadlineMs the end of the wait; 0 to wait indefinitely, or {@link #NO_WAIT} without {@code
- *     BLOCK}
- * @param groupAt the index of the group name, which is followed by the consumer name; 0 for {@code
- *     XREAD}
- * @param firstKey the index of the first key; the IDs follow the keys
+ * @param deadlineMs the time at which a blocked request times out; 0 to wait indefinitely; {@link
+ *     #NO_WAIT} if the request has no {@code BLOCK} option
+ * @param groupAt the argument index of the group name, which is followed by the consumer name; 0
+ *     for {@code XREAD}
+ * @param firstKey the argument index of the first key; the IDs follow the keys
  * @param streams the number of keys
  */
 record ReadOptions(

@@ -8,7 +8,8 @@ import dev.trimaran.cache.core.rdb.ListpackWriter;
 import java.util.Arrays;
 
 /**
- * Consecutive stream entries, encoded as the elements of a listpack.
+ * A sequence of consecutive stream entries. The entries are encoded as the elements of a listpack,
+ * Redis's compact encoding for a sequence of values:
  *
  * <pre>
  *   chunk   number of names | name ... | 0 | entry ...
@@ -16,9 +17,9 @@ import java.util.Arrays;
  *           flags | ms | sequence | number of fields | name | value ... | element count
  * </pre>
  *
- * <p>The chunk starts with the field names of its first entry. An entry with the same names omits
- * them. IDs are stored as offsets from {@link #base}. Deleting an entry only sets a flag, and its
- * space is freed when the whole chunk is removed.
+ * <p>The chunk starts with the field names of its first entry. An entry that has the same field
+ * names uses the first form, which omits the names. IDs are stored as offsets from {@link #base}.
+ * Deleting an entry only sets a flag. The entry's space is freed when the whole chunk is removed.
  */
 final class StreamChunk {
 
@@ -49,8 +50,8 @@ final class StreamChunk {
   }
 
   /**
-   * Creates an empty chunk for the entry that will be appended next, whose fields start at argument
-   * {@code first}.
+   * Creates an empty chunk that uses the ID and field names of the entry that will be appended
+   * next. That entry's fields start at argument {@code first}.
    */
   static StreamChunk startingWith(StreamId id, Arguments fields, int first) {
     StreamChunk chunk = new StreamChunk(id, new ListpackWriter());
@@ -129,8 +130,8 @@ final class StreamChunk {
   }
 
   /**
-   * Returns the base ID. No live entry of this chunk has a lower ID, and all live entries of
-   * earlier chunks do.
+   * Returns the base ID. All live entries of this chunk have an ID greater than or equal to the
+   * base ID, and all live entries of earlier chunks have a lower ID.
    */
   StreamId base() {
     return base;
@@ -180,7 +181,10 @@ final class StreamChunk {
     live++;
   }
 
-  /** Returns the element count that ends an entry, which Redis uses to iterate backward. */
+  /**
+   * Returns the element count that is stored at the end of an entry. Redis uses this count to
+   * iterate backward.
+   */
   static long elementsOfEntry(long fields, boolean sameNames) {
     return HEAD_ELEMENTS + (sameNames ? fields : 1 + 2 * fields);
   }
@@ -207,7 +211,10 @@ final class StreamChunk {
     deleted++;
   }
 
-  /** Marks the first live entry as deleted, and lets future readers skip the entries before it. */
+  /**
+   * Marks the first live entry as deleted. Future readers start at this entry instead of at the
+   * beginning of the chunk.
+   */
   void deleteFirst(ChunkReader entry) {
     delete(entry);
     headAt = entry.position();

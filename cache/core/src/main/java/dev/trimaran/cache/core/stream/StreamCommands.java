@@ -33,7 +33,9 @@ public final class StreamCommands {
     table.add(info());
   }
 
-  /** Starts a specification whose key is argument 1, or argument 2 for a subcommand. */
+  /**
+   * Returns a builder for a stream command. The key is argument 1, or argument 2 for a subcommand.
+   */
   private static CommandSpec.Builder spec(String name, int arity, KeyUse use, Flag... flags) {
     return CommandSpec.named(name)
         .arity(arity)

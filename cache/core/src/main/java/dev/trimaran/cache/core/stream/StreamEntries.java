@@ -8,10 +8,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a stream, stored as a tree of chunks. Lookup by ID takes O(log n). */
+/**
+ * The entries of a stream. Consecutive entries are packed into chunks, and the chunks are kept in a
+ * tree. Lookup by ID takes O(log n) time.
+ */
 final class StreamEntries {
 
-  /** The maximum size of one entry, and of one chunk regardless of the configured limits. */
+  /**
+   * The maximum size of one entry in bytes. The same maximum applies to a chunk, regardless of the
+   * configured limits.
+   */
   static final long MAX_BYTES = 1 << 30;
 
   private final TreeMap<StreamId, StreamChunk> chunks = new TreeMap<>();
@@ -61,7 +67,9 @@ final class StreamEntries {
     return new StreamCursor(chunks, start, end, reverse);
   }
 
-  /** Returns a reader positioned at the entry with the given ID, or null. */
+  /**
+   * Returns a reader positioned at the entry with the given ID, or null if there is no such entry.
+   */
   @Nullable ChunkReader find(StreamId id) {
     Map.Entry<StreamId, StreamChunk> floor = chunks.floorEntry(id);
     if (floor == null) {
@@ -89,7 +97,7 @@ final class StreamEntries {
   void append(StreamId id, Arguments fields, int first, ValueLimits limits) {
     StreamChunk tail = tail();
     while (tail != null && !id.isAfter(tail.base())) {
-      // The chunk has only deleted entries, and XSETID has moved the last ID below them.
+      // XSETID has moved the last ID below this chunk, so the chunk has only deleted entries.
       remove(tail);
       tail = tail();
     }
@@ -120,8 +128,8 @@ final class StreamEntries {
   }
 
   /**
-   * Returns whether an imported chunk is in order, so that it may be {@link #add added} after the
-   * existing chunks.
+   * Returns whether a deserialized chunk comes after all existing entries, so that it may be passed
+   * to {@link #add}.
    */
   boolean mayEndWith(StreamChunk chunk) {
     StreamChunk tail = tail();
@@ -168,8 +176,8 @@ final class StreamEntries {
   }
 
   /**
-   * Removes entries from the start of the stream. As in Redis, a chunk without live entries is kept
-   * if the ID of its last, deleted entry is not below the trim threshold.
+   * Removes entries from the start of the stream. As in Redis, a chunk that contains only deleted
+   * entries is kept unless the last of those entries is below the trim threshold.
    *
    * @return whether any entry or chunk was removed
    */
@@ -191,8 +199,8 @@ final class StreamEntries {
   }
 
   /**
-   * Trims within the first chunk. If that empties it and trimming must continue in the next chunk,
-   * removes it and returns true.
+   * Trims individual entries from the first chunk. If the chunk becomes empty and trimming must
+   * continue in the next chunk, removes the empty chunk and returns true. Otherwise returns false.
    */
   private boolean empties(StreamChunk chunk, Trim trim) {
     ChunkReader entry = new ChunkReader(chunk);
@@ -205,7 +213,8 @@ final class StreamEntries {
     if (next == null || chunk.lastId().compareTo(next) < 0) {
       return false;
     }
-    // XSETID has lowered the last ID, so this chunk's deleted IDs do not bound the next chunk.
+    // This chunk's deleted entries overlap the next chunk, because XSETID lowered the last ID. The
+    // next chunk may therefore still contain entries to trim.
     remove(chunk);
     return true;
   }

@@ -78,8 +78,8 @@ final class StreamInfo {
   }
 
   /**
-   * Writes the counters. There is no radix tree, so its fields report one node per chunk plus a
-   * root.
+   * Writes the counters. This implementation has no radix tree, so the {@code radix-tree} fields
+   * report one node per chunk of entries, plus a root node.
    */
   private void counts() {
     StreamEntries entries = stream.entries();

@@ -7,8 +7,9 @@ import dev.trimaran.cache.core.text.Numbers;
 import java.util.Arrays;
 
 /**
- * Journals the effects of stream commands as the following requests, which are built in a reusable
- * buffer.
+ * Builds the requests that record the changes made by stream commands. These requests are
+ * <i>journaled</i>, that is, written to the append-only log and to replicas, in place of the
+ * client's request. They are built in a reusable buffer and have the following forms:
  *
  * <pre>
  *   XADD key [trim] id name value ...       with an explicit ID and an exact trim
@@ -74,7 +75,10 @@ final class StreamJournal {
     return this;
   }
 
-  /** Adds the exact trim options that reproduce the trim just applied to these entries. */
+  /**
+   * Adds trim options that reproduce the trim that was just applied to {@code entries}. The options
+   * are always exact, even if the client requested an approximate trim.
+   */
   StreamJournal trim(Trim trim, StreamEntries entries, long removed) {
     StreamId minId = trim.minId();
     if (minId != null && !trim.approximate()) {
@@ -93,7 +97,7 @@ final class StreamJournal {
     return word("ENTRIESREAD").number(group.entriesRead());
   }
 
-  /** Journals the request instead of the client's request. */
+  /** Journals the request that has been built, in place of the client's request. */
   void end(Call call) {
     call.journal(request);
     if (array.length > KEPT_BYTES) {

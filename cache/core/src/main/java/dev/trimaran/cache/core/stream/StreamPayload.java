@@ -8,7 +8,8 @@ import dev.trimaran.cache.core.rdb.RdbOutput;
 import dev.trimaran.cache.core.rdb.RdbType;
 
 /**
- * Serializes streams in the format of Redis's snapshots and {@code DUMP}.
+ * Serializes streams in the format of Redis's snapshots and {@code DUMP}. In the diagram, "7.0:"
+ * and "7.2:" mark the fields that were added in those Redis versions.
  *
  * <pre>
  *   stream    chunks: (id, listpack) ... | length | last id
@@ -17,8 +18,8 @@ import dev.trimaran.cache.core.rdb.RdbType;
  *             | consumers: (name, time seen, 7.2: time active, ids ...) ...
  * </pre>
  *
- * <p>Each list is preceded by its length. An ID within a list is 16 bytes, big-endian. Any other ID
- * is encoded as two RDB lengths.
+ * <p>Each list is preceded by its length. An ID within a list is stored as 16 big-endian bytes. Any
+ * other ID is stored as two variable-length integers.
  */
 public final class StreamPayload {
 

@@ -13,12 +13,14 @@ import java.util.function.Consumer;
 
 /**
  * One {@code XREAD} or {@code XREADGROUP} request. The object is kept while the request is blocked,
- * because {@code $} refers to the last ID at the time of the original request.
+ * because the special ID {@code $} must keep referring to the stream's last ID at the time when the
+ * request arrived.
  */
 final class StreamRead {
 
   /**
-   * In {@code XREADGROUP}, represents {@code >}: the entries that the group has not delivered yet.
+   * The value that represents the special ID {@code >} of {@code XREADGROUP}. That ID selects the
+   * entries that the group has not delivered yet.
    */
   private static final StreamId NEW_ENTRIES = StreamId.MAX;
 
@@ -84,7 +86,8 @@ final class StreamRead {
   }
 
   /**
-   * Replies with all streams that have matching entries. If none has, blocks or replies with null.
+   * Makes the first attempt to read. Replies with all streams that have matching entries. If no
+   * stream has any, blocks or replies with null.
    */
   private void first(Call call) {
     int mark = call.reply().length();
@@ -111,8 +114,9 @@ final class StreamRead {
   }
 
   /**
-   * Retries after a key has changed. Like Redis, replies with only one stream. If several have new
-   * entries, chooses the stream that was modified least recently.
+   * Retries a blocked read after a key has changed. As in Redis, the reply contains only one
+   * stream. If several streams have new entries, the stream that was modified least recently is
+   * chosen.
    */
   private void retry(Call call) {
     int chosen = -1;
@@ -183,7 +187,7 @@ final class StreamRead {
       history(call, found, ids[index].next(), max);
       return true;
     }
-    // Marks the consumer as seen, even if there is no entry.
+    // Starting the update marks the consumer as seen, even if there is no entry to deliver.
     GroupUpdate update = update(call, found);
     StreamCursor entries = stream.after(group.lastId());
     if (entries == null || !entries.next()) {

@@ -13,8 +13,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a stream: its entries, its consumer groups, and metadata about removed entries, such
- * as the last ID. To preserve that metadata, the key continues to exist when the stream is empty.
+ * The value of a stream: its entries, its consumer groups, and metadata such as the last generated
+ * ID. The metadata must survive the removal of all entries, so the key continues to exist when the
+ * stream is empty.
  */
 public final class StreamValue implements CollectionValue {
 
@@ -24,7 +25,10 @@ public final class StreamValue implements CollectionValue {
   private final StreamEntries entries = new StreamEntries(footprint);
   private final TreeMap<Name, ConsumerGroup> groups = new TreeMap<>();
 
-  /** The last generated ID. No entry has a higher ID, and every new entry must have one. */
+  /**
+   * The last generated ID. No existing entry has a higher ID, and every new entry must have a
+   * higher ID.
+   */
   private StreamId lastId = StreamId.MIN;
 
   /** The highest ID that {@code XDEL} has removed. Trimming does not update it. */
@@ -120,7 +124,10 @@ public final class StreamValue implements CollectionValue {
     return deleted;
   }
 
-  /** Returns a cursor over the entries after an ID, or null if the ID is not below the last ID. */
+  /**
+   * Returns a cursor over the entries after an ID. Returns null if the ID is at or beyond the
+   * stream's last ID.
+   */
   @Nullable StreamCursor after(StreamId id) {
     return lastId.isAfter(id) ? entries.range(id.next(), StreamId.MAX, false) : null;
   }
@@ -149,25 +156,26 @@ public final class StreamValue implements CollectionValue {
   }
 
   /**
-   * Caps a group's count of entries read at the number ever added, so that its lag cannot be
-   * negative.
+   * Limits a group's count of entries read to the number of entries ever added, so that the group's
+   * lag cannot be negative.
    */
   void limitEntriesRead(ConsumerGroup group) {
     group.moveTo(group.lastId(), Math.min(group.entriesRead(), entriesAdded));
   }
 
-  /** Advances a group to the next entry, which is being delivered. */
+  /** Moves a group's position to the entry that is being delivered. */
   void advance(ConsumerGroup group, StreamId id) {
-    // At the last entry the count is known exactly, which repairs wrong counts in older data.
+    // At the last entry, use the exact count instead of incrementing. This also repairs a wrong
+    // count that was loaded from older data.
     boolean counts = isCountValid(group) && !id.equals(lastId);
     group.moveTo(id, counts ? group.entriesRead() + 1 : addedUpTo(id));
     limitEntriesRead(group);
   }
 
   /**
-   * Returns the number of entries that a group has not read yet, or null if deletions make that
-   * unknown. This follows Redis 8; Redis 7.0 also counts unread entries that were trimmed or
-   * deleted.
+   * Returns the number of entries that a group has not read yet. Returns null if the number cannot
+   * be determined because entries were deleted. The calculation follows Redis 8. Redis 7.0 differs
+   * in that it also counts unread entries that were trimmed or deleted.
    */
   @Nullable Long lag(ConsumerGroup group) {
     if (entriesAdded == 0 || entries.length() == 0) {
@@ -178,8 +186,8 @@ public final class StreamValue implements CollectionValue {
   }
 
   /**
-   * Returns whether the group's count is known and none of its unread entries can have been
-   * removed.
+   * Returns whether the group's count of entries read can be trusted. The count must be known, and
+   * none of the group's unread entries may have been removed.
    */
   private boolean isCountValid(ConsumerGroup group) {
     return group.entriesRead() != ConsumerGroup.UNKNOWN
@@ -188,8 +196,9 @@ public final class StreamValue implements CollectionValue {
   }
 
   /**
-   * Returns the number of entries ever added up to an ID. This is known only at the ends of the
-   * stream.
+   * Returns the number of entries that were ever added with an ID up to {@code id}. The number can
+   * be determined only at the two ends of the stream; for any other ID, the result is {@link
+   * ConsumerGroup#UNKNOWN}.
    */
   long addedUpTo(StreamId id) {
     if (entriesAdded == 0) {
@@ -208,7 +217,8 @@ public final class StreamValue implements CollectionValue {
   }
 
   /**
-   * Returns whether an entry may have been deleted at or after both this ID and the first entry.
+   * Returns whether {@code XDEL} may have left a gap at or after this ID. Deletions before the
+   * stream's first entry do not count as gaps.
    */
   private boolean hasGapFrom(StreamId id) {
     return entries.length() > 0

@@ -79,7 +79,7 @@ final class StreamWrites {
       return now.isAfter(last) ? now : last.next();
     }
     if (options.isSequenceOpen() && id.ms() == last.ms()) {
-      // On overflow this wraps to 0, which is rejected below.
+      // If the sequence number overflows, it wraps to 0 and the ID is rejected below.
       id = new StreamId(id.ms(), last.sequence() + 1);
     }
     if (!id.isAfter(last)) {
@@ -89,7 +89,8 @@ final class StreamWrites {
   }
 
   /**
-   * Trims the stream, and adds the trim to the journal request that is being built.
+   * Trims the stream, and adds the trim options to the request that is being built for the
+   * append-only log.
    *
    * @return the number of entries removed, or -1 if nothing changed
    */

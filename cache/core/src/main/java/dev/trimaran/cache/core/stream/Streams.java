@@ -17,7 +17,8 @@ final class Streams {
   private Streams() {}
 
   /**
-   * Returns the stream at a key, or null. Throws the error reply if the key has a different type.
+   * Returns the stream at a key, or null if the key does not exist. Throws the error reply if the
+   * key has a different type.
    */
   static @Nullable StreamValue find(Call call, int key, Access access) {
     long handle = call.find(key, access, ValueType.STREAM);
@@ -47,8 +48,8 @@ final class Streams {
   }
 
   /**
-   * Reports a change that affects only metadata, not entries. As in Redis, it does not abort
-   * watching transactions or invalidate client-side caches.
+   * Reports a change that affects only metadata, not entries. As in Redis, such a change does not
+   * abort transactions that watch the key, and does not invalidate client-side caches.
    */
   static void metadataChanged(Call call, int key, String event) {
     call.dirty(1);
@@ -76,7 +77,10 @@ final class Streams {
             .formatted(name, container));
   }
 
-  /** Returns an argument as an error message quotes it, truncated at its first zero byte. */
+  /**
+   * Returns an argument for quoting in an error message. The text is truncated at its first zero
+   * byte.
+   */
   static String shown(Call call, int index) {
     String text = call.arguments().text(index);
     int zero = text.indexOf(0);

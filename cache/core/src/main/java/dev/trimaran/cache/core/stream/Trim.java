@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxLength the number of entries to keep; 0 when trimming by {@code minId}
  * @param minId the lowest ID to keep; null when trimming by {@code maxLength}
- * @param approximate whether only whole chunks are removed
+ * @param approximate whether entries are removed only in whole {@link StreamChunk chunks}
  * @param limit the maximum number of entries that an approximate trim removes, or 0 for no limit
  */
 record Trim(long maxLength, @Nullable StreamId minId, boolean approximate, long limit) {
@@ -24,14 +24,16 @@ record Trim(long maxLength, @Nullable StreamId minId, boolean approximate, long 
     return new Trim(maxLength, minId, true, maxEntries);
   }
 
-  /** Returns whether to remove the whole first chunk of a stream with this length. */
+  /**
+   * Returns whether to remove the stream's first chunk entirely, given the stream's current length.
+   */
   boolean removes(StreamChunk chunk, long length) {
     return minId == null
         ? length > maxLength && length - chunk.live() >= maxLength
         : minId.isAfter(chunk.lastId());
   }
 
-  /** Returns whether to remove the first entry of a stream with this length. */
+  /** Returns whether to remove the stream's first entry, given the stream's current length. */
   boolean removes(ChunkReader entry, long length) {
     return minId == null ? length > maxLength : entry.isBefore(minId);
   }

@@ -42,10 +42,7 @@ record TrimOptions(
 
   private static final long NO_LIMIT_GIVEN = -1;
 
-  /**
-   * Without {@code LIMIT}, an approximate trim removes at most the entries of this many full
-   * chunks.
-   */
+  /** The default {@code LIMIT} of an approximate trim, as a number of full chunks of entries. */
   private static final long DEFAULT_CHUNKS = 100;
 
   private static final long LIMIT_FOR_ANY_CHUNKS = 10_000;

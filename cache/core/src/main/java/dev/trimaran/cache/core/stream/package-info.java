@@ -8,13 +8,15 @@
  *                                  +- GroupConsumer   IdTable of the consumer's IDs
  * </pre>
  *
- * <p>A chunk has the same encoding and the same boundaries as a Redis stream node. Trimming by
- * whole chunks therefore removes the same entries as in Redis, and {@code DUMP} can copy the bytes
- * unchanged.
+ * <p>Consecutive entries are packed into <i>chunks</i>. A chunk has the same encoding and the same
+ * boundaries as a node of a Redis stream. Trimming by whole chunks therefore removes the same
+ * entries as in Redis, and {@code DUMP} can copy the bytes unchanged.
  *
- * <p>Changes are journaled as single-key requests whose results depend on neither the clock nor the
- * chunk boundaries ({@link dev.trimaran.cache.core.stream.StreamJournal}). The times at which a
- * consumer was last seen and last active are the only state that changes without being journaled.
+ * <p>Changes are written to the append-only log and to replicas as deterministic requests; see
+ * {@link dev.trimaran.cache.core.stream.StreamJournal}. Each of these requests accesses a single
+ * key, and its result depends on neither the clock nor the chunk boundaries. Only two values change
+ * without being logged: the time at which a consumer was last seen, and the time at which it was
+ * last active.
  *
  * <p>See docs/internals/cache.md.
  */

@@ -14,8 +14,8 @@ import java.util.List;
 
 /**
  * {@code LCS}, which finds the longest common subsequence of two strings by dynamic programming
- * over their prefixes. It reproduces a quirk of Redis: if two ranges are adjacent in only one of
- * the strings, the match in the second range is missing its last byte.
+ * over their prefixes. The implementation reproduces a quirk of Redis: if two matching ranges are
+ * adjacent in one string but not in the other, the second range is reported without its last byte.
  */
 final class CommonSubsequence {
 

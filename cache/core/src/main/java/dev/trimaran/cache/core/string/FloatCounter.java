@@ -22,8 +22,8 @@ final class FloatCounter {
   private final StringValue value = new StringValue();
 
   /**
-   * Runs {@code INCRBYFLOAT}. The result is journaled as {@code SET}, because another machine might
-   * round differently.
+   * Runs {@code INCRBYFLOAT}. The result is written to the append-only log and to replicas as a
+   * {@code SET}, because repeating the addition on another machine might round differently.
    */
   void incrementBy(Call call) {
     Keyspace keys = call.keys();

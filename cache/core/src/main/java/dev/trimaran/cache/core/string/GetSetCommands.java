@@ -70,8 +70,8 @@ final class GetSetCommands {
   }
 
   /**
-   * Stores an argument as the value. If {@code expiring} is true, the command set a new TTL, which
-   * is journaled as an absolute time.
+   * Stores an argument as the key's value. {@code expiring} is true if the command sets a new TTL.
+   * The TTL is then written to the append-only log as an absolute time.
    */
   private static void store(Call call, int argument, long expiryTime, boolean expiring) {
     call.set(1, argument, expiryTime);

@@ -78,7 +78,8 @@ final class SetOptions {
   }
 
   /**
-   * Parses a condition option. Only the same option may be repeated, and its last value applies.
+   * Parses a condition option such as {@code IFEQ}. The option may be repeated, and the last value
+   * then applies. Two different condition options cannot be combined.
    */
   private boolean isCondition(Arguments all, int i) {
     Condition before = condition;
@@ -86,7 +87,10 @@ final class SetOptions {
     return condition != null && (before == null || before == condition);
   }
 
-  /** Parses an expiry option. Only the same option may be repeated, and its last value applies. */
+  /**
+   * Parses an expiry option such as {@code EX}. The option may be repeated, and the last value then
+   * applies. Two different expiry options cannot be combined.
+   */
   private boolean isExpiryOption(Arguments all, int i) {
     boolean ex = all.is(i, EX);
     boolean px = all.is(i, PX);

@@ -15,8 +15,8 @@ public final class Doubles {
   private Doubles() {}
 
   /**
-   * Parses a double as Redis parses an argument. Returns NaN if the text is not a number, has
-   * surrounding whitespace, or overflows or underflows a double.
+   * Parses a double in the way that Redis parses a command argument. Returns NaN if the text is not
+   * a number, has surrounding whitespace, or overflows or underflows a double.
    */
   public static double parse(byte[] array, int offset, int length) {
     double value = parseWide(array, offset, length);

@@ -16,7 +16,7 @@ public final class Numbers {
   /** The maximum length of an integer: a minus sign and 19 digits. */
   public static final int MAX_DIGITS = 20;
 
-  /** Any number with this many digits fits in 64 bits. */
+  /** The maximum number of digits for which every number fits in 64 bits. */
   private static final int SAFE_DIGITS = 18;
 
   private static final int SIGNIFICANT = 17;

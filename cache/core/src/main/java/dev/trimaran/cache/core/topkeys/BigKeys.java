@@ -12,17 +12,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks the keys that use the most memory. The store reports an entry when it reaches the size of
- * the smallest tracked key, and again each time it has grown by an eighth, so most writes cause no
- * work here. Entries that have shrunk or been deleted are detected before the list is returned, and
- * once per second while the list is full.
+ * Tracks the keys that use the most memory. The store reports an entry when the entry reaches the
+ * size of the smallest tracked key, and again each time the entry has grown by an eighth. Most
+ * writes therefore cause no work here.
+ *
+ * <p>The store does not report entries that shrink or are deleted. To detect those entries, the
+ * tracked keys are rechecked before the list is returned, and once per second while the list is
+ * full.
  */
 public final class BigKeys {
 
   /** The maximum number of tracked keys. */
   static final int CAPACITY = 128;
 
-  /** The minimum size of a tracked key. Smaller values are stored inline in their records. */
+  /** The minimum size of a tracked key, in bytes. The store does not report smaller entries. */
   static final long MIN_BYTES = 4096;
 
   private static final long REFRESH_INTERVAL_MS = 1000;
@@ -60,7 +63,10 @@ public final class BigKeys {
     databases.reportFrom(bytes.size() < CAPACITY ? MIN_BYTES : smallest().getValue());
   }
 
-  /** Refreshes a full list at most once per second, which may make room for other keys. */
+  /**
+   * Rechecks the tracked keys if the list is full, at most once per second. Dropping keys that have
+   * shrunk makes room for other keys.
+   */
   public void refreshIfDue(long nowMs) {
     if (bytes.size() == CAPACITY && Math.abs(nowMs - refreshedMs) >= REFRESH_INTERVAL_MS) {
       refreshedMs = nowMs;

@@ -14,9 +14,10 @@ import java.util.Map;
 
 /**
  * Tracks the most frequently accessed keys of the last one to two minutes. One in N requests is
- * sampled, and its keys are counted with a weight of N. The sampling intervals are random, so that
- * periodic workloads cannot bias the result. Two sketches alternate: one collects the current
- * minute while the other holds the previous minute.
+ * sampled, and each key of a sampled request is counted N times. The intervals between samples are
+ * random, so that a periodic workload cannot bias the result. The counts are kept in two {@link
+ * SpaceSaving} tables that alternate: one counts the current minute, while the other holds the
+ * counts of the previous minute.
  */
 public final class HotKeys {
 
@@ -27,7 +28,10 @@ public final class HotKeys {
   private static final long WINDOW_MS = 60_000;
   private static final int MIN_SEEN = 2;
 
-  /** Keys with less than 1/{@value} of all accesses are not reported. */
+  /**
+   * The divisor for the reporting threshold. Keys with less than 1/{@value} of all accesses are not
+   * reported.
+   */
   private static final int SMALLEST_PART = 1000;
 
   private SpaceSaving current = new SpaceSaving(CAPACITY);
@@ -53,7 +57,10 @@ public final class HotKeys {
     clear();
   }
 
-  /** Counts a request, and returns whether it should be passed to {@link #record}. */
+  /**
+   * Returns whether the current request is sampled and should be passed to {@link #record}. Must be
+   * called once for each request.
+   */
   public boolean isDue() {
     return untilNext > 0 && --untilNext == 0;
   }

@@ -6,11 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Space-Saving algorithm, which finds the most frequent keys of a stream in fixed memory
- * (Metwally, Agrawal and El Abbadi, "Efficient computation of frequent and top-k elements in data
- * streams", ICDT 2005). An untracked key replaces the key with the lowest count, and inherits that
- * count as its error. Every key that makes up more than {@code 1/capacity} of the stream is
- * therefore tracked, and no count is off by more than that fraction of the stream.
+ * The Space-Saving algorithm, which finds the most frequent keys in a sequence of keys using a
+ * fixed amount of memory (Metwally, Agrawal and El Abbadi, "Efficient computation of frequent and
+ * top-k elements in data streams", ICDT 2005).
+ *
+ * <p>When the table is full, a new key replaces the key with the lowest count. The new key inherits
+ * that count, and records it as its possible error. As a result, every key that makes up more than
+ * {@code 1/capacity} of the sequence is tracked, and no count is too high by more than {@code
+ * total/capacity}.
  */
 final class SpaceSaving {
 
@@ -87,7 +90,7 @@ final class SpaceSaving {
     Slot slot = new Slot(key);
     slot.at = size;
     heap[size++] = slot;
-    // A count of 0 moves to the top of the min-heap.
+    // The new slot has a count of 0, so move it to the top of the min-heap.
     for (int at = slot.at; at > 0; at = (at - 1) / 2) {
       swap(at, (at - 1) / 2);
     }

@@ -1,7 +1,8 @@
 /**
  * Detection of hot keys, which receive the most requests, and big keys, which use the most memory.
- * Neither requires scanning the keyspace. Hot keys are counted in a fixed-size sketch over a sample
- * of requests, and big keys are reported by the store as their values grow.
+ * Neither kind of detection scans the keyspace. To find hot keys, a sample of the requests is
+ * counted in a fixed-size table of approximate counters. Big keys are reported by the store as
+ * their values grow.
  */
 @NullMarked
 package dev.trimaran.cache.core.topkeys;

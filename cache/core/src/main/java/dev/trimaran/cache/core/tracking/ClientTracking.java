@@ -15,7 +15,10 @@ public final class ClientTracking {
   /** Whether {@code CLIENT CACHING} applies to the next request or transaction. */
   boolean caching;
 
-  /** Whether a message could not be delivered because the redirection target had disconnected. */
+  /**
+   * Whether an invalidation message could not be delivered because the client to which messages are
+   * redirected had disconnected.
+   */
   boolean broken;
 
   public ClientTracking(Session session) {
@@ -36,8 +39,8 @@ public final class ClientTracking {
   }
 
   /**
-   * Returns the ID of the client that receives the messages: 0 if they are not redirected, or -1 if
-   * tracking is off.
+   * Returns the ID of the client to which invalidation messages are redirected. Returns 0 if the
+   * messages are not redirected, and -1 if tracking is off.
    */
   public long redirection() {
     return on ? options.redirect() : -1;

@@ -5,8 +5,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * The IDs of the clients that have read a key, in ascending order. IDs of clients that no longer
- * track are purged only when the array is full, which keeps it below twice the number of clients.
+ * The IDs of the clients that have read a key, in ascending order. The IDs of clients that have
+ * turned tracking off are removed lazily, when the array is full. The array therefore stays smaller
+ * than twice the number of clients.
  */
 final class Readers {
 
@@ -18,8 +19,8 @@ final class Readers {
   }
 
   /**
-   * Adds an ID, and returns the change in the count. The change is negative if several stale IDs
-   * were purged.
+   * Adds an ID, and returns the change in the number of IDs. The change can be negative, because
+   * adding an ID may first remove several stale IDs.
    */
   int add(long id, LongPredicate present) {
     int at = Arrays.binarySearch(ids, 0, count, id);

@@ -10,8 +10,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The prefixes that clients track in broadcast mode, each with the keys that have changed since its
- * last message.
+ * The key prefixes that clients track in broadcast mode. For each prefix, this class collects the
+ * keys that have changed since the last invalidation message for that prefix.
  */
 final class TrackedPrefixes {
 
@@ -89,8 +89,8 @@ final class TrackedPrefixes {
   }
 
   /**
-   * Encodes the keys that were not changed by client {@code exceptBy}. The result is empty if there
-   * are none.
+   * Encodes the changed keys as an array, leaving out the keys that client {@code exceptBy}
+   * changed. The result is empty if no keys remain.
    */
   private static Reply message(Map<Name, Long> changed, long exceptBy) {
     Reply message = new Reply();

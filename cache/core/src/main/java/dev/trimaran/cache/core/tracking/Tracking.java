@@ -20,13 +20,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the invalidation messages of {@code CLIENT TRACKING}. As in Redis, keys are tracked by name
- * regardless of their database, and a client that has read a key receives one message, at the key's
- * next change.
+ * Sends the invalidation messages of {@code CLIENT TRACKING}. As in Redis, keys are tracked by
+ * name, regardless of their database. A client that has read a key receives one message when the
+ * key next changes. It receives no further messages for the key until it reads the key again.
  *
- * <p>A message for the client whose request is running is held back until the reply has been
- * written ({@link #begin}, {@link #end}). It therefore follows that reply and never appears inside
- * it, even in a transaction. Other clients receive their messages immediately.
+ * <p>If the recipient's own request is running (between {@link #begin} and {@link #end}), the
+ * message is held back until the reply has been written. A message therefore never appears in the
+ * middle of a reply, even in a transaction. Other clients receive their messages immediately.
  */
 public final class Tracking {
 
@@ -100,11 +100,12 @@ public final class Tracking {
   }
 
   /**
-   * Marks the end of a client's request, and sends the messages that were held back for it.
+   * Marks the end of a client's request, and sends the messages that were held back during the
+   * request.
    *
    * @param queueing whether the client's transaction is still open. {@code CLIENT CACHING} stays in
    *     effect during a transaction and after a {@code CLIENT} command.
-   * @param spec the request's command, or null if it is unknown
+   * @param spec the request's command, or null if the command is unknown
    */
   public void end(ClientTracking tracker, boolean queueing, @Nullable CommandSpec spec) {
     running = null;
@@ -165,7 +166,10 @@ public final class Tracking {
     });
   }
 
-  /** Sends a null invalidation to all tracking clients after databases were flushed. */
+  /**
+   * Notifies all tracking clients that databases were flushed. The message has null in place of the
+   * keys, which means that all keys are invalid.
+   */
   public void flushed() {
     for (ClientTracking tracker : List.copyOf(trackers.values())) {
       send(tracker, Reply::nil);
@@ -188,7 +192,8 @@ public final class Tracking {
   // Limits and statistics.
 
   /**
-   * Sets the maximum number of tracked keys, or 0 for no limit. Keys above the limit are evicted.
+   * Sets the maximum number of tracked keys, or 0 for no limit. If more keys are tracked, the
+   * oldest keys are dropped from the table and invalidated.
    */
   public void limit(long max) {
     limit = max;
@@ -218,7 +223,7 @@ public final class Tracking {
     return readers.size();
   }
 
-  /** Returns the number of tracked pairs of key and client. */
+  /** Returns the number of tracked (key, client) pairs. */
   public long items() {
     return items;
   }

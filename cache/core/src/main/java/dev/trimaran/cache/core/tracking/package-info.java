@@ -1,7 +1,7 @@
 /**
  * Client-side caching ({@code CLIENT TRACKING}). A client that caches values locally receives an
- * invalidation message when a key changes, either because it has read that key or because it tracks
- * a matching prefix.
+ * invalidation message when a key changes. The client receives messages either for the keys that it
+ * has read or, in broadcast mode, for all keys that match its prefixes.
  */
 @NullMarked
 package dev.trimaran.cache.core.tracking;
