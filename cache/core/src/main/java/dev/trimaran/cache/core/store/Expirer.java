@@ -69,8 +69,8 @@ final class Expirer {
         continue;
       }
       if (expiryTime < horizon && !state.owns(records, handle)) {
-        continue; // Left to the primary. After a failover to this node, Adoption rearms the timer.
-        // node.
+        // Only the primary removes the entry. If this node is promoted, the timer is rearmed.
+        continue;
       }
       if (expiryTime < horizon && removed < max) {
         owner.expire(handle);
