@@ -10,8 +10,8 @@ public final class Checks {
   private Checks() {}
 
   /** Throws {@link InvariantViolation} if the condition is false. */
-  public static void that(boolean holds, String invariant) {
-    if (!holds) {
+  public static void that(boolean condition, String invariant) {
+    if (!condition) {
       throw new InvariantViolation(invariant);
     }
   }
@@ -20,15 +20,15 @@ public final class Checks {
    * Throws {@link InvariantViolation} if the condition is false, and includes the two compared
    * values in the message.
    */
-  public static void that(boolean holds, String invariant, long left, long right) {
-    if (!holds) {
+  public static void that(boolean condition, String invariant, long left, long right) {
+    if (!condition) {
       throw new InvariantViolation(invariant + " (" + left + ", " + right + ")");
     }
   }
 
   /** Throws {@link IllegalArgumentException} if the condition is false. */
-  public static void argument(boolean holds, String requirement) {
-    if (!holds) {
+  public static void argument(boolean condition, String requirement) {
+    if (!condition) {
       throw new IllegalArgumentException(requirement);
     }
   }

@@ -69,9 +69,9 @@ final class CacheBenchOptions {
   ResultFormat output = ResultFormat.table;
 
   /** Returns the programs selected by {@code --rivals}, or the given defaults. */
-  List<CacheProgram> programs(String... shipped) throws IOException {
+  List<CacheProgram> programs(String... defaults) throws IOException {
     List<CacheProgram> found = new ArrayList<>();
-    for (String name : rivals.isEmpty() ? List.of(shipped) : rivals) {
+    for (String name : rivals.isEmpty() ? List.of(defaults) : rivals) {
       CacheProgram program =
           switch (name) {
             case "trimaran" -> CacheProgram.trimaran(trimaran);

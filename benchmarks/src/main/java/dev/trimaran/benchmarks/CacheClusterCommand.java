@@ -125,12 +125,12 @@ final class CacheClusterCommand implements Callable<Integer> {
         out.println(
             "medians with (min .. max); CPU and memory are totals of all nodes; latency is per"
                 + " pipeline");
-        cells.forEach((count, own) -> {
+        cells.forEach((count, results) -> {
           out.println(
               count == 1
                   ? "\nreplication factor 1"
                   : "replication factor 2: QUORUM compared with WAIT 1");
-          out.print(new ThroughputReport(own).table());
+          out.print(new ThroughputReport(results).table());
         });
       }
       case json ->

@@ -75,14 +75,14 @@ final class CacheExpiryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    double shortly = options.quick ? 10 : 30;
+    double defaultWindow = options.quick ? 10 : 30;
     var plan =
         new ExpiryPlan(
             rounds == null ? (options.quick ? 1 : 3) : rounds,
-            others.isEmpty() ? shipped() : others,
+            others.isEmpty() ? defaultKeyCounts() : others,
             probes,
             spread,
-            window == null ? shortly : window);
+            window == null ? defaultWindow : window);
     List<CacheProgram> programs = options.programs("trimaran", "redis");
     if (programs.stream().anyMatch(program -> program.protocol() != Protocol.RESP)) {
       throw new IllegalArgumentException(
@@ -104,7 +104,7 @@ final class CacheExpiryCommand implements Callable<Integer> {
     return 0;
   }
 
-  private List<Long> shipped() {
+  private List<Long> defaultKeyCounts() {
     return options.quick ? List.of(0L, 100_000L) : List.of(0L, 10_000L, 100_000L, 1_000_000L);
   }
 

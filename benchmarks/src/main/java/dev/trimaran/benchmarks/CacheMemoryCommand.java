@@ -64,7 +64,7 @@ final class CacheMemoryCommand implements Callable<Integer> {
     var plan =
         new MemoryPlan(
             rounds == null ? (options.quick ? 1 : 3) : rounds,
-            entries.isEmpty() ? shipped() : entries,
+            entries.isEmpty() ? defaultEntryCounts() : entries,
             List.of(false, true),
             value,
             rest);
@@ -92,7 +92,7 @@ final class CacheMemoryCommand implements Callable<Integer> {
     return 0;
   }
 
-  private List<Long> shipped() {
+  private List<Long> defaultEntryCounts() {
     return options.quick ? List.of(1_000_000L) : List.of(1_000_000L, 10_000_000L);
   }
 }

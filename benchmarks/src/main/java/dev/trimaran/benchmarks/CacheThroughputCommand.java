@@ -128,15 +128,15 @@ final class CacheThroughputCommand implements Callable<Integer> {
 
   private ThroughputPlan plan() {
     boolean quick = options.quick;
-    double shortly = quick ? 0.5 : 1;
+    double defaultWarmUp = quick ? 0.5 : 1;
     return new ThroughputPlan(
         rounds,
         seconds,
         quick ? QUICK_START_SECONDS : START_SECONDS,
-        warmUp == null ? shortly : warmUp,
-        given(rows, quick ? List.of(ThroughputRow.SET, ThroughputRow.GET) : allRows()),
-        given(pipelines, quick ? List.of(1, 16) : List.of(1, 16, 64)),
-        given(sizes, quick ? List.of(64) : List.of(64, 1024)),
+        warmUp == null ? defaultWarmUp : warmUp,
+        orDefault(rows, quick ? List.of(ThroughputRow.SET, ThroughputRow.GET) : allRows()),
+        orDefault(pipelines, quick ? List.of(1, 16) : List.of(1, 16, 64)),
+        orDefault(sizes, quick ? List.of(64) : List.of(64, 1024)),
         clients,
         keys);
   }
@@ -151,8 +151,8 @@ final class CacheThroughputCommand implements Callable<Integer> {
         .toList();
   }
 
-  private static <T> List<T> given(List<T> asked, List<T> shipped) {
-    return asked.isEmpty() ? shipped : asked;
+  private static <T> List<T> orDefault(List<T> requested, List<T> defaults) {
+    return requested.isEmpty() ? defaults : requested;
   }
 
   private static String heading(

@@ -97,14 +97,14 @@ final class KvBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    var asked =
+    var targetNodes =
         switch (target) {
           case "leader" -> KvPlan.Target.LEADER;
           case "all" -> KvPlan.Target.ALL;
           default ->
               throw new IllegalArgumentException("--target must be leader or all, not " + target);
         };
-    var plan = new KvPlan(rounds, seconds, warmUp, clients, nodes, keys, value, asked);
+    var plan = new KvPlan(rounds, seconds, warmUp, clients, nodes, keys, value, targetNodes);
     List<KvProgram> found = rivals.rivals();
     PrintWriter err = spec.commandLine().getErr();
     PrintWriter out = spec.commandLine().getOut();

@@ -77,9 +77,9 @@ final class Cli {
       if (words.length > 1
           && words[0].equals("help")
           && Subcommands.LAUNCHER_COMMANDS.contains(words[1])) {
-        return helpOfLauncher(words);
+        return runLauncherHelp(words);
       }
-      args = resolved(words);
+      args = resolve(words);
     } catch (CliError e) {
       output.error(e);
       return e.exit().number();
@@ -106,7 +106,7 @@ final class Cli {
    * Validates the subcommands at the start of the command line. Rewrites {@code help kv put} and
    * {@code kv help put} to {@code kv put --help}, and an empty command line to {@code --help}.
    */
-  private String[] resolved(String... words) {
+  private String[] resolve(String... words) {
     List<String> path = new ArrayList<>();
     List<Subcommand> next = subcommands;
     boolean isHelp = words.length == 0;
@@ -135,7 +135,7 @@ final class Cli {
    * Turns {@code help bench kv} into {@code bench kv --help} and passes that command to the
    * launcher (the {@code trimaran} shell script), because {@code bench} is a separate program.
    */
-  private int helpOfLauncher(String... words) {
+  private int runLauncherHelp(String... words) {
     List<String> command = new ArrayList<>(Arrays.asList(words).subList(1, words.length));
     command.add("--help");
     CliError failed =
@@ -179,9 +179,10 @@ final class Cli {
     if (words.contains("-V") || words.contains("--version")) {
       command.getCommandSpec().version("trimaran " + Main.version());
     }
-    boolean any = subcommands.stream().anyMatch(subcommand -> words.contains(subcommand.name()));
+    boolean hasNamedSubcommand =
+        subcommands.stream().anyMatch(subcommand -> words.contains(subcommand.name()));
     for (Subcommand subcommand : subcommands) {
-      if (!any || words.contains(subcommand.name())) {
+      if (!hasNamedSubcommand || words.contains(subcommand.name())) {
         command.addSubcommand(
             subcommand.name(), command(subcommand.command(), subcommand.subcommands(), words));
       }
@@ -192,15 +193,18 @@ final class Cli {
   private static CliError usage(ParameterException failure) {
     CommandLine command = failure.getCommandLine();
     String message = String.valueOf(failure.getMessage());
-    List<String> near = new ArrayList<>();
+    List<String> suggestions = new ArrayList<>();
     if (failure instanceof CommandLine.UnmatchedArgumentException unmatched) {
-      near.addAll(unmatched.getSuggestions());
+      suggestions.addAll(unmatched.getSuggestions());
     }
     if (failure.getCause() instanceof InvalidPathException) {
       return badFileName(message);
     }
     String help = command.getCommandSpec().qualifiedName() + " --help";
-    String hint = near.isEmpty() ? help : "did you mean " + String.join(" or ", near) + "? " + help;
+    String hint =
+        suggestions.isEmpty()
+            ? help
+            : "did you mean " + String.join(" or ", suggestions) + "? " + help;
     if (failure instanceof CommandLine.UnmatchedArgumentException
         && !command.getSubcommands().isEmpty()) {
       hint = "options follow the last subcommand; " + help;
@@ -235,9 +239,9 @@ final class Cli {
     for (OutputFormat format : OutputFormat.values()) {
       String name = format.name();
       int option = Math.max(words.indexOf("-o"), words.indexOf("--output"));
-      boolean apart =
+      boolean isSeparateArgument =
           option >= 0 && option + 1 < words.size() && words.get(option + 1).equals(name);
-      if (apart
+      if (isSeparateArgument
           || words.contains("-o" + name)
           || words.contains("--output=" + name)
           || words.contains("-o=" + name)) {

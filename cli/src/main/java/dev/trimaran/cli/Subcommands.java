@@ -96,13 +96,13 @@ final class Subcommands {
     }
     String lower = word.toLowerCase(Locale.ROOT);
     List<String> suggestions =
-        new ArrayList<>(names.stream().filter(name -> means(lower, name)).toList());
+        new ArrayList<>(names.stream().filter(name -> isSynonym(lower, name)).toList());
     suggestions.addAll(nested(subcommands, lower::equals));
     if (suggestions.isEmpty()) {
       suggestions.addAll(names.stream().filter(name -> isMisspelling(lower, name)).toList());
     }
     if (suggestions.isEmpty()) {
-      suggestions.addAll(nested(subcommands, name -> means(lower, name)));
+      suggestions.addAll(nested(subcommands, name -> isSynonym(lower, name)));
     }
     String advice =
         suggestions.isEmpty() ? "" : "did you mean " + String.join(" or ", suggestions) + "? ";
@@ -129,7 +129,7 @@ final class Subcommands {
         .toList();
   }
 
-  private static boolean means(String word, String name) {
+  private static boolean isSynonym(String word, String name) {
     return word.equals(name)
         || SYNONYMS
             .lines()
@@ -142,18 +142,18 @@ final class Subcommands {
    * dropped, changed or transposed letter.
    */
   private static boolean isMisspelling(String word, String name) {
-    int same = Arrays.mismatch(word.toCharArray(), name.toCharArray());
-    if (same < 0 || same == word.length() || same == name.length()) {
+    int commonLength = Arrays.mismatch(word.toCharArray(), name.toCharArray());
+    if (commonLength < 0 || commonLength == word.length() || commonLength == name.length()) {
       return word.length() > 1;
     }
-    String typed = word.substring(same);
-    String right = name.substring(same);
+    String typed = word.substring(commonLength);
+    String expected = name.substring(commonLength);
     boolean isSwap =
         typed.length() > 1
-            && right.equals(typed.substring(1, 2) + typed.charAt(0) + typed.substring(2));
+            && expected.equals(typed.substring(1, 2) + typed.charAt(0) + typed.substring(2));
     return isSwap
-        || typed.substring(1).equals(right)
-        || typed.equals(right.substring(1))
-        || typed.substring(1).equals(right.substring(1));
+        || typed.substring(1).equals(expected)
+        || typed.equals(expected.substring(1))
+        || typed.substring(1).equals(expected.substring(1));
   }
 }

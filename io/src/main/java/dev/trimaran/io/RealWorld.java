@@ -78,7 +78,7 @@ public final class RealWorld implements Closeable {
 
   /** Removes a peer that has left the cluster and closes its connection. */
   public void forget(NodeId id) {
-    network.forget(id);
+    network.removePeer(id);
   }
 
   /**

@@ -36,7 +36,7 @@ final class CheckCommand extends ProjectSubcommand {
       names = "--step",
       paramLabel = "NAME",
       description = "Runs only this step, and prints its full trace if it fails.")
-  private @Nullable String only;
+  private @Nullable String onlyStep;
 
   @Option(
       names = "--seed",
@@ -49,8 +49,8 @@ final class CheckCommand extends ProjectSubcommand {
   public Integer call() throws IOException {
     Project project = project();
     Week week = week(number == null ? project.number("week") : number);
-    List<Step> steps = only == null ? Course.steps(week) : List.of(Lab.step(week, only));
-    if (seed != null && (only == null || steps.getFirst().gate() != Gate.SEEDS)) {
+    List<Step> steps = onlyStep == null ? Course.steps(week) : List.of(Lab.step(week, onlyStep));
+    if (seed != null && (onlyStep == null || steps.getFirst().gate() != Gate.SEEDS)) {
       throw usageError("--seed needs --step, and that step must be one that runs random seeds");
     }
     print("Week %d: %s", week.number(), week.title());
@@ -67,7 +67,7 @@ final class CheckCommand extends ProjectSubcommand {
   private int grade(Project project, Week week, List<Step> steps, Class<?> solution)
       throws IOException {
     OptionalLong onlySeed = seed == null ? OptionalLong.empty() : OptionalLong.of(seed);
-    int earlier = only == null ? steps.size() - week.steps().size() : 0;
+    int earlier = onlyStep == null ? steps.size() - week.steps().size() : 0;
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
       switch (Grader.grade(step, solution, onlySeed)) {
@@ -81,14 +81,14 @@ final class CheckCommand extends ProjectSubcommand {
         case Verdict.Failed failed -> {
           print(row("FAIL", step));
           explain(project, week, step, failed);
-          remember(project, week, Math.max(0, i - earlier));
+          saveProgress(project, week, Math.max(0, i - earlier));
           return 1;
         }
       }
     }
-    if (only == null) {
+    if (onlyStep == null) {
       project.set("hint.for", "");
-      remember(project, week, week.steps().size());
+      saveProgress(project, week, week.steps().size());
       print("%nAll steps of week %d pass. Next: %s", week.number(), next(project, week.number()));
     }
     return 0;
@@ -100,8 +100,8 @@ final class CheckCommand extends ProjectSubcommand {
         Locale.ROOT, "  %-5s %-9s %-15s %s", verdict, gate, step.name(), step.goal());
   }
 
-  private void remember(Project project, Week week, int passed) throws IOException {
-    if (only == null) {
+  private void saveProgress(Project project, Week week, int passed) throws IOException {
+    if (onlyStep == null) {
       project.set("passed." + week.number(), passed);
     }
     project.save();
@@ -110,7 +110,7 @@ final class CheckCommand extends ProjectSubcommand {
   private void explain(Project project, Week week, Step step, Verdict.Failed failed)
       throws IOException {
     print("");
-    failed.explain(only != null).forEach(this::print);
+    failed.explain(onlyStep != null).forEach(this::print);
     String replay =
         command("check", project) + " --week " + week.number() + " --step " + step.name();
     print(

@@ -85,15 +85,15 @@ final class HuntCommand extends Subcommand {
     if (reveal) {
       explain(hunt, played, finding);
     } else if (rule == null && line == null) {
-      pose(number, hunt, played.story());
+      printPuzzle(number, hunt, played.story());
     } else {
       return judge(hunt, played, finding);
     }
     return 0;
   }
 
-  private void pose(int which, Hunt hunt, Story story) throws IOException {
-    print("Hunt %d: %s (seed %d)", which, hunt.title(), seed);
+  private void printPuzzle(int huntNumber, Hunt hunt, Story story) throws IOException {
+    print("Hunt %d: %s (seed %d)", huntNumber, hunt.title(), seed);
     print("Three nodes run Raft with one bug. The text after => is the node's new state. A log is");
     print("shown as the term of each entry, and 3@2 means the entry at index 3 with term 2.\n");
     List<String> lines = story.lines();
@@ -105,9 +105,11 @@ final class HuntCommand extends Subcommand {
       Rule choice = Hunt.CHOICES.get(i);
       print("  %c  %s: %s", (char) ('a' + i), choice.name(), choice.statement());
     }
-    String same = trimaran() + " learn hunt " + which + (seed == 1 ? "" : " --seed " + seed);
-    Path file = trace == null ? Path.of("target", "learn", "hunt-" + which + ".ndjson") : trace;
-    print("%nanswer:  %s --rule LETTER --line N", same);
+    String baseCommand =
+        trimaran() + " learn hunt " + huntNumber + (seed == 1 ? "" : " --seed " + seed);
+    Path file =
+        trace == null ? Path.of("target", "learn", "hunt-" + huntNumber + ".ndjson") : trace;
+    print("%nanswer:  %s --rule LETTER --line N", baseCommand);
     print("viewer:  %s", viewer(story, file));
   }
 

@@ -27,15 +27,15 @@ final class HealthCheck {
   /**
    * Requests the URL and prints the outcome.
    *
-   * @param words the arguments after the flag
+   * @param arguments the arguments after the flag
    * @return 0 if the response has a 2xx status, otherwise 1
    */
-  static int run(List<String> words, PrintStream out, PrintStream err) {
-    if (words.size() != 1 || !words.getFirst().matches("https?://.+")) {
+  static int run(List<String> arguments, PrintStream out, PrintStream err) {
+    if (arguments.size() != 1 || !arguments.getFirst().matches("https?://.+")) {
       err.println("trimaran: " + FLAG + " takes one URL, such as http://127.0.0.1:2379/readyz");
       return 1;
     }
-    String url = words.getFirst();
+    String url = arguments.getFirst();
     try {
       var http = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
       http.setConnectTimeout(TIMEOUT_MS);

@@ -51,7 +51,7 @@ public final class Main {
     Locale.setDefault(Locale.ROOT); // Programs parse the output, so always use ASCII digits.
     PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
     PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8);
-    int code = typed(args, err).map(words -> run(words, out, err)).orElse(USAGE);
+    int code = decodeArguments(args, err).map(arguments -> run(arguments, out, err)).orElse(USAGE);
     if (code != 0) {
       System.exit(code);
     }
@@ -61,17 +61,17 @@ public final class Main {
    * Returns the arguments as the user typed them. If they cannot be decoded, prints an error and
    * returns empty.
    */
-  private static Optional<List<String>> typed(String[] args, PrintStream err) {
+  private static Optional<List<String>> decodeArguments(String[] args, PrintStream err) {
     try {
-      List<String> words = Arrays.asList(CommandLineText.arguments(args));
+      List<String> arguments = Arrays.asList(CommandLineText.arguments(args));
       CommandLineText.requireDecodable(System.getenv(), "TRIMARAN_");
       CommandLineText.requireDecodable(System.getenv(), "ETCD_");
-      if (words.contains(IMAGE)) {
+      if (arguments.contains(IMAGE)) {
         for (String prefix : List.of("REDIS_", "KURRENTDB_", "EVENTSTORE_")) {
           CommandLineText.requireDecodable(System.getenv(), prefix);
         }
       }
-      return Optional.of(words);
+      return Optional.of(arguments);
     } catch (IllegalArgumentException e) {
       err.println("trimaran: " + e.getMessage());
       return Optional.empty();
@@ -93,25 +93,26 @@ public final class Main {
           "trimaran: expected 'trimaran server' or 'trimaran etcd'; add --help to list the flags");
       return USAGE;
     }
-    List<String> words = args.subList(1, args.size());
-    if (words.contains("--help") || words.contains("-h")) {
+    List<String> arguments = args.subList(1, args.size());
+    if (arguments.contains("--help") || arguments.contains("-h")) {
       out.print(Usage.of(dialect));
       return 0;
     }
-    if (words.equals(List.of("--version")) && dialect == Dialect.ETCD) {
+    if (arguments.equals(List.of("--version")) && dialect == Dialect.ETCD) {
       out.println("etcd Version: " + KvServer.ETCD_VERSION);
       out.println("Served by Trimaran");
       return 0;
     }
-    if (words.indexOf(HealthCheck.FLAG) == 0) {
-      return HealthCheck.run(words.subList(1, words.size()), out, err);
+    if (arguments.indexOf(HealthCheck.FLAG) == 0) {
+      return HealthCheck.run(arguments.subList(1, arguments.size()), out, err);
     }
-    return start(dialect, words, out, err);
+    return start(dialect, arguments, out, err);
   }
 
-  private static int start(Dialect dialect, List<String> words, PrintStream out, PrintStream err) {
-    boolean print = words.contains("--print-config");
-    List<String> flags = new ArrayList<>(words);
+  private static int start(
+      Dialect dialect, List<String> arguments, PrintStream out, PrintStream err) {
+    boolean print = arguments.contains("--print-config");
+    List<String> flags = new ArrayList<>(arguments);
     flags.removeIf(word -> word.equals("--print-config"));
     int restore = dialect == Dialect.TRIMARAN ? flags.indexOf(RESTORE) : -1;
     Path backup = null;

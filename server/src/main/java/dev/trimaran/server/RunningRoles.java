@@ -64,7 +64,7 @@ final class RunningRoles implements AutoCloseable {
       checks = started.checks();
       HostPort probes = config.client().metricsListen().orElse(null);
       if (probes != null && config.roles().size() == 1) {
-        started.probes(probes);
+        started.openProbePort(probes);
       }
     }
     if (opened == null) {

@@ -24,7 +24,7 @@ final class DiskImage {
    */
   private record NameChange(String path, @Nullable FileImage file, @Nullable String renamedFrom) {
 
-    boolean concerns(String directory) {
+    boolean affects(String directory) {
       return directoryOf(path).equals(directory)
           || (renamedFrom != null && directoryOf(renamedFrom).equals(directory));
     }
@@ -110,33 +110,33 @@ final class DiskImage {
   }
 
   /** Decides whether the next sync of this file or directory fails. */
-  boolean drawsSyncFailure(String path) {
+  boolean shouldFailSync(String path) {
     String broken = unsyncable;
-    boolean below = broken != null && (path + "/").startsWith(broken + "/");
+    boolean inBrokenDirectory = broken != null && (path + "/").startsWith(broken + "/");
     double probability = settings.syncFailure();
-    return below || (probability > 0 && random.nextDouble() < probability);
+    return inBrokenDirectory || (probability > 0 && random.nextDouble() < probability);
   }
 
   void syncDirectory(String directory) {
     unsynced.removeIf(change -> {
-      boolean now = change.concerns(directory);
-      if (now) {
+      boolean inDirectory = change.affects(directory);
+      if (inDirectory) {
         change.applyTo(durableNames);
       }
-      return now;
+      return inDirectory;
     });
   }
 
   /** Returns the free space in bytes. */
-  long usable() {
+  long usableBytes() {
     if (settings.capacityBytes() == Long.MAX_VALUE) {
       return Long.MAX_VALUE;
     }
-    long left = settings.capacityBytes();
+    long freeBytes = settings.capacityBytes();
     for (FileImage file : names.values()) {
-      left -= file.size();
+      freeBytes -= file.size();
     }
-    return Math.max(0, left);
+    return Math.max(0, freeBytes);
   }
 
   void crash() {

@@ -81,12 +81,12 @@ final class DiskQueue implements ScheduledEvent {
   }
 
   private void schedule(Trace.Kind kind) {
-    DiskSettings how = incarnation.node.image.settings;
+    DiskSettings settings = incarnation.node.image.settings;
     boolean sync = kind == Trace.Kind.SYNC || kind == Trace.Kind.SYNC_DIRECTORY;
     long delay =
         sync
-            ? context.draw(how.minSyncNanos(), how.maxSyncNanos())
-            : context.draw(how.minWriteNanos(), how.maxWriteNanos());
+            ? context.draw(settings.minSyncNanos(), settings.maxSyncNanos())
+            : context.draw(settings.minWriteNanos(), settings.maxWriteNanos());
     incarnation.schedule(delay, this, 0);
   }
 }

@@ -17,7 +17,7 @@ final class Fabric {
   static final class Link {
     @Nullable LinkSettings settings;
     boolean cut;
-    boolean hinting;
+    boolean notificationPending;
     long lastArrival;
   }
 
@@ -51,19 +51,19 @@ final class Fabric {
     Incarnation incarnation = target == null ? null : target.incarnation;
     if (target == null || incarnation == null) {
       if (target != null && !link(from.node, target).cut) {
-        hint(from, target);
+        notifyUnreachable(from, target);
       }
       trace.record(from.node.id.value(), Trace.Kind.DROP, to.value());
       return false;
     }
     trace.record(from.node.id.value(), Trace.Kind.SEND, Trace.hash(frame) ^ to.value());
     Link link = link(from.node, target);
-    LinkSettings how = link.settings == null ? settings : link.settings;
-    if (link.cut || draws(how.loss())) {
+    LinkSettings linkSettings = link.settings == null ? settings : link.settings;
+    if (link.cut || occurs(linkSettings.loss())) {
       trace.record(from.node.id.value(), Trace.Kind.DROP, to.value());
       return true;
     }
-    if (draws(how.duplication())) {
+    if (occurs(linkSettings.duplication())) {
       deliver(from, incarnation, link, ByteBuffer.wrap(frame.array().clone()));
     }
     deliver(from, incarnation, link, frame);
@@ -71,11 +71,11 @@ final class Fabric {
   }
 
   private void deliver(Incarnation from, Incarnation to, Link link, ByteBuffer frame) {
-    LinkSettings how = link.settings == null ? settings : link.settings;
-    long span = how.maxDelayNanos() - how.minDelayNanos();
-    long delay = how.minDelayNanos() + (long) (random.nextDouble() * (span + 1));
+    LinkSettings linkSettings = link.settings == null ? settings : link.settings;
+    long span = linkSettings.maxDelayNanos() - linkSettings.minDelayNanos();
+    long delay = linkSettings.minDelayNanos() + (long) (random.nextDouble() * (span + 1));
     long arrival = scheduler.now() + delay;
-    if (!draws(how.reordering())) {
+    if (!occurs(linkSettings.reordering())) {
       arrival = Math.max(arrival, link.lastArrival);
       link.lastArrival = arrival;
     }
@@ -97,15 +97,15 @@ final class Fabric {
    * Notifies {@code from} after a short delay that {@code to} is unreachable. At most one
    * notification is pending per link.
    */
-  void hint(Incarnation from, SimulatedNode to) {
+  void notifyUnreachable(Incarnation from, SimulatedNode to) {
     Link link = link(from.node, to);
-    if (link.hinting) {
+    if (link.notificationPending) {
       return;
     }
-    link.hinting = true;
+    link.notificationPending = true;
     ScheduledEvent event =
         token -> {
-          link.hinting = false;
+          link.notificationPending = false;
           if (from.alive()) {
             trace.record(from.node.id.value(), Trace.Kind.UNREACHABLE, to.id.value());
             from.network.unreachable(to.id);
@@ -115,7 +115,7 @@ final class Fabric {
     scheduler.schedule(RESET_NANOS, event, 0);
   }
 
-  private boolean draws(double probability) {
+  private boolean occurs(double probability) {
     return probability > 0 && random.nextDouble() < probability;
   }
 }

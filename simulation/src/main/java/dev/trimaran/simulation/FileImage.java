@@ -51,19 +51,19 @@ final class FileImage {
 
   int read(long position, ByteBuffer into) throws IOException {
     int total = (int) Math.min(into.remaining(), Math.max(0, size - position));
-    int bad = unreadable.nextSetBit((int) (position / SECTOR));
-    if (bad >= 0 && bad * (long) SECTOR < position + total) {
+    int badSector = unreadable.nextSetBit((int) (position / SECTOR));
+    if (badSector >= 0 && badSector * (long) SECTOR < position + total) {
       throw new IOException("Input/output error");
     }
-    int left = total;
+    int remaining = total;
     long at = position;
-    while (left > 0) {
+    while (remaining > 0) {
       int offset = (int) (at % PAGE);
-      int length = Math.min(left, PAGE - offset);
+      int length = Math.min(remaining, PAGE - offset);
       byte[] page = page((int) (at / PAGE));
       into.put(page == null ? ZEROS : page, offset, length);
       at += length;
-      left -= length;
+      remaining -= length;
     }
     return total;
   }
@@ -77,7 +77,7 @@ final class FileImage {
       if (page(number) == null && isZero(data, length)) {
         data.position(data.position() + length);
       } else {
-        data.get(change(number, offset, length), offset, length);
+        data.get(pageForWrite(number, offset, length), offset, length);
       }
       at += length;
     }
@@ -167,7 +167,7 @@ final class FileImage {
     return true;
   }
 
-  private byte[] change(int number, int offset, int length) {
+  private byte[] pageForWrite(int number, int offset, int length) {
     if (number >= pages.length) {
       pages = Arrays.copyOf(pages, Math.max(number + 1, pages.length * 2));
     }

@@ -99,10 +99,10 @@ final class Scheduler {
     int child = 1;
     while (child < last) {
       int right = child + 1;
-      if (right < last && before(times[right], orders[right], child)) {
+      if (right < last && isBefore(times[right], orders[right], child)) {
         child = right;
       }
-      if (!before(times[child], orders[child], time, order)) {
+      if (!isBefore(times[child], orders[child], time, order)) {
         break;
       }
       move(child, hole);
@@ -114,11 +114,11 @@ final class Scheduler {
     owners[last] = null;
   }
 
-  private boolean before(long time, long order, int slot) {
-    return before(time, order, times[slot], orders[slot]);
+  private boolean isBefore(long time, long order, int slot) {
+    return isBefore(time, order, times[slot], orders[slot]);
   }
 
-  private static boolean before(long time, long order, long otherTime, long otherOrder) {
+  private static boolean isBefore(long time, long order, long otherTime, long otherOrder) {
     return time < otherTime || (time == otherTime && order < otherOrder);
   }
 

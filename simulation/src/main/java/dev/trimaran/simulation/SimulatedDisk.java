@@ -30,20 +30,20 @@ final class SimulatedDisk implements Disk {
 
   @Override
   public List<String> list(String directory) {
-    alive();
+    beginOperation();
     return image.list(directory);
   }
 
   @Override
   public boolean exists(String path) {
-    alive();
-    return image.find(checked(path)) != null;
+    beginOperation();
+    return image.find(checkPath(path)) != null;
   }
 
   @Override
   public DiskFile open(String path, IoQueue queue) {
-    alive();
-    FileImage file = image.find(checked(path));
+    beginOperation();
+    FileImage file = image.find(checkPath(path));
     if (file != null && file.broken instanceof DiskFullException) {
       file.broken = null;
     }
@@ -52,8 +52,8 @@ final class SimulatedDisk implements Disk {
 
   @Override
   public void rename(String from, String to, IoQueue queue, Completion completion) {
-    checked(from);
-    checked(to);
+    checkPath(from);
+    checkPath(to);
     queue(queue)
         .submit(
             Trace.Kind.RENAME,
@@ -70,7 +70,7 @@ final class SimulatedDisk implements Disk {
 
   @Override
   public void delete(String path, IoQueue queue, Completion completion) {
-    checked(path);
+    checkPath(path);
     queue(queue)
         .submit(
             Trace.Kind.DELETE,
@@ -87,7 +87,7 @@ final class SimulatedDisk implements Disk {
         .submit(
             Trace.Kind.SYNC_DIRECTORY,
             () -> {
-              if (image.drawsSyncFailure(directory)) {
+              if (image.shouldFailSync(directory)) {
                 throw new IOException("injected failure to sync directory " + directory);
               }
               image.syncDirectory(directory);
@@ -99,7 +99,7 @@ final class SimulatedDisk implements Disk {
   @Override
   public long usableBytes() {
     requireAlive();
-    return image.usable();
+    return image.usableBytes();
   }
 
   /** Simulates a crash. Some of the pending writes still reach the files. */
@@ -113,7 +113,7 @@ final class SimulatedDisk implements Disk {
     return queues[queue.ordinal()];
   }
 
-  private void alive() {
+  private void beginOperation() {
     requireAlive();
     image.operations++;
   }
@@ -122,7 +122,7 @@ final class SimulatedDisk implements Disk {
     Checks.argument(incarnation.alive(), "a crashed node cannot use its disk");
   }
 
-  private static String checked(String path) {
+  private static String checkPath(String path) {
     Checks.argument(
         !path.isEmpty() && !path.startsWith("/") && !("/" + path + "/").contains("/../"),
         "a path must be relative and stay inside its disk");
@@ -149,13 +149,13 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public long size() {
-      alive();
+      beginOperation();
       return file.size();
     }
 
     @Override
     public int read(long position, ByteBuffer into) throws IOException {
-      alive();
+      beginOperation();
       if (closed) {
         throw new IOException("file is closed: " + path);
       }
@@ -169,11 +169,11 @@ final class SimulatedDisk implements Disk {
           () -> {
             double probability = image.settings.writeFailure();
             if (probability > 0 && image.random().nextDouble() < probability) {
-              throw broken(new IOException("injected write failure of " + path));
+              throw markBroken(new IOException("injected write failure of " + path));
             }
             long growth = position + data.remaining() - file.size();
-            if (growth > 0 && growth > image.usable()) {
-              throw broken(new DiskFullException(path));
+            if (growth > 0 && growth > image.usableBytes()) {
+              throw markBroken(new DiskFullException(path));
             }
             long hash = Trace.hash(data) ^ position;
             file.write(position, data.duplicate());
@@ -187,9 +187,9 @@ final class SimulatedDisk implements Disk {
       submit(
           Trace.Kind.SYNC,
           () -> {
-            if (image.drawsSyncFailure(path)) {
+            if (image.shouldFailSync(path)) {
               file.syncFailed();
-              throw broken(new IOException("injected failure to sync " + path));
+              throw markBroken(new IOException("injected failure to sync " + path));
             }
             file.sync();
             return path.hashCode();
@@ -213,7 +213,7 @@ final class SimulatedDisk implements Disk {
       closed = true;
     }
 
-    private IOException broken(IOException failure) {
+    private IOException markBroken(IOException failure) {
       file.broken = failure;
       return failure;
     }

@@ -50,7 +50,7 @@ final class SimulatedLoops implements Loops {
       if (polling) {
         woken = true;
       } else if (running) {
-        dueIn(context.draw(POLL_NANOS, MAX_WAKE_NANOS));
+        schedulePoll(context.draw(POLL_NANOS, MAX_WAKE_NANOS));
       }
     }
 
@@ -61,25 +61,25 @@ final class SimulatedLoops implements Loops {
     }
 
     @Override
-    public boolean run(long occurrence) {
-      if (!running || occurrence != token) {
+    public boolean run(long eventToken) {
+      if (!running || eventToken != token) {
         return false;
       }
       dueAt = Long.MAX_VALUE;
       context.trace().record(incarnation.node.id.value(), Trace.Kind.POLL, name.hashCode());
       long next = poll();
       if (running && incarnation.alive()) {
-        plan(next);
+        scheduleNextPoll(next);
       }
       return true;
     }
 
-    private void plan(long next) {
+    private void scheduleNextPoll(long next) {
       if (woken) {
         woken = false;
-        dueIn(POLL_NANOS);
+        schedulePoll(POLL_NANOS);
       } else if (next != Poller.IDLE) {
-        dueIn(Math.max(POLL_NANOS, incarnation.node.clock.delayUntil(next)));
+        schedulePoll(Math.max(POLL_NANOS, incarnation.node.clock.delayUntil(next)));
       }
     }
 
@@ -98,7 +98,7 @@ final class SimulatedLoops implements Loops {
       }
     }
 
-    private void dueIn(long delay) {
+    private void schedulePoll(long delay) {
       long at = context.scheduler().now() + delay;
       if (at < dueAt) {
         dueAt = at;

@@ -130,7 +130,7 @@ public final class Simulation {
     incarnation.terminate();
     for (SimulatedNode peer : nodes.values()) {
       if (peer.incarnation != null && !context.fabric().link(node, peer).cut) {
-        context.fabric().hint(peer.incarnation, node);
+        context.fabric().notifyUnreachable(peer.incarnation, node);
       }
     }
     return true;

@@ -31,21 +31,23 @@ public record Swarm(
   public static Swarm draw(Randomness random) {
     LinkSettings link =
         LinkSettings.CALM
-            .withLoss(on(random) ? random.nextDouble() * 0.1 : 0)
-            .withDuplication(on(random) ? random.nextDouble() * 0.1 : 0)
-            .withReordering(on(random) ? random.nextDouble() : 0);
-    if (on(random)) {
+            .withLoss(flipCoin(random) ? random.nextDouble() * 0.1 : 0)
+            .withDuplication(flipCoin(random) ? random.nextDouble() * 0.1 : 0)
+            .withReordering(flipCoin(random) ? random.nextDouble() : 0);
+    if (flipCoin(random)) {
       link = link.withDelay(100_000, 1_000_000 + random.nextInt(50_000_000));
     }
-    DiskSettings disk = DiskSettings.HEALTHY.withSurvival(on(random) ? random.nextDouble() : 0);
-    if (on(random)) {
+    DiskSettings disk =
+        DiskSettings.HEALTHY.withSurvival(flipCoin(random) ? random.nextDouble() : 0);
+    if (flipCoin(random)) {
       disk = disk.slower(2 + random.nextInt(20));
     }
-    double drift = on(random) ? random.nextDouble() * 0.05 : 0;
-    return new Swarm(link, disk, on(random), on(random), on(random), on(random), drift);
+    double drift = flipCoin(random) ? random.nextDouble() * 0.05 : 0;
+    return new Swarm(
+        link, disk, flipCoin(random), flipCoin(random), flipCoin(random), flipCoin(random), drift);
   }
 
-  private static boolean on(Randomness random) {
+  private static boolean flipCoin(Randomness random) {
     return random.nextInt(2) == 0;
   }
 }

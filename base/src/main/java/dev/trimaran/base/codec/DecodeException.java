@@ -8,12 +8,12 @@ public final class DecodeException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  public DecodeException(String what, int offset) {
-    super(what + " at offset " + offset);
+  public DecodeException(String description, int offset) {
+    super(description + " at offset " + offset);
   }
 
   /** Creates an exception that applies to the whole input and therefore has no offset. */
-  public DecodeException(String what) {
-    super(what);
+  public DecodeException(String description) {
+    super(description);
   }
 }

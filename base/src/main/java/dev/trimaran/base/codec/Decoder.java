@@ -31,19 +31,19 @@ public final class Decoder {
 
   /** Reads an unsigned byte (0 to 255). */
   public int u8() throws DecodeException {
-    need(1, "a byte");
+    requireBytes(1, "a byte");
     return frame.get() & 0xff;
   }
 
   /** Reads a big-endian 32-bit integer. */
   public int i32() throws DecodeException {
-    need(Integer.BYTES, "an i32");
+    requireBytes(Integer.BYTES, "an i32");
     return frame.getInt();
   }
 
   /** Reads a big-endian 64-bit integer. */
   public long i64() throws DecodeException {
-    need(Long.BYTES, "an i64");
+    requireBytes(Long.BYTES, "an i64");
     return frame.getLong();
   }
 
@@ -104,11 +104,11 @@ public final class Decoder {
   }
 
   private static boolean isAscii(byte[] text) {
-    byte all = 0;
-    for (byte one : text) {
-      all |= one;
+    byte combinedBits = 0;
+    for (byte value : text) {
+      combinedBits |= value;
     }
-    return all >= 0;
+    return combinedBits >= 0;
   }
 
   /** Checks that the whole frame has been read. */
@@ -118,10 +118,14 @@ public final class Decoder {
     }
   }
 
-  private void need(int length, String what) throws DecodeException {
+  private void requireBytes(int length, String description) throws DecodeException {
     if (frame.remaining() < length) {
       throw new DecodeException(
-          "the frame is too short to contain " + what + ": " + frame.remaining() + " bytes left",
+          "the frame is too short to contain "
+              + description
+              + ": "
+              + frame.remaining()
+              + " bytes left",
           frame.position());
     }
   }

@@ -21,7 +21,7 @@ import java.util.Map;
 public final class CommandLineText {
 
   private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
-  private static final char LOST = '\uFFFD';
+  private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
   private CommandLineText() {}
 
@@ -39,43 +39,48 @@ public final class CommandLineText {
     if (String.join("", decoded).chars().allMatch(c -> c < 0x80)) {
       return decoded;
     }
-    List<byte[]> words;
+    List<byte[]> splitArguments;
     try {
-      words = Files.exists(commandLine) ? words(Files.readAllBytes(commandLine)) : List.of();
+      splitArguments =
+          Files.exists(commandLine) ? splitArguments(Files.readAllBytes(commandLine)) : List.of();
     } catch (IOException _) {
-      words = List.of();
+      splitArguments = List.of();
     }
-    String[] typed = new String[decoded.length];
-    for (int i = 0; i < typed.length; i++) {
-      int word = words.size() - typed.length + i; // The JVM's own options come first.
-      typed[i] = word < 0 ? requireDecoded(decoded[i], i) : text(words.get(word), i);
+    String[] recovered = new String[decoded.length];
+    for (int i = 0; i < recovered.length; i++) {
+      int argument =
+          splitArguments.size() - recovered.length + i; // The JVM's own options come first.
+      recovered[i] =
+          argument < 0
+              ? requireDecoded(decoded[i], i)
+              : decodeUtf8(splitArguments.get(argument), i);
     }
-    return typed;
+    return recovered;
   }
 
   /** Splits a command line into its NUL-terminated arguments. */
-  private static List<byte[]> words(byte[] commandLine) {
-    List<byte[]> words = new ArrayList<>();
+  private static List<byte[]> splitArguments(byte[] commandLine) {
+    List<byte[]> splitArguments = new ArrayList<>();
     int start = 0;
     for (int i = 0; i < commandLine.length; i++) {
       if (commandLine[i] == 0) {
-        words.add(Arrays.copyOfRange(commandLine, start, i));
+        splitArguments.add(Arrays.copyOfRange(commandLine, start, i));
         start = i + 1;
       }
     }
-    return words;
+    return splitArguments;
   }
 
-  private static String text(byte[] word, int index) {
+  private static String decodeUtf8(byte[] argument, int index) {
     try {
-      return UTF_8.newDecoder().decode(ByteBuffer.wrap(word)).toString();
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(argument)).toString();
     } catch (CharacterCodingException _) {
       throw notUtf8("argument " + (index + 1));
     }
   }
 
   private static String requireDecoded(String decoded, int index) {
-    if (decoded.indexOf(LOST) >= 0) {
+    if (decoded.indexOf(REPLACEMENT_CHARACTER) >= 0) {
       throw notUtf8("argument " + (index + 1));
     }
     return decoded;
@@ -89,15 +94,15 @@ public final class CommandLineText {
    */
   public static void requireDecodable(Map<String, String> environment, String prefix) {
     environment.forEach((name, value) -> {
-      if (name.startsWith(prefix) && value.indexOf(LOST) >= 0) {
+      if (name.startsWith(prefix) && value.indexOf(REPLACEMENT_CHARACTER) >= 0) {
         throw notUtf8("the variable " + name);
       }
     });
   }
 
-  private static IllegalArgumentException notUtf8(String what) {
+  private static IllegalArgumentException notUtf8(String description) {
     return new IllegalArgumentException(
-        what
+        description
             + " is not UTF-8, or the locale does not use UTF-8; set LC_ALL=C.UTF-8 and enter the"
             + " text as UTF-8");
   }

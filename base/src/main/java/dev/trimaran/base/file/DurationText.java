@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 public final class DurationText {
 
   private static final String NUMBER = "(?:\\d{1,19}(?:\\.\\d{0,19})?|\\.\\d{1,19})";
-  private static final Pattern BARE = Pattern.compile("[+-]?" + NUMBER + "(?:[eE][+-]?\\d{1,2})?");
+  private static final Pattern PLAIN_NUMBER =
+      Pattern.compile("[+-]?" + NUMBER + "(?:[eE][+-]?\\d{1,2})?");
   private static final Pattern PART = Pattern.compile("\\G(" + NUMBER + ") ?([a-zµ]+) ?");
 
   private DurationText() {}
@@ -47,7 +48,7 @@ public final class DurationText {
    * @throws IllegalArgumentException if the text is neither a duration nor a number
    */
   public static Duration parse(String text, ChronoUnit unit) {
-    return BARE.matcher(text).matches() ? duration(nanos(text, unit), text) : parse(text);
+    return PLAIN_NUMBER.matcher(text).matches() ? duration(nanos(text, unit), text) : parse(text);
   }
 
   /**
@@ -70,8 +71,8 @@ public final class DurationText {
     throw new IllegalArgumentException("'" + text + "' is not a whole number of " + name);
   }
 
-  private static ChronoUnit unit(String word, String text) {
-    return switch (word) {
+  private static ChronoUnit unit(String unitName, String text) {
+    return switch (unitName) {
       case "ns" -> ChronoUnit.NANOS;
       case "us", "µs" -> ChronoUnit.MICROS;
       case "ms", "millis", "millisecond", "milliseconds" -> ChronoUnit.MILLIS;

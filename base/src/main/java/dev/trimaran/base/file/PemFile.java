@@ -69,14 +69,14 @@ public final class PemFile {
    */
   public static Identity identity(Path certificates, Path key) throws IOException {
     List<X509Certificate> chain = certificates(certificates);
-    PrivateKey secret = PrivateKeys.of(key, blocks(key));
-    if (!matches(secret, chain.getFirst().getPublicKey())) {
+    PrivateKey privateKey = PrivateKeys.of(key, blocks(key));
+    if (!matches(privateKey, chain.getFirst().getPublicKey())) {
       throw new IOException(
           "the private key in %s does not match the first certificate in %s;"
                   .formatted(key, certificates)
               + " use the matching key, or put the server's certificate first");
     }
-    return new Identity(secret, chain);
+    return new Identity(privateKey, chain);
   }
 
   /** Reads the certificates in a file, which must contain at least one. */
@@ -153,11 +153,11 @@ public final class PemFile {
     return blocks;
   }
 
-  private static boolean matches(PrivateKey key, PublicKey certified) throws IOException {
-    if (key instanceof RSAKey secret && certified instanceof RSAKey known) {
-      return secret.getModulus().equals(known.getModulus());
+  private static boolean matches(PrivateKey key, PublicKey publicKey) throws IOException {
+    if (key instanceof RSAKey privateKey && publicKey instanceof RSAKey rsaPublicKey) {
+      return privateKey.getModulus().equals(rsaPublicKey.getModulus());
     }
-    if (!key.getAlgorithm().equals(certified.getAlgorithm())) {
+    if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
       return false;
     }
     try {
@@ -168,7 +168,7 @@ public final class PemFile {
       signature.initSign(key);
       signature.update(text);
       byte[] signed = signature.sign();
-      signature.initVerify(certified);
+      signature.initVerify(publicKey);
       signature.update(text);
       return signature.verify(signed);
     } catch (GeneralSecurityException _) {

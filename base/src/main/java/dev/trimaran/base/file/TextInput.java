@@ -35,7 +35,7 @@ public final class TextInput implements Closeable {
    */
   static final int MAX_BYTES = 64 << 20;
 
-  private static final String MARK = "\uFEFF";
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private final InputStream in;
   private final String name;
@@ -45,7 +45,7 @@ public final class TextInput implements Closeable {
   private boolean isLittleEndian;
   private int line;
   private int total;
-  private boolean afterReturn;
+  private boolean afterCarriageReturn;
 
   /**
    * Creates a reader for a stream.
@@ -95,16 +95,16 @@ public final class TextInput implements Closeable {
    * beyond the line.
    */
   public @Nullable String readLine() throws IOException {
-    int next = unit();
-    if (next == '\n' && afterReturn) {
-      next = unit();
+    int next = readCodeUnit();
+    if (next == '\n' && afterCarriageReturn) {
+      next = readCodeUnit();
     }
     if (next < 0) {
       return null;
     }
     line++;
     bytes.reset();
-    for (; next >= 0 && next != '\n' && next != '\r'; next = unit()) {
+    for (; next >= 0 && next != '\n' && next != '\r'; next = readCodeUnit()) {
       if (next == 0) {
         throw unreadable(
             "has a NUL character: the file is binary, or UTF-16 without a byte order mark");
@@ -114,18 +114,18 @@ public final class TextInput implements Closeable {
       }
       bytes.write(next);
     }
-    afterReturn = next == '\r';
-    return decoded();
+    afterCarriageReturn = next == '\r';
+    return decodeLine();
   }
 
-  private String decoded() throws IOException {
+  private String decodeLine() throws IOException {
     try {
       String text =
           (isUtf16 ? UTF_16BE : UTF_8)
               .newDecoder()
               .decode(ByteBuffer.wrap(bytes.toByteArray()))
               .toString();
-      return text.startsWith(MARK) ? text.substring(MARK.length()) : text;
+      return text.startsWith(BYTE_ORDER_MARK) ? text.substring(BYTE_ORDER_MARK.length()) : text;
     } catch (CharacterCodingException _) {
       throw unreadable(
           isUtf16
@@ -135,31 +135,31 @@ public final class TextInput implements Closeable {
   }
 
   /** Reads one UTF-8 byte or one UTF-16 code unit. Returns -1 at the end of the input. */
-  private int unit() throws IOException {
-    int first = count(in.read());
+  private int readCodeUnit() throws IOException {
+    int first = countByte(in.read());
     if (!started) {
       started = true;
       if (first == 0xFE || first == 0xFF) {
-        if (first + count(in.read()) != 0xFE + 0xFF) {
+        if (first + countByte(in.read()) != 0xFE + 0xFF) {
           line = 1;
           throw unreadable("is not UTF-8 (another encoding, or a binary file?)");
         }
         isUtf16 = true;
         isLittleEndian = first == 0xFF;
-        return unit();
+        return readCodeUnit();
       }
     }
     if (!isUtf16 || first < 0) {
       return first;
     }
-    int second = count(in.read());
+    int second = countByte(in.read());
     if (second < 0) {
       throw unreadable("ends in the middle of a UTF-16 character");
     }
     return isLittleEndian ? second << 8 | first : first << 8 | second;
   }
 
-  private int count(int next) throws IOException {
+  private int countByte(int next) throws IOException {
     if (next >= 0 && ++total > MAX_BYTES) {
       throw new IOException(
           String.format(
@@ -171,9 +171,9 @@ public final class TextInput implements Closeable {
     return next;
   }
 
-  private IOException unreadable(String why) {
+  private IOException unreadable(String problem) {
     return new IOException(
-        String.format(Locale.ROOT, "line %d of %s %s; save it as UTF-8", line, name, why));
+        String.format(Locale.ROOT, "line %d of %s %s; save it as UTF-8", line, name, problem));
   }
 
   /**

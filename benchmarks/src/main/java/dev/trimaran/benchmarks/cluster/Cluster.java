@@ -95,7 +95,7 @@ public final class Cluster implements AutoCloseable {
   public int leader() throws IOException {
     for (int i = 0; i < members.size(); i++) {
       try (StatusClient status = new StatusClient(endpoint(i))) {
-        if (status.leads()) {
+        if (status.isLeader()) {
           return i;
         }
       }
@@ -132,7 +132,7 @@ public final class Cluster implements AutoCloseable {
     long from = System.nanoTime();
     processes.set(node, launch(node));
     try (StatusClient status = new StatusClient(endpoint(node))) {
-      while (!status.answersReads()) {
+      while (!status.servesReads()) {
         if (!processes.get(node).isAlive() || System.nanoTime() - from > START_LIMIT.toNanos()) {
           throw new IOException(program.name() + " did not restart" + output(node));
         }

@@ -25,20 +25,20 @@ final class StatusClient implements AutoCloseable {
   /** Returns the leader's ID, or 0 if the node does not respond or knows no leader. */
   long leader() {
     try {
-      return ask().getLeader();
+      return fetchStatus().getLeader();
     } catch (StatusRuntimeException e) {
       return 0;
     }
   }
 
   /** Returns whether the node reports itself as leader. */
-  boolean leads() {
-    StatusResponse status = ask();
+  boolean isLeader() {
+    StatusResponse status = fetchStatus();
     return status.getLeader() == status.getHeader().getMemberId();
   }
 
   /** Returns whether the node can serve a linearizable read. */
-  boolean answersReads() {
+  boolean servesReads() {
     try {
       KVGrpc.newBlockingStub(channel)
           .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)
@@ -50,7 +50,7 @@ final class StatusClient implements AutoCloseable {
     }
   }
 
-  private StatusResponse ask() {
+  private StatusResponse fetchStatus() {
     channel.resetConnectBackoff();
     return MaintenanceGrpc.newBlockingStub(channel)
         .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)

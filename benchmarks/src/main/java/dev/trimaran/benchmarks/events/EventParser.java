@@ -22,7 +22,7 @@ final class EventParser {
   private static final int BYTES = 2;
 
   private byte[] bytes = new byte[64 << 10];
-  private int at;
+  private int position;
   private int end;
   private long events;
   private long dataBytes;
@@ -30,7 +30,7 @@ final class EventParser {
 
   /** Resets the parser for a new response. */
   void begin() {
-    at = 0;
+    position = 0;
     end = 0;
     events = 0;
     dataBytes = 0;
@@ -53,35 +53,36 @@ final class EventParser {
   void add(ByteBuf piece) {
     int length = piece.readableBytes();
     if (bytes.length - end < length) {
-      int left = end - at;
-      byte[] larger = left + length > bytes.length ? new byte[2 * (left + length)] : bytes;
-      System.arraycopy(bytes, at, larger, 0, left);
+      int remaining = end - position;
+      byte[] larger =
+          remaining + length > bytes.length ? new byte[2 * (remaining + length)] : bytes;
+      System.arraycopy(bytes, position, larger, 0, remaining);
       bytes = larger;
-      at = 0;
-      end = left;
+      position = 0;
+      end = remaining;
     }
     piece.getBytes(piece.readerIndex(), bytes, end, length);
     end += length;
-    while (end - at >= PREFIX) {
-      int message = at + PREFIX;
+    while (end - position >= PREFIX) {
+      int message = position + PREFIX;
       int size = 0;
-      for (int i = at + 1; i < message; i++) {
+      for (int i = position + 1; i < message; i++) {
         size = size << 8 | bytes[i] & 0xff;
       }
       if (end - message < size) {
         return;
       }
-      at = message;
+      position = message;
       message(message + size);
-      at = message + size;
+      position = message + size;
     }
   }
 
   /** Parses a {@code ReadResp}, and ignores it unless it contains an event. */
   private void message(int to) {
-    if (at < to && number() == (EVENT << 3 | BYTES)) {
+    if (position < to && number() == (EVENT << 3 | BYTES)) {
       int read = end();
-      if (at < read && number() == (EVENT << 3 | BYTES)) {
+      if (position < read && number() == (EVENT << 3 | BYTES)) {
         last = recorded(end());
         events++;
         dataBytes += last.data.length;
@@ -94,7 +95,7 @@ final class EventParser {
     String type = "";
     long revision = 0;
     byte[] data = {};
-    while (at < to) {
+    while (position < to) {
       int tag = (int) number();
       if ((tag & 7) == NUMBER) {
         long value = number();
@@ -105,10 +106,10 @@ final class EventParser {
       switch (tag >>> 3) {
         case 1 -> id = id();
         case 6 -> type = typeOr(type);
-        case 8 -> data = Arrays.copyOfRange(bytes, at, next);
+        case 8 -> data = Arrays.copyOfRange(bytes, position, next);
         default -> {}
       }
-      at = next;
+      position = next;
     }
     return new Event(id, type, revision, data);
   }
@@ -118,9 +119,9 @@ final class EventParser {
     number();
     number();
     number();
-    long max = number();
+    long high = number();
     number();
-    return new UUID(max, number());
+    return new UUID(high, number());
   }
 
   /**
@@ -130,17 +131,17 @@ final class EventParser {
   private String typeOr(String known) {
     number();
     int key = end();
-    boolean isType = key - at == 4 && bytes[at] == 't' && bytes[at + 1] == 'y';
-    at = key;
+    boolean isType = key - position == 4 && bytes[position] == 't' && bytes[position + 1] == 'y';
+    position = key;
     number();
     int value = end();
-    return isType ? new String(bytes, at, value - at, UTF_8) : known;
+    return isType ? new String(bytes, position, value - position, UTF_8) : known;
   }
 
   /** Reads a length prefix and returns the offset at which the field ends. */
   private int end() {
     int length = (int) number();
-    return at + length;
+    return position + length;
   }
 
   private long number() {
@@ -148,7 +149,7 @@ final class EventParser {
     int shift = 0;
     byte next;
     do {
-      next = bytes[at++];
+      next = bytes[position++];
       value |= (long) (next & 0x7f) << shift;
       shift += 7;
     } while (next < 0);

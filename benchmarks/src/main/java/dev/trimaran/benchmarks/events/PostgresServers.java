@@ -46,7 +46,7 @@ final class PostgresServers {
    * Starts the servers with empty data directories and waits until all standbys are replicating.
    */
   void start(String schema, int standbys) throws IOException, InterruptedException {
-    user.own(directory);
+    user.takeOwnership(directory);
     List<Integer> ports = FreePorts.pick(1 + standbys);
     port = ports.getFirst();
     create("initdb", "-D", data(0), "-U", USER, "-A", "trust", "--no-locale");

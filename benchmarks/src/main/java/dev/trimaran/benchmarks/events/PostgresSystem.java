@@ -76,11 +76,11 @@ final class PostgresSystem implements EventSystem {
   }
 
   @Override
-  public void fill(EventsPlan asked) throws IOException {
-    this.plan = asked;
+  public void fill(EventsPlan newPlan) throws IOException {
+    this.plan = newPlan;
     try (Connection connection = servers.connect()) {
-      var appends = new PostgresEvents.Appends(connection, asked.dataBytes());
-      for (int i = 0; i < asked.filledStreams(); i++) {
+      var appends = new PostgresEvents.Appends(connection, newPlan.dataBytes());
+      for (int i = 0; i < newPlan.filledStreams(); i++) {
         appends.append(RequestFields.stream("filled", i), 0, EventsPlan.STREAM_EVENTS);
       }
       try (Statement statement = connection.createStatement()) {

@@ -32,7 +32,7 @@ record PostgresUser(String name) {
     return line;
   }
 
-  void own(Path file) throws IOException {
+  void takeOwnership(Path file) throws IOException {
     if (!name.isEmpty()) {
       var users = file.getFileSystem().getUserPrincipalLookupService();
       Files.setOwner(file, users.lookupPrincipalByName(name));

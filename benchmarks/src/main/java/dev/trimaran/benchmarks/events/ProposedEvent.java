@@ -40,10 +40,10 @@ final class ProposedEvent {
   }
 
   /** Writes a UUID in its structured form, as two numbers. */
-  static void id(ByteBuf out, long max, long min) {
+  static void id(ByteBuf out, long high, long low) {
     ByteBuf numbers = Unpooled.buffer();
-    Protobuf.number(numbers, 1, max);
-    Protobuf.number(numbers, 2, min);
+    Protobuf.number(numbers, 1, high);
+    Protobuf.number(numbers, 2, low);
     Protobuf.bytes(out, 1, numbers);
   }
 

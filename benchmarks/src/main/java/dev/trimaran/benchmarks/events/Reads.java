@@ -17,7 +17,7 @@ final class Reads implements Workload {
   private final ByteBuf options = Unpooled.buffer();
   private final ByteBuf inner = Unpooled.buffer();
 
-  private final EventParser[] answers;
+  private final EventParser[] parsers;
 
   /**
    * Creates the workload.
@@ -29,8 +29,8 @@ final class Reads implements Workload {
     this.streams = streams;
     this.events = events;
     this.dataBytes = dataBytes;
-    this.answers = new EventParser[clients];
-    Arrays.setAll(answers, _ -> new EventParser());
+    this.parsers = new EventParser[clients];
+    Arrays.setAll(parsers, _ -> new EventParser());
   }
 
   @Override
@@ -40,12 +40,12 @@ final class Reads implements Workload {
 
   @Override
   public void received(ByteBuf piece, int client) {
-    answers[client].add(piece);
+    parsers[client].add(piece);
   }
 
   @Override
   public void write(ByteBuf out, int client) {
-    answers[client].begin();
+    parsers[client].begin();
     options.clear();
     inner.clear();
     if (streams == 0) {
@@ -67,7 +67,7 @@ final class Reads implements Workload {
 
   @Override
   public boolean isCorrect(int client, int capturedByte, int bytes) {
-    EventParser answer = answers[client];
-    return answer.events() == events && answer.dataBytes() == (long) events * dataBytes;
+    EventParser parser = parsers[client];
+    return parser.events() == events && parser.dataBytes() == (long) events * dataBytes;
   }
 }

@@ -113,7 +113,7 @@ final class TrimaranSystem implements EventSystem {
     long deadline = System.nanoTime() + START_LIMIT.toNanos();
     while (true) {
       for (int port : ports) {
-        if (leads(port)) {
+        if (isLeader(port)) {
           return "127.0.0.1:" + port;
         }
       }
@@ -128,7 +128,7 @@ final class TrimaranSystem implements EventSystem {
   }
 
   /** Returns whether the node's {@code /info} page reports it as the leader. */
-  private static boolean leads(int port) throws InterruptedException {
+  private static boolean isLeader(int port) throws InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       var request =
           HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/info"))
@@ -147,13 +147,13 @@ final class TrimaranSystem implements EventSystem {
   }
 
   @Override
-  public void fill(EventsPlan asked) throws IOException, InterruptedException {
-    this.plan = asked;
+  public void fill(EventsPlan newPlan) throws IOException, InterruptedException {
+    this.plan = newPlan;
     LoadResult filled =
         generator.runCalls(
-            new Fill(asked.dataBytes()),
-            shape(Math.min(FILLERS, asked.filledStreams())),
-            asked.filledStreams(),
+            new Fill(newPlan.dataBytes()),
+            shape(Math.min(FILLERS, newPlan.filledStreams())),
+            newPlan.filledStreams(),
             FILL_LIMIT);
     if (filled.errors() > 0) {
       throw new IOException("an append was rejected: " + filled.firstError());

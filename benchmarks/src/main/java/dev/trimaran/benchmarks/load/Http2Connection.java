@@ -27,7 +27,7 @@ final class Http2Connection extends ByteToMessageDecoder {
   private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
   private static final int FRAME_HEADER = 9;
   private static final int FRAME = 16_384;
-  private static final int RESTOCK = 1 << 20;
+  private static final int WINDOW_UPDATE_BYTES = 1 << 20;
   private static final int WINDOW = 1 << 30;
 
   private final LoadRun run;
@@ -151,7 +151,7 @@ final class Http2Connection extends ByteToMessageDecoder {
   }
 
   /** Handles a response on a long-lived streaming call. */
-  private void answered(ChannelHandlerContext ctx, Call call) {
+  private void onResponse(ChannelHandlerContext ctx, Call call) {
     if (completed(call, "")) {
       send(ctx, call);
     } else {
@@ -243,12 +243,12 @@ final class Http2Connection extends ByteToMessageDecoder {
       if (call != null) {
         call.reply.add(data);
         workload.received(data, call.client);
-        if (workload.isOneCall() && call.reply.isMessage()) {
-          answered(ctx, call);
+        if (workload.isOneCall() && call.reply.hasMessage()) {
+          onResponse(ctx, call);
         }
       }
       received += bytes;
-      if (received >= RESTOCK) {
+      if (received >= WINDOW_UPDATE_BYTES) {
         ByteBuf out = pending(ctx);
         header(out, 4, Http2FrameTypes.WINDOW_UPDATE, 0, 0);
         out.writeInt(received);

@@ -51,9 +51,9 @@ public final class LoadGenerator implements AutoCloseable {
     start(run, workload, shape);
     TimeUnit.NANOSECONDS.sleep(ramp.toNanos());
     probe.opened();
-    long from = on(run, true);
+    long from = setRecording(run, true);
     TimeUnit.NANOSECONDS.sleep(window.toNanos());
-    long to = on(run, false);
+    long to = setRecording(run, false);
     probe.closed();
     loop.execute(run::stop);
     await(run, DRAIN);
@@ -106,7 +106,7 @@ public final class LoadGenerator implements AutoCloseable {
             });
   }
 
-  private long on(LoadRun run, boolean recording) throws InterruptedException {
+  private long setRecording(LoadRun run, boolean recording) throws InterruptedException {
     return loop.submit(
             () -> {
               run.record(recording);

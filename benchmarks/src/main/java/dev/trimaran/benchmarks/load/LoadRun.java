@@ -13,7 +13,7 @@ final class LoadRun {
 
   private final Histogram micros = new Histogram(HIGHEST_MICROS, 3);
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
-  private long left;
+  private long remaining;
   private int open;
   private boolean recording;
   private long good;
@@ -28,7 +28,7 @@ final class LoadRun {
    */
   LoadRun(int connections, long calls) {
     this.open = connections;
-    this.left = calls;
+    this.remaining = calls;
   }
 
   void record(boolean on) {
@@ -37,7 +37,7 @@ final class LoadRun {
 
   /** Stops starting new calls. The run ends when the calls in flight have completed. */
   void stop() {
-    left = 0;
+    remaining = 0;
   }
 
   /**
@@ -55,17 +55,17 @@ final class LoadRun {
         errors++;
       }
     }
-    return --left > 0;
+    return --remaining > 0;
   }
 
-  void recordError(String why) {
+  void recordError(String reason) {
     if (firstError.isEmpty()) {
-      firstError = why;
+      firstError = reason;
     }
   }
 
-  void fail(String why) {
-    recordError(why);
+  void fail(String reason) {
+    recordError(reason);
     errors++;
   }
 

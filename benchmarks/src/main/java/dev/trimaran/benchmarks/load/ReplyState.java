@@ -44,7 +44,7 @@ final class ReplyState {
   }
 
   /** Returns whether the first message has been received completely. */
-  boolean isMessage() {
+  boolean hasMessage() {
     return bytes >= GrpcMessage.PREFIX && bytes >= GrpcMessage.PREFIX + size;
   }
 

@@ -65,20 +65,20 @@ final class GeneratedLog implements EventLog {
 
   @Override
   public AppendResult append(Append append) {
-    throw onlyRead();
+    throw readOnlyError();
   }
 
   @Override
   public AppendResult delete(String stream, ExpectedRevision expected) {
-    throw onlyRead();
+    throw readOnlyError();
   }
 
   @Override
   public void truncate(String stream, long before) {
-    throw onlyRead();
+    throw readOnlyError();
   }
 
-  private static EventLogException onlyRead() {
+  private static EventLogException readOnlyError() {
     return new EventLogException(EventLogException.Kind.DENIED, "a generated log is read-only");
   }
 

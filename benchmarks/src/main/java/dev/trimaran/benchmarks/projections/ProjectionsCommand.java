@@ -103,9 +103,9 @@ public final class ProjectionsCommand implements Callable<Integer> {
     }
   }
 
-  private void print(PrintWriter out, String what, long nanos, double loop) {
+  private void print(PrintWriter out, String label, long nanos, double loop) {
     double rate = events * 1e9 / nanos;
-    out.printf(Locale.ROOT, "%-28s %,12.0f events/s  %.1f times%n", what, rate, rate / loop);
+    out.printf(Locale.ROOT, "%-28s %,12.0f events/s  %.1f times%n", label, rate, rate / loop);
     out.flush();
   }
 }

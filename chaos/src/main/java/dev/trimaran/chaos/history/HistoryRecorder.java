@@ -75,13 +75,13 @@ public final class HistoryRecorder {
 
   /** Records that the client gave up. The operation may take effect at any time, or never. */
   public synchronized void info(long id) {
-    ended.add(opened(id, end(id)));
+    ended.add(withUnknownOutcome(id, end(id)));
   }
 
   /** Returns the history so far. Operations still in progress have an unknown outcome. */
   public synchronized History history() {
     List<Operation> all = new ArrayList<>(ended);
-    open.forEach((id, call) -> all.add(opened(id, call)));
+    open.forEach((id, call) -> all.add(withUnknownOutcome(id, call)));
     return new History(all);
   }
 
@@ -93,7 +93,7 @@ public final class HistoryRecorder {
     return call;
   }
 
-  private static Operation opened(long id, Call call) {
+  private static Operation withUnknownOutcome(long id, Call call) {
     return new Operation(
         id,
         call.process,

@@ -31,14 +31,14 @@ final class Search<S> {
 
   /** One step of the current path, with the successors that remain to be tried. */
   private static final class Step<S> {
-    final Configuration<S> at;
+    final Configuration<S> configuration;
     final List<Operation> candidates = new ArrayList<>();
     final List<Configuration<S>> next = new ArrayList<>();
     int placed;
     int tried;
 
-    Step(Configuration<S> at) {
-      this.at = at;
+    Step(Configuration<S> configuration) {
+      this.configuration = configuration;
     }
   }
 
@@ -72,11 +72,11 @@ final class Search<S> {
     push(Configuration.first(specification.initial()));
     while (!path.isEmpty()) {
       Step<S> step = path.getLast();
-      if (step.at.base() == closed.size()) {
+      if (step.configuration.base() == closed.size()) {
         return Result.FOUND;
       }
       if (step.tried == step.next.size()) {
-        remember(step);
+        recordDeadEnd(step);
         path.removeLast();
       } else {
         Configuration<S> next = step.next.get(step.tried++);
@@ -110,7 +110,7 @@ final class Search<S> {
     Step<S> step = new Step<>(configuration);
     long firstReturn = Operation.NEVER;
     int placed = configuration.base();
-    boolean dead = false;
+    boolean isDeadEnd = false;
     for (int i = configuration.base(); i < closed.size(); i++) {
       Operation operation = closed.get(i);
       if (configuration.hasClosed(i)) {
@@ -125,11 +125,11 @@ final class Search<S> {
       if (state != null) {
         step.candidates.add(operation);
         step.next.add(configuration.withClosed(i, state));
-      } else if (specification.tooLate(configuration.state(), operation)) {
-        dead = true;
+      } else if (specification.isTooLate(configuration.state(), operation)) {
+        isDeadEnd = true;
       }
     }
-    if (dead) {
+    if (isDeadEnd) {
       step.candidates.clear();
       step.next.clear();
     } else {
@@ -157,12 +157,12 @@ final class Search<S> {
   }
 
   /** Saves the path to a dead end if it is the longest so far. */
-  private void remember(Step<S> end) {
+  private void recordDeadEnd(Step<S> end) {
     if (end.placed <= longestPlaced) {
       return;
     }
     longestPlaced = end.placed;
-    longestState = end.at.state();
+    longestState = end.configuration.state();
     longest = new ArrayList<>(path.size());
     for (Step<S> step : path) {
       if (step != end) {

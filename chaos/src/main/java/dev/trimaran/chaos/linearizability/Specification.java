@@ -26,7 +26,7 @@ public interface Specification<S> {
    * later states. The operation must have a response. This method only serves to prune the search,
    * so an implementation may always return false.
    */
-  default boolean tooLate(S state, Operation operation) {
+  default boolean isTooLate(S state, Operation operation) {
     return false;
   }
 }

@@ -35,5 +35,5 @@ public sealed interface Verdict {
   }
 
   /** The search exceeded its time or memory limit before it reached a result. */
-  record Unknown(String why) implements Verdict {}
+  record Unknown(String reason) implements Verdict {}
 }

@@ -85,8 +85,8 @@ final class CacheCommand implements Callable<Integer> {
     }
   }
 
-  private static void print(PrintWriter to, List<String> lines) {
-    lines.forEach(to::println);
-    to.flush();
+  private static void print(PrintWriter writer, List<String> lines) {
+    lines.forEach(writer::println);
+    writer.flush();
   }
 }

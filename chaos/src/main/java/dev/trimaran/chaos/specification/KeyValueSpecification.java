@@ -64,7 +64,7 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
    * operation cannot appear at any later point in a valid order either.
    */
   @Override
-  public boolean tooLate(Held state, Operation operation) {
+  public boolean isTooLate(Held state, Operation operation) {
     Answer answer = operation.requireAnswer();
     if (answer.revision() == Answer.NOT_GIVEN) {
       return false;
@@ -91,18 +91,20 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
     return learned.seeing(answer.revision());
   }
 
-  private static boolean differs(long reported, long is) {
-    return reported != Answer.NOT_GIVEN && reported != is;
+  private static boolean differs(long reported, long actual) {
+    return reported != Answer.NOT_GIVEN && reported != actual;
   }
 
   private static @Nullable Held written(
-      Held state, boolean holds, @Nullable String value, @Nullable Answer answer) {
+      Held state, boolean isConditionMet, @Nullable String value, @Nullable Answer answer) {
     if (answer == null) {
-      return holds ? state.written(value, Answer.NOT_GIVEN) : state;
+      return isConditionMet ? state.written(value, Answer.NOT_GIVEN) : state;
     }
-    if (answer.succeeded() != holds) {
+    if (answer.succeeded() != isConditionMet) {
       return null;
     }
-    return holds ? state.written(value, answer.revision()) : state.seeing(answer.revision());
+    return isConditionMet
+        ? state.written(value, answer.revision())
+        : state.seeing(answer.revision());
   }
 }

@@ -32,10 +32,10 @@ public final class RegisterSpecification implements Specification<RegisterSpecif
   }
 
   private static @Nullable Held conditional(
-      Held state, boolean holds, @Nullable String value, @Nullable Answer answer) {
-    if (answer != null && answer.succeeded() != holds) {
+      Held state, boolean isConditionMet, @Nullable String value, @Nullable Answer answer) {
+    if (answer != null && answer.succeeded() != isConditionMet) {
       return null;
     }
-    return holds ? new Held(value) : state;
+    return isConditionMet ? new Held(value) : state;
   }
 }

@@ -91,12 +91,12 @@ public final class CacheOptions {
 
   /** Returns the directory of the local cluster, or empty if an endpoint was specified. */
   public Optional<Path> localDirectory() {
-    return named().isPresent()
+    return explicitEndpoints().isPresent()
         ? Optional.empty()
         : Optional.of(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
   }
 
-  private Optional<String> named() {
+  private Optional<String> explicitEndpoints() {
     return endpoint != null || directory != null
         ? Optional.ofNullable(endpoint)
         : Optional.ofNullable(System.getenv(ENDPOINT)).filter(text -> !text.isBlank());
@@ -108,9 +108,9 @@ public final class CacheOptions {
   }
 
   private Endpoints endpoints() {
-    Optional<String> named = named();
-    if (named.isPresent()) {
-      return Endpoints.parse(Service.CACHE, named.get());
+    Optional<String> explicitEndpoints = explicitEndpoints();
+    if (explicitEndpoints.isPresent()) {
+      return Endpoints.parse(Service.CACHE, explicitEndpoints.get());
     }
     List<String> local = LocalCluster.cacheEndpoints(localDirectory().orElseThrow());
     if (local.isEmpty() && directory != null) {
@@ -125,14 +125,16 @@ public final class CacheOptions {
 
   /** Connects, runs {@code work}, and converts any failure to a {@link CliError}. */
   public <T extends @Nullable Object> T execute(Function<Connection, T> work) {
-    Endpoints named = endpoints();
+    Endpoints explicitEndpoints = endpoints();
     List<String> all =
-        Stream.concat(named.addresses().stream(), fallbacks.stream()).distinct().toList();
+        Stream.concat(explicitEndpoints.addresses().stream(), fallbacks.stream())
+            .distinct()
+            .toList();
     for (int i = 0; ; i++) {
       String address = all.get(i);
       Connection connection;
       try {
-        connection = translateErrors(address, () -> connect(address, named));
+        connection = translateErrors(address, () -> connect(address, explicitEndpoints));
       } catch (CliError e) {
         if (e.exit() != ExitCode.UNREACHABLE || i == all.size() - 1) {
           throw e;
@@ -145,7 +147,7 @@ public final class CacheOptions {
             try (connection) {
               return work.apply(connection);
             } catch (JedisConnectionException e) {
-              throw lost(address, e);
+              throw connectionLost(address, e);
             }
           });
     }
@@ -167,23 +169,26 @@ public final class CacheOptions {
     }
   }
 
-  private Connection connect(String address, Endpoints named) {
+  private Connection connect(String address, Endpoints explicitEndpoints) {
 
     DefaultJedisClientConfig.Builder config =
         DefaultJedisClientConfig.builder()
             .resp2()
             .timeoutMillis((int) timeout.toMillis())
-            .database(database == null ? named.database().orElse(0) : database)
+            .database(database == null ? explicitEndpoints.database().orElse(0) : database)
             .clientName("trimaran-cli")
-            .ssl(tls || named.isEncrypted() || authority != null);
+            .ssl(tls || explicitEndpoints.isEncrypted() || authority != null);
     if (authority != null) {
       config.sslSocketFactory(Authorities.context(authority).getSocketFactory());
     }
-    String password = named.password().isEmpty() ? System.getenv(PASSWORD) : named.password();
+    String password =
+        explicitEndpoints.password().isEmpty()
+            ? System.getenv(PASSWORD)
+            : explicitEndpoints.password();
     if (password != null && !password.isEmpty()) {
       config.password(password);
     }
-    String name = user == null ? named.user() : user;
+    String name = user == null ? explicitEndpoints.user() : user;
     if (!name.isEmpty()) {
       if (password == null || password.isEmpty()) {
         throw new CliError(
@@ -220,7 +225,7 @@ public final class CacheOptions {
    * Returns the error for a connection that was lost after the request was sent. In that case, the
    * cache may have executed the request.
    */
-  private static CliError lost(String address, JedisConnectionException failure) {
+  private static CliError connectionLost(String address, JedisConnectionException failure) {
     return new CliError(
         ExitCode.INDEFINITE,
         "INDEFINITE",

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param hits the number of lookups since startup that found their key
  * @param misses the number of lookups since startup that did not find their key
  * @param expiryLagMs the 99th percentile of the delay between a key's expiry time and its removal
- * @param isLogged whether the append-only log is enabled
+ * @param isAppendOnly whether the append-only log is enabled
  * @param inRing the node's cluster state, or empty for a standalone cache
  */
 public record CacheStatus(
@@ -30,7 +30,7 @@ public record CacheStatus(
     long hits,
     long misses,
     long expiryLagMs,
-    boolean isLogged,
+    boolean isAppendOnly,
     Optional<InRing> inRing) {
 
   /**
@@ -46,7 +46,7 @@ public record CacheStatus(
       String name,
       long heldKeys,
       long primaryOf,
-      long holds,
+      long storedVnodes,
       long tableVersion,
       RingHealth health) {}
 
@@ -122,12 +122,12 @@ public record CacheStatus(
     data.put("hits", hits);
     data.put("misses", misses);
     data.put("expiry_lag_p99_ms", expiryLagMs);
-    data.put("append_only", isLogged);
+    data.put("append_only", isAppendOnly);
     inRing.ifPresent(node -> {
       data.put("name", node.name());
       data.put("held_keys", node.heldKeys());
       data.put("primary_of", node.primaryOf());
-      data.put("in_sets_of", node.holds());
+      data.put("in_sets_of", node.storedVnodes());
     });
     return data;
   }

@@ -38,16 +38,16 @@ abstract sealed class CacheSubcommand implements Runnable {
     return connection.execute(open -> RedisReply.of(open, command, arguments));
   }
 
-  Output answers() {
+  Output printer() {
     return output.on(console);
   }
 
   /** Prints the value as plain text, or as an object with one field in JSON and YAML. */
   void printResult(String field, Object value) {
-    answers().result(Map.of(field, value), out -> RedisReply.print(out, value));
+    printer().result(Map.of(field, value), out -> RedisReply.print(out, value));
   }
 
-  static CliError absent(String key) {
+  static CliError keyNotFound(String key) {
     return new CliError(ExitCode.NOT_FOUND, "NOT_FOUND", "there is no key " + key, "");
   }
 
@@ -74,10 +74,10 @@ abstract sealed class CacheSubcommand implements Runnable {
             return open.getBinaryBulkReply();
           });
       if (value == null) {
-        throw absent(key);
+        throw keyNotFound(key);
       }
       String text = new String(value, UTF_8);
-      answers()
+      printer()
           .result(
               Arrays.equals(text.getBytes(UTF_8), value)
                   ? Map.of("value", text)
@@ -132,15 +132,15 @@ abstract sealed class CacheSubcommand implements Runnable {
       if (ifPresent) {
         arguments.add("XX");
       }
-      Object done = send("SET", arguments);
-      if (done == null) {
+      Object reply = send("SET", arguments);
+      if (reply == null) {
         throw new CliError(
             ExitCode.NOT_FOUND,
             "CONDITION",
             "the key " + key + (ifAbsent ? " already exists" : " does not exist"),
             "");
       }
-      printResult("set", done);
+      printResult("set", reply);
     }
   }
 
@@ -187,7 +187,7 @@ abstract sealed class CacheSubcommand implements Runnable {
     public void run() {
       long millis = Long.parseLong(String.valueOf(send("PTTL", List.of(key))));
       if (millis == -2) {
-        throw absent(key);
+        throw keyNotFound(key);
       }
       printResult("ttl_seconds", millis < 0 ? "none" : millis / 1000.0);
     }
@@ -217,14 +217,14 @@ abstract sealed class CacheSubcommand implements Runnable {
 
     @Override
     public void run() {
-      Object done = send("PEXPIRE", List.of(key, Long.toString(ttl.toMillis())));
-      if (!Long.valueOf(1).equals(done)) {
-        throw absent(key);
+      Object reply = send("PEXPIRE", List.of(key, Long.toString(ttl.toMillis())));
+      if (!Long.valueOf(1).equals(reply)) {
+        throw keyNotFound(key);
       }
       if (ttl.toMillis() > 0) {
         printResult("expires_in_seconds", ttl.toMillis() / 1000.0);
       } else {
-        answers().result(Map.of("expires_in_seconds", 0.0, "deleted", true), "deleted " + key);
+        printer().result(Map.of("expires_in_seconds", 0.0, "deleted", true), "deleted " + key);
       }
     }
   }
@@ -260,7 +260,7 @@ abstract sealed class CacheSubcommand implements Runnable {
             "trimaran cache info everything prints all sections");
       }
       Map<String, String> fields = InfoFields.of(text);
-      answers().result(fields, out -> text.lines().forEach(out::println));
+      printer().result(fields, out -> text.lines().forEach(out::println));
     }
   }
 
@@ -291,7 +291,7 @@ abstract sealed class CacheSubcommand implements Runnable {
       Object reply = send(command, arguments);
       Map<String, @Nullable Object> data = new LinkedHashMap<>();
       data.put("reply", reply);
-      answers().result(data, out -> RedisReply.print(out, reply));
+      printer().result(data, out -> RedisReply.print(out, reply));
     }
   }
 }

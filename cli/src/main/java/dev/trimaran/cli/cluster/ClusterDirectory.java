@@ -80,11 +80,11 @@ final class ClusterDirectory {
 
   /** Returns the {@code --dir} option for this directory, quoted for a shell. */
   String option() {
-    return "--dir " + shellWord(path.toString());
+    return "--dir " + shellQuote(path.toString());
   }
 
   /** Quotes the text for a shell if necessary. */
-  static String shellWord(String text) {
+  static String shellQuote(String text) {
     boolean plain = text.matches("[\\p{L}\\p{N}/._+,:@%-]+");
     return plain ? text : "'" + text.replace("'", "'\\''") + "'";
   }
@@ -102,7 +102,7 @@ final class ClusterDirectory {
   }
 
   /** Returns the lines of a node's log. Invalid UTF-8 is replaced rather than rejected. */
-  List<String> logged(Member member) throws IOException {
+  List<String> logLines(Member member) throws IOException {
     return Files.exists(log(member))
         ? new String(Files.readAllBytes(log(member)), UTF_8).lines().toList()
         : List.of();
@@ -129,8 +129,8 @@ final class ClusterDirectory {
     return Files.exists(file) ? Optional.of(Files.readAllLines(file)) : Optional.empty();
   }
 
-  void allowChaos(boolean is, List<String> serverFlags) throws IOException {
-    if (is) {
+  void allowChaos(boolean isAllowed, List<String> serverFlags) throws IOException {
+    if (isAllowed) {
       Files.write(path.resolve("chaos"), serverFlags);
     } else {
       Files.deleteIfExists(path.resolve("chaos"));
@@ -170,7 +170,7 @@ final class ClusterDirectory {
                 + ", which is not the number of an added node");
       }
     }
-    added.removeIf(number -> isGone(layout.member(number)));
+    added.removeIf(number -> hasLeft(layout.member(number)));
     return new Layout.Ring(number(properties, VNODES), number(properties, CLUSTER_PORT), added);
   }
 
@@ -179,7 +179,7 @@ final class ClusterDirectory {
    * down} stopped the node while its data was still moving, because such a node may hold the only
    * replica of some keys.
    */
-  private boolean isGone(Member member) {
+  private boolean hasLeft(Member member) {
     return isLeaving(member) && process(member).state() == NodeProcess.State.DEAD;
   }
 
@@ -205,14 +205,15 @@ final class ClusterDirectory {
     if (!Files.exists(secretFile())) {
       byte[] secret = new byte[SECRET_BYTES];
       new SecureRandom().nextBytes(secret);
-      Path draft =
+      Path temporary =
           Files.createTempFile(
               path,
               "cache-secret",
               ".new",
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      Files.writeString(draft, HexFormat.of().formatHex(secret) + "\n", StandardOpenOption.SYNC);
-      Files.move(draft, secretFile(), StandardCopyOption.ATOMIC_MOVE);
+      Files.writeString(
+          temporary, HexFormat.of().formatHex(secret) + "\n", StandardOpenOption.SYNC);
+      Files.move(temporary, secretFile(), StandardCopyOption.ATOMIC_MOVE);
     }
     return secretFile();
   }
@@ -375,7 +376,7 @@ final class ClusterDirectory {
   }
 
   /** Returns the layout, or throws an error that explains how to create a cluster. */
-  Layout existing() {
+  Layout requireLayout() {
     return layout()
         .orElseThrow(() ->
             new CliError(
@@ -405,17 +406,20 @@ final class ClusterDirectory {
       properties.setProperty(EVENTS_AUTHORITY, authority.toAbsolutePath().normalize().toString());
     }
     Files.createDirectories(path);
-    Path draft = path.resolve("cluster.properties.new");
-    try (Writer writer = Files.newBufferedWriter(draft)) {
+    Path temporary = path.resolve("cluster.properties.new");
+    try (Writer writer = Files.newBufferedWriter(temporary)) {
       properties.store(writer, "A local Trimaran cluster");
     }
     Files.move(
-        draft, layoutFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        temporary,
+        layoutFile(),
+        StandardCopyOption.ATOMIC_MOVE,
+        StandardCopyOption.REPLACE_EXISTING);
   }
 
   /** Returns the member with the given name, or throws an error that lists the valid names. */
   Member member(String name) {
-    Layout layout = existing();
+    Layout layout = requireLayout();
     return layout.members().stream()
         .filter(member -> member.name().equals(name))
         .findFirst()

@@ -65,8 +65,8 @@ final class ClusterRestore {
   }
 
   private CliError failure(Member failed, Map<Member, Process> processes) throws IOException {
-    List<String> lines = cluster.logged(failed);
-    String why = lines.isEmpty() ? "the process exited without any output" : lines.getLast();
+    List<String> lines = cluster.logLines(failed);
+    String reason = lines.isEmpty() ? "the process exited without any output" : lines.getLast();
     List<String> restored = new ArrayList<>();
     List<String> stopped = new ArrayList<>();
     for (Member member : processes.keySet()) {
@@ -82,7 +82,7 @@ final class ClusterRestore {
         "%s was not restored: %s (restored: %s; stopped: %s)"
             .formatted(
                 failed.name(),
-                why.replaceFirst("^trimaran: ", ""),
+                reason.replaceFirst("^trimaran: ", ""),
                 names(restored),
                 names(stopped)),
         "all nodes must be restored: fix the cause, then restore again into " + cluster.path());

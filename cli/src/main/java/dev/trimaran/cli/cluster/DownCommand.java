@@ -57,7 +57,7 @@ public final class DownCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     ClusterDirectory cluster = directory.open();
     Map<Member, ProcessHandle> running = new LinkedHashMap<>();
-    List<Member> members = cluster.existing().members();
+    List<Member> members = cluster.requireLayout().members();
     try (FileChannel _ = cluster.lockFaults()) {
       for (Member member : members) {
         ProcessFaults.end(cluster, member);
@@ -109,12 +109,13 @@ public final class DownCommand implements Callable<Integer> {
       ClusterDirectory cluster, Map<Member, ProcessHandle> running, Duration limit)
       throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
-    Map<Member, ProcessHandle> left = new LinkedHashMap<>(running);
+    Map<Member, ProcessHandle> remaining = new LinkedHashMap<>(running);
     while (true) {
-      left.entrySet()
+      remaining
+          .entrySet()
           .removeIf(entry -> !cluster.process(entry.getKey()).isRunning(entry.getValue()));
-      if (left.isEmpty() || System.nanoTime() >= deadline) {
-        return left;
+      if (remaining.isEmpty() || System.nanoTime() >= deadline) {
+        return remaining;
       }
       Thread.sleep(POLL_MILLIS);
     }

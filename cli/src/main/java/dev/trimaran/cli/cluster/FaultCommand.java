@@ -99,7 +99,7 @@ public final class FaultCommand implements Callable<Integer> {
       description =
           "Apply a network fault (cut, oneway, slow or lossy) only to the link between the target"
               + " node and this node (default: the links to all other nodes).")
-  String to = "";
+  String peerName = "";
 
   @Option(
       names = "--delay",
@@ -123,19 +123,19 @@ public final class FaultCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    within("--for", seconds, 3_600);
-    within("--delay", delayMs, 10_000);
-    within("--loss", lossPercent, 100);
+    requireInRange("--for", seconds, 3_600);
+    requireInRange("--delay", delayMs, 10_000);
+    requireInRange("--loss", lossPercent, 100);
     if (node.isEmpty() && fault != Fault.heal) {
       throw usage("the fault " + fault + " requires a node", "trimaran fault " + fault + " leader");
     }
     boolean hasDuration = !Set.of(Fault.resume, Fault.restart, Fault.heal).contains(fault);
-    onlyIf(hasDuration, "--for");
-    onlyIf(isNetworkFault() || fault == Fault.heal, "--to");
-    onlyIf(fault == Fault.slow, "--delay");
-    onlyIf(fault == Fault.lossy, "--loss");
+    allowOptionOnlyIf(hasDuration, "--for");
+    allowOptionOnlyIf(isNetworkFault() || fault == Fault.heal, "--to");
+    allowOptionOnlyIf(fault == Fault.slow, "--delay");
+    allowOptionOnlyIf(fault == Fault.lossy, "--loss");
     ClusterDirectory cluster = directory.open();
-    cluster.existing();
+    cluster.requireLayout();
     List<String> names;
     try (FileChannel _ = cluster.lockFaults()) {
       names = inject(cluster);
@@ -161,7 +161,7 @@ public final class FaultCommand implements Callable<Integer> {
     return Set.of(Fault.cut, Fault.oneway, Fault.slow, Fault.lossy).contains(fault);
   }
 
-  private void onlyIf(boolean applies, String option) {
+  private void allowOptionOnlyIf(boolean applies, String option) {
     if (!applies && spec.commandLine().getParseResult().hasMatchedOption(option)) {
       throw usage(option + " does not apply to " + fault, "remove the option");
     }
@@ -169,11 +169,12 @@ public final class FaultCommand implements Callable<Integer> {
 
   /** Returns the names of the nodes on which the fault has had an effect. */
   private List<String> inject(ClusterDirectory cluster) throws IOException, InterruptedException {
-    List<Member> all = cluster.existing().members();
+    List<Member> all = cluster.requireLayout().members();
     ProcessFaults processes = new ProcessFaults(cluster);
     List<String> names = new ArrayList<>();
     for (Member victim : node.isEmpty() ? all : List.of(victim(cluster))) {
-      List<Member> others = new ArrayList<>(to.isEmpty() ? all : List.of(cluster.member(to)));
+      List<Member> others =
+          new ArrayList<>(peerName.isEmpty() ? all : List.of(cluster.member(peerName)));
       others.remove(victim);
       if (others.isEmpty() && isNetworkFault()) {
         throw usage(
@@ -242,7 +243,7 @@ public final class FaultCommand implements Callable<Integer> {
                     "specify a node by name, or end all faults with: trimaran fault heal")));
   }
 
-  private static void within(String option, long value, int max) {
+  private static void requireInRange(String option, long value, int max) {
     if (value < 1 || value > max) {
       throw usage(
           option + " is " + value + ", but must be from 1 to " + max, "trimaran fault --help");

@@ -29,7 +29,7 @@ public record FreePorts(List<String> options, List<Integer> taken) {
   }
 
   static FreePorts choose(int nodes, int portBase, IntPredicate isFree) {
-    Layout usual =
+    Layout preferred =
         new Layout(
             nodes, "127.0.0.1", portBase, Layout.cachePort(portBase), Layout.eventsPort(portBase));
     var search = new Search(nodes, isFree, new HashSet<>(), new ArrayList<>());
@@ -37,8 +37,8 @@ public record FreePorts(List<String> options, List<Integer> taken) {
     List<String> options =
         List.of(
             "--port-base=" + base,
-            "--cache-port=" + search.first(usual.cachePort(), List::of),
-            "--events-port=" + search.first(usual.eventsPort(), List::of),
+            "--cache-port=" + search.first(preferred.cachePort(), List::of),
+            "--events-port=" + search.first(preferred.eventsPort(), List::of),
             "--cache-cluster-port="
                 + search.first(Layout.clusterPort(portBase), port -> List.of(port, port + 1)));
     return new FreePorts(options, List.copyOf(search.taken()));
@@ -47,21 +47,21 @@ public record FreePorts(List<String> options, List<Integer> taken) {
   private record Search(int nodes, IntPredicate isFree, Set<Integer> chosen, List<Integer> taken) {
 
     /**
-     * Returns the first base port, starting at {@code usual}, for which the ports of all nodes are
-     * free.
+     * Returns the first base port, starting at {@code preferred}, for which the ports of all nodes
+     * are free.
      */
-    int first(int usual, IntFunction<List<Integer>> portsOfFirstNode) {
-      for (int candidate = usual; candidate <= Layout.LAST_PORT; candidate += STEP) {
+    int first(int preferred, IntFunction<List<Integer>> portsOfFirstNode) {
+      for (int candidate = preferred; candidate <= Layout.LAST_PORT; candidate += STEP) {
         List<Integer> ports =
             portsOfFirstNode.apply(candidate).stream()
                 .flatMap(
                     port -> IntStream.range(0, nodes).mapToObj(node -> port + node * Layout.STRIDE))
                 .toList();
-        List<Integer> busy = ports.stream().filter(port -> !isFree.test(port)).toList();
-        if (candidate == usual) {
-          taken.addAll(busy);
+        List<Integer> inUse = ports.stream().filter(port -> !isFree.test(port)).toList();
+        if (candidate == preferred) {
+          taken.addAll(inUse);
         }
-        if (busy.isEmpty() && Collections.disjoint(ports, chosen)) {
+        if (inUse.isEmpty() && Collections.disjoint(ports, chosen)) {
           chosen.addAll(ports);
           return candidate;
         }
@@ -69,7 +69,7 @@ public record FreePorts(List<String> options, List<Integer> taken) {
       throw new CliError(
           ExitCode.FAILED,
           "PORT_TAKEN",
-          "no free ports were found from " + usual + " upwards",
+          "no free ports were found from " + preferred + " upwards",
           "choose a lower --port-base");
     }
   }

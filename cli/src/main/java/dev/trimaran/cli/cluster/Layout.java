@@ -86,16 +86,16 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     this(nodes, host, portBase, cachePort, eventsPort, Ring.NONE);
   }
 
-  private static void requirePorts(String flag, int first, int further) {
-    if (first < 1 || first > LAST_PORT - further) {
+  private static void requirePorts(String flag, int first, int span) {
+    if (first < 1 || first > LAST_PORT - span) {
       throw usage(
           flag
               + " "
               + first
               + " needs ports up to "
-              + ((long) first + further)
+              + ((long) first + span)
               + ", but ports must be from 1 to 65535",
-          "choose a " + flag + " between 1 and " + (LAST_PORT - further));
+          "choose a " + flag + " between 1 and " + (LAST_PORT - span));
     }
   }
 
@@ -207,31 +207,31 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     }
 
     String client() {
-      return at(clientPort);
+      return address(clientPort);
     }
 
     /** Returns the address for Redis clients. */
     String cache() {
-      return at(cachePort);
+      return address(cachePort);
     }
 
     /** Returns the address for Redis Cluster clients. */
     String cluster() {
-      return at(clusterPort);
+      return address(clusterPort);
     }
 
     /** Returns the address to which other cache nodes connect. */
     String bus() {
-      return at(busPort);
+      return address(busPort);
     }
 
     /** Returns the address for event store clients. */
     String events() {
-      return at(eventsPort);
+      return address(eventsPort);
     }
 
     String peer() {
-      return at(peerPort);
+      return address(peerPort);
     }
 
     /** Returns the node's addresses, keyed by their JSON field names. */
@@ -247,7 +247,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
       return all;
     }
 
-    private String at(int port) {
+    private String address(int port) {
       return port == 0 ? "" : (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
   }

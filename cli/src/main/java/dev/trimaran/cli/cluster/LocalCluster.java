@@ -63,14 +63,14 @@ public final class LocalCluster {
 
   /** Returns the URL of node 1's dashboard. */
   public static String dashboard(Path directory) {
-    Layout layout = new ClusterDirectory(directory).existing();
+    Layout layout = new ClusterDirectory(directory).requireLayout();
     return "http://" + layout.dashboard(layout.member(1));
   }
 
   /** Returns a supplier of the names of the nodes that are running at the time of each call. */
   public static Supplier<Set<String>> running(Path directory) {
     ClusterDirectory cluster = new ClusterDirectory(directory);
-    List<Member> members = cluster.existing().members();
+    List<Member> members = cluster.requireLayout().members();
     return () ->
         members.stream()
             .filter(member -> cluster.process(member).state() == NodeProcess.State.RUNNING)
@@ -87,13 +87,14 @@ public final class LocalCluster {
   }
 
   static Optional<String> leader(Path directory, Duration timeout) {
-    List<Member> founders = new ClusterDirectory(directory).existing().initialMembers();
-    KvClientConfig all = KvClientConfig.of(founders.stream().map(Member::client).toList());
+    List<Member> initialMembers = new ClusterDirectory(directory).requireLayout().initialMembers();
+    KvClientConfig all = KvClientConfig.of(initialMembers.stream().map(Member::client).toList());
     Map<String, EndpointStatus> statuses = EndpointStatus.ofEach(all.withTimeout(timeout));
     TreeMap<Long, String> leaders = new TreeMap<>();
-    for (Member member : founders) {
-      if (statuses.get(member.client()) instanceof EndpointStatus.Answer own && own.isLeader()) {
-        leaders.put(own.status().number("raftTerm"), member.name());
+    for (Member member : initialMembers) {
+      if (statuses.get(member.client()) instanceof EndpointStatus.Answer response
+          && response.isLeader()) {
+        leaders.put(response.status().number("raftTerm"), member.name());
       }
     }
     return Optional.ofNullable(leaders.lastEntry()).map(Map.Entry::getValue);
@@ -124,6 +125,6 @@ public final class LocalCluster {
   /** Like {@link #endpoints}, but throws an error if the directory contains no cluster. */
   public static List<String> existingEndpoints(Path directory) {
     return new ClusterDirectory(directory)
-        .existing().initialMembers().stream().map(Member::client).toList();
+        .requireLayout().initialMembers().stream().map(Member::client).toList();
   }
 }

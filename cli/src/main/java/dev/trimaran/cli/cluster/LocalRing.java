@@ -39,7 +39,7 @@ public final class LocalRing {
 
   /** Returns the first node name that is used neither in the directory nor in the ring. */
   public String freeName(Set<String> inRing) {
-    Layout layout = cluster.existing();
+    Layout layout = cluster.requireLayout();
     return addedNodeNumbers(layout)
         .mapToObj(layout::member)
         .filter(member -> !layout.members().contains(member) && !inRing.contains(member.name()))
@@ -58,7 +58,7 @@ public final class LocalRing {
    * directory.
    */
   private Optional<Member> added(String name) {
-    Layout layout = cluster.existing();
+    Layout layout = cluster.requireLayout();
     return addedNodeNumbers(layout)
         .mapToObj(layout::member)
         .filter(member -> member.name().equals(name) && Files.isDirectory(cluster.home(member)))
@@ -93,7 +93,7 @@ public final class LocalRing {
   public Runnable start(String name, List<String> serverFlags) throws IOException {
     Spawner.requireFlags(serverFlags, "put server flags after --");
     try (FileChannel _ = cluster.lock()) {
-      Layout before = cluster.existing();
+      Layout before = cluster.requireLayout();
       int number = Integer.parseInt(name.substring(1));
       Layout layout =
           before.withAdded(

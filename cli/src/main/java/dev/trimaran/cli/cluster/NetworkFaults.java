@@ -60,14 +60,14 @@ record NetworkFaults(ClusterDirectory cluster) {
     for (Member peer : receivers) {
       peers.addAll(List.of(peer.name(), peer.bus(), Spawner.LOOPBACK + peer.busPort()));
     }
-    Map<String, Object> order =
+    Map<String, Object> request =
         Map.of(
             "peers", String.join(",", peers.stream().filter(peer -> !peer.isEmpty()).toList()),
             "loss", link.lossPercent(),
             "delay", link.delayMs(),
             "seconds", link.seconds());
     try {
-      URI uri = URI.create("http://" + cluster.existing().dashboard(sender) + "/api/links");
+      URI uri = URI.create("http://" + cluster.requireLayout().dashboard(sender) + "/api/links");
       var call = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
       call.setConnectTimeout(TIMEOUT_MS);
       call.setReadTimeout(TIMEOUT_MS);
@@ -75,7 +75,7 @@ record NetworkFaults(ClusterDirectory cluster) {
       String password = ":" + System.getenv().getOrDefault("TRIMARAN_DASHBOARD_PASSWORD", "");
       call.setRequestProperty(
           "Authorization", "Basic " + Base64.getEncoder().encodeToString(password.getBytes(UTF_8)));
-      call.getOutputStream().write(Json.write(order).getBytes(UTF_8));
+      call.getOutputStream().write(Json.write(request).getBytes(UTF_8));
       if (call.getResponseCode() != HttpURLConnection.HTTP_OK) {
         throw new CliError(
             ExitCode.DENIED,

@@ -103,9 +103,9 @@ final class NodeProcess {
         throw new UncheckedIOException(e);
       }
     }
-    Instant then = Instant.parse(recorded.get(1));
+    Instant recordedStart = Instant.parse(recorded.get(1));
     Optional<Instant> start = handle.info().startInstant();
     return start.isPresent()
-        && Duration.between(then, start.get()).abs().compareTo(START_TOLERANCE) <= 0;
+        && Duration.between(recordedStart, start.get()).abs().compareTo(START_TOLERANCE) <= 0;
   }
 }

@@ -53,7 +53,7 @@ final class ProcessFaults {
       Thread.sleep(POLL_MILLIS);
     }
     end(cluster, member);
-    new Spawner(cluster, cluster.existing(), serverFlags).start(member);
+    new Spawner(cluster, cluster.requireLayout(), serverFlags).start(member);
   }
 
   /** Ends a kill or pause fault. A node that crashed without an injected fault is not restarted. */
@@ -95,11 +95,11 @@ final class ProcessFaults {
 
   private void resumeAfter(Member member, long seconds) throws IOException {
     stopTimer(cluster.timer(member));
-    List<String> words = new ArrayList<>(Spawner.ownSession());
+    List<String> words = new ArrayList<>(Spawner.newSessionPrefix());
     words.addAll(List.of("sh", "-c", "sleep \"$0\" && exec \"$@\"", Long.toString(seconds)));
     words.addAll(List.of(Spawner.launcher(), "fault", "resume", member.name()));
     words.addAll(List.of("--dir", cluster.path().toAbsolutePath().toString()));
-    cluster.timer(member).record(Spawner.detached(words, cluster.log(member)).toHandle());
+    cluster.timer(member).record(Spawner.startDetached(words, cluster.log(member)).toHandle());
   }
 
   private ProcessHandle running(Member member) {

@@ -42,7 +42,7 @@ public final class PsCommand implements Runnable {
     List<Map<String, Object>> nodes = new ArrayList<>();
     Table table =
         new Table("NAME", "STATE", "PID", "UPTIME", "CLIENT", "PEER", "CACHE", "EVENTS", "LOG");
-    for (Member member : cluster.existing().members()) {
+    for (Member member : cluster.requireLayout().members()) {
       NodeProcess process = cluster.process(member);
       String state = process.state().name().toLowerCase(Locale.ROOT);
       Optional<ProcessHandle> handle = process.running();

@@ -34,9 +34,9 @@ final class Readiness {
 
   private static final byte[] PROBE_KEY = "health".getBytes(UTF_8);
   private static final String READY = "/health/ready";
-  private static final String ENCRYPTED =
+  private static final String TLS_HINT =
       "; if it uses TLS, specify the certificate to trust with --tls-ca";
-  private static final Duration ATTEMPT = Duration.ofSeconds(1);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
   private static final long PAUSE_MILLIS = 20;
 
   /** The leader, as reported by the leader itself. */
@@ -73,14 +73,18 @@ final class Readiness {
     }
     for (Member member : layout.members()) {
       if (member.eventsPort() != 0) {
-        await(member, new EventHttpClient(member.events(), events, "", ATTEMPT), READY, deadline);
+        await(
+            member,
+            new EventHttpClient(member.events(), events, "", ATTEMPT_TIMEOUT),
+            READY,
+            deadline);
       }
     }
     for (Member member : layout.members()) {
       if (layout.hasRing() && !cluster.isLeaving(member)) {
         // Health probes need neither the cache's password nor its certificates.
-        var pages = new EventHttpClient(member.client(), new Transport.Clear(), "", ATTEMPT);
-        await(member, pages, member.isAdded() ? "/readyz" : "/readyz/cache", deadline);
+        var http = new EventHttpClient(member.client(), new Transport.Clear(), "", ATTEMPT_TIMEOUT);
+        await(member, http, member.isAdded() ? "/readyz" : "/readyz/cache", deadline);
       }
     }
     return awaitLeader(probes, deadline);
@@ -93,7 +97,8 @@ final class Readiness {
       List<String> endpoint = List.of(member.client());
       return new Probe(
           member,
-          new EtcdClient(KvClientConfig.of(endpoint).withTimeout(ATTEMPT).withoutWaiting()));
+          new EtcdClient(
+              KvClientConfig.of(endpoint).withTimeout(ATTEMPT_TIMEOUT).withoutWaiting()));
     }
   }
 
@@ -109,26 +114,26 @@ final class Readiness {
   }
 
   /** Requests the path until the request succeeds, and then closes the client. */
-  private void await(Member member, EventHttpClient pages, String path, long deadline)
+  private void await(Member member, EventHttpClient http, String path, long deadline)
       throws InterruptedException, IOException {
-    try (pages) {
+    try (http) {
       while (true) {
-        String why;
+        String reason;
         try {
-          HttpResponse<String> page = pages.get(path);
+          HttpResponse<String> page = http.get(path);
           if (page.statusCode() < 300) {
             return;
           }
-          why =
-              (pages.address(path) + " returned " + page.statusCode() + " " + page.body()).strip();
+          reason =
+              (http.address(path) + " returned " + page.statusCode() + " " + page.body()).strip();
         } catch (IOException e) {
-          why =
-              pages.address(path)
+          reason =
+              http.address(path)
                   + ": "
                   + Failures.reason(e)
-                  + (path.equals(READY) && isEncrypted(e) ? ENCRYPTED : "");
+                  + (path.equals(READY) && mayUseTls(e) ? TLS_HINT : "");
         }
-        pause(member, why, deadline);
+        pause(member, reason, deadline);
       }
     }
   }
@@ -137,7 +142,7 @@ final class Readiness {
    * Returns whether the failure suggests that the node uses TLS although we connected in plaintext.
    * This can happen because a configuration file or an environment variable can also enable TLS.
    */
-  private boolean isEncrypted(IOException failure) {
+  private boolean mayUseTls(IOException failure) {
     return events instanceof Transport.Clear && TransportErrors.isHangUp(failure);
   }
 
@@ -159,7 +164,7 @@ final class Readiness {
     }
   }
 
-  private void pause(Member member, String why, long deadline)
+  private void pause(Member member, String reason, long deadline)
       throws InterruptedException, IOException {
     for (Map.Entry<Member, Process> entry : started.entrySet()) {
       if (!entry.getValue().isAlive() && !cluster.isLeaving(entry.getKey())) {
@@ -170,7 +175,7 @@ final class Readiness {
       throw new CliError(
           ExitCode.FAILED,
           "NOT_SERVING",
-          member.name() + " is not ready yet: " + why,
+          member.name() + " is not ready yet: " + reason,
           "the nodes are still running; check trimaran ps and trimaran logs "
               + member.name()
               + ", or increase --timeout");
@@ -194,7 +199,7 @@ final class Readiness {
   }
 
   private static String logTail(ClusterDirectory cluster, Member member) throws IOException {
-    List<String> lines = cluster.logged(member);
+    List<String> lines = cluster.logLines(member);
     return String.join("\n", lines.subList(Math.max(0, lines.size() - 8), lines.size()))
         .indent(4)
         .stripTrailing();

@@ -75,10 +75,10 @@ public final class RestoreCommand implements Callable<Integer> {
     cluster.beginRestore(source);
     PortCheck.requireFree(layout, layout.members());
     cluster.clearUnfinishedRestore();
-    Output answers = output.on(console);
+    Output printer = output.on(console);
     Spawner spawner = new Spawner(cluster, layout, List.of("--restore-events", source.toString()));
-    answers.progress("restoring " + nodes + (nodes == 1 ? " node" : " nodes") + " ...");
-    ClusterRestore restore = new ClusterRestore(cluster, spawner::task);
+    printer.progress("restoring " + nodes + (nodes == 1 ? " node" : " nodes") + " ...");
+    ClusterRestore restore = new ClusterRestore(cluster, spawner::startTask);
     if (Files.isDirectory(source.resolve("events"))) {
       for (Layout.Member member : layout.members()) {
         restore.run(List.of(member)); // One at a time: each reader locks the embedded store.
@@ -89,7 +89,7 @@ public final class RestoreCommand implements Callable<Integer> {
     cluster.write(layout, new Transport.Clear());
     cluster.endRestore();
     String start = "trimaran up " + cluster.option();
-    answers.result(
+    printer.result(
         Map.of("directory", cluster.path().toString(), "nodes", nodes, "start", start),
         "restored " + nodes + (nodes == 1 ? " node" : " nodes") + "; start with: " + start);
     return ExitCode.OK.number();

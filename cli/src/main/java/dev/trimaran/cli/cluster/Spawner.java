@@ -38,7 +38,7 @@ final class Spawner {
   /** Starts the process of {@code member}, with the output redirected to the member's log file. */
   Process start(Member member) throws IOException {
     Files.createDirectories(cluster.home(member));
-    Process process = run(member, new ArrayList<>(ownSession()));
+    Process process = run(member, new ArrayList<>(newSessionPrefix()));
     cluster.process(member).record(process.toHandle());
     return process;
   }
@@ -46,7 +46,7 @@ final class Spawner {
   /**
    * Returns the command prefix that shields a process from Ctrl-C and from the terminal closing.
    */
-  static List<String> ownSession() {
+  static List<String> newSessionPrefix() {
     return isOnPath("setsid") ? List.of("setsid") : List.of();
   }
 
@@ -54,7 +54,7 @@ final class Spawner {
    * Starts a server process that performs a one-off task, such as a restore, and then exits. The
    * server flags select the task.
    */
-  Process task(Member member) throws IOException {
+  Process startTask(Member member) throws IOException {
     Files.createDirectories(cluster.home(member));
     return run(member, new ArrayList<>());
   }
@@ -65,11 +65,11 @@ final class Spawner {
     command.addAll(flags(member));
     command.addAll(dashboardFlags(member));
     command.addAll(serverFlags);
-    return detached(command, cluster.log(member));
+    return startDetached(command, cluster.log(member));
   }
 
   /** Starts a command with no input, and appends its output to a log file. */
-  static Process detached(List<String> command, Path log) throws IOException {
+  static Process startDetached(List<String> command, Path log) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("TRIMARAN_NO_BUILD", "1");
     builder.environment().remove("TRIMARAN_CACHE_CLUSTER_SECRET"); // Use the directory's secret.
@@ -83,14 +83,14 @@ final class Spawner {
     List<String> flags = new ArrayList<>();
     flags.addAll(List.of("--name", member.name()));
     flags.addAll(List.of("--data-dir", absolute(cluster.data(member))));
-    boolean isEverywhere = InetAddress.getByName(member.host()).isAnyLocalAddress();
+    boolean isWildcard = InetAddress.getByName(member.host()).isAnyLocalAddress();
     List<String> roles = new ArrayList<>();
     if (member.isAdded()) {
       flags.addAll(List.of("--listen-metrics", member.client()));
       flags.addAll(
           List.of(
               "--cache-seeds",
-              joinInitialMembers(seed -> isEverywhere ? LOOPBACK + seed.busPort() : seed.bus())));
+              joinInitialMembers(seed -> isWildcard ? LOOPBACK + seed.busPort() : seed.bus())));
     } else {
       roles.add("kv");
       flags.addAll(List.of("--listen-client", member.client()));
@@ -112,7 +112,7 @@ final class Spawner {
       flags.addAll(List.of("--cache-cluster-listen", member.cluster()));
       flags.addAll(List.of("--cache-bus-listen", member.bus()));
       flags.addAll(List.of("--cache-cluster-secret-file", absolute(cluster.secret())));
-      if (isEverywhere) {
+      if (isWildcard) {
         // The nodes listen on all addresses, so they advertise loopback, which always exists.
         flags.addAll(List.of("--cache-bus-advertise", LOOPBACK + member.busPort()));
       }
@@ -145,8 +145,8 @@ final class Spawner {
     return flags;
   }
 
-  private String joinInitialMembers(Function<Member, String> word) {
-    return layout.initialMembers().stream().map(word).collect(Collectors.joining(","));
+  private String joinInitialMembers(Function<Member, String> formatter) {
+    return layout.initialMembers().stream().map(formatter).collect(Collectors.joining(","));
   }
 
   private static String absolute(Path path) {

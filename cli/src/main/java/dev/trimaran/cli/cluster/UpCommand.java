@@ -144,30 +144,30 @@ public final class UpCommand implements Callable<Integer> {
           "a port is specified for a service that --no-cache or --no-events disables",
           "remove one of the two options");
     }
-    Output answers = output.on(console);
+    Output printer = output.on(console);
     ClusterDirectory cluster = directory.open();
     cluster.requireRestored();
     try (FileChannel _ = cluster.lock()) {
-      start(cluster, answers);
+      start(cluster, printer);
     }
     return ExitCode.OK.number();
   }
 
-  private void start(ClusterDirectory cluster, Output answers)
+  private void start(ClusterDirectory cluster, Output printer)
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
     Optional<Layout> existing = cluster.layout();
     Layout stored = layout(existing);
-    boolean isDown = stored.members().stream().noneMatch(member -> runs(cluster, member));
+    boolean isDown = stored.members().stream().noneMatch(member -> isRunning(cluster, member));
     Layout layout = ring.applyTo(stored, isDown);
-    List<Member> absent =
-        layout.members().stream().filter(member -> !runs(cluster, member)).toList();
-    PortCheck.requireFree(layout, absent);
+    List<Member> stopped =
+        layout.members().stream().filter(member -> !isRunning(cluster, member)).toList();
+    PortCheck.requireFree(layout, stopped);
     if (chaos) {
-      PortCheck.requireDashboards(layout, absent);
+      PortCheck.requireDashboards(layout, stopped);
     }
-    if (absent.isEmpty() && !serverFlags.isEmpty()) {
-      answers.note(
+    if (stopped.isEmpty() && !serverFlags.isEmpty()) {
+      printer.note(
           "trimaran: all nodes are already running, so the flags after -- were not applied;"
               + " run trimaran down first");
     }
@@ -188,11 +188,11 @@ public final class UpCommand implements Callable<Integer> {
       cluster.allowChaos(chaos, serverFlags);
     }
     Member first = layout.members().getFirst();
-    boolean hasDashboard = absent.contains(first) == PortCheck.isFree(layout.dashboardPort(first));
+    boolean hasDashboard = stopped.contains(first) == PortCheck.isFree(layout.dashboardPort(first));
     Spawner spawner = new Spawner(cluster, layout, serverFlags);
     Map<Member, Process> started = new LinkedHashMap<>();
-    for (Member member : absent) {
-      answers.progress("starting " + member.name() + " ...");
+    for (Member member : stopped) {
+      printer.progress("starting " + member.name() + " ...");
       started.put(member, spawner.start(member));
     }
 
@@ -207,10 +207,10 @@ public final class UpCommand implements Callable<Integer> {
     }
     double seconds = (System.nanoTime() - begin) / 1e9;
     List<String> names = started.keySet().stream().map(Member::name).toList();
-    new UpSummary(cluster, layout, names, leader, seconds, hasDashboard).answer(answers);
+    new UpSummary(cluster, layout, names, leader, seconds, hasDashboard).report(printer);
   }
 
-  private static boolean runs(ClusterDirectory cluster, Member member) {
+  private static boolean isRunning(ClusterDirectory cluster, Member member) {
     return cluster.process(member).state() == NodeProcess.State.RUNNING;
   }
 
@@ -236,13 +236,13 @@ public final class UpCommand implements Callable<Integer> {
    * Returns the transport (plaintext or TLS) of the event store. It is taken from the flags of this
    * command or, if they do not specify it, from the nodes that are already running.
    */
-  private Transport events(ClusterDirectory cluster, boolean all) {
+  private Transport events(ClusterDirectory cluster, boolean isDown) {
     if (authority != null) {
       return new Transport.Private(authority);
     }
     return Spawner.value(serverFlags, "--events-tls-cert")
         .<Transport>map(certificate -> new Transport.Private(Path.of(certificate)))
-        .orElseGet(() -> all ? new Transport.Clear() : cluster.eventsTransport());
+        .orElseGet(() -> isDown ? new Transport.Clear() : cluster.eventsTransport());
   }
 
   /**

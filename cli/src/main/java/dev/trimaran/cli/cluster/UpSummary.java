@@ -26,7 +26,7 @@ record UpSummary(
     double seconds,
     boolean hasDashboard) {
 
-  void answer(Output output) {
+  void report(Output output) {
     output.result(data(), this::print);
   }
 
@@ -100,7 +100,7 @@ record UpSummary(
       out.printf("  KurrentDB esdb://%s?tls=%s%n", events, tls);
     }
     String command =
-        ClusterDirectory.shellWord(System.getProperty("trimaran.command", "./trimaran"));
+        ClusterDirectory.shellQuote(System.getProperty("trimaran.command", "./trimaran"));
     out.printf("  Try:  %s kv put hello world%s   |   %s status%s%n", command, flag, command, flag);
     out.printf("        etcdctl --endpoints %s get hello%n", endpoints);
     if (first.cachePort() != 0) {

@@ -119,7 +119,7 @@ public final class ConnectionOptions {
         throw error(e);
       }
       throw LeaderCheck.reason(endpoints())
-          .map(why -> RequestErrors.leaderless(e, why))
+          .map(reason -> RequestErrors.leaderless(e, reason))
           .orElseGet(() -> error(e));
     }
   }

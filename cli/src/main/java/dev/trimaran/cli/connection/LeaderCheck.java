@@ -22,19 +22,19 @@ final class LeaderCheck {
   }
 
   static Optional<String> reason(Collection<EndpointStatus> statuses) {
-    List<EndpointStatus.Answer> answers =
+    List<EndpointStatus.Answer> responses =
         statuses.stream()
             .filter(EndpointStatus.Answer.class::isInstance)
             .map(EndpointStatus.Answer.class::cast)
             .toList();
-    if (answers.isEmpty() || answers.stream().anyMatch(answer -> answer.leader() != 0)) {
+    if (responses.isEmpty() || responses.stream().anyMatch(answer -> answer.leader() != 0)) {
       return Optional.empty();
     }
     return Optional.of(
         String.format(
             Locale.ROOT,
             "%d of %d nodes can be reached, and none of them knows a leader",
-            answers.size(),
+            responses.size(),
             statuses.size()));
   }
 }

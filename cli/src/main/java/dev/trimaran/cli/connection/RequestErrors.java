@@ -56,23 +56,23 @@ final class RequestErrors {
   }
 
   /** Returns the error for a request that timed out because no node knows a leader. */
-  static CliError leaderless(KvException failure, String why) {
-    return failure.definite() ? unavailable(why) : indefinite(why);
+  static CliError leaderless(KvException failure, String reason) {
+    return failure.definite() ? unavailable(reason) : indefinite(reason);
   }
 
-  private static CliError unavailable(String why) {
+  private static CliError unavailable(String reason) {
     return new CliError(
         ExitCode.FAILED,
         "UNAVAILABLE",
-        "the cluster is currently unavailable: " + why,
+        "the cluster is currently unavailable: " + reason,
         "nothing was changed; check trimaran status, then try again");
   }
 
-  private static CliError indefinite(String why) {
+  private static CliError indefinite(String reason) {
     return new CliError(
         ExitCode.INDEFINITE,
         "INDEFINITE",
-        "the outcome is unknown, so the write may or may not have happened: " + why,
+        "the outcome is unknown, so the write may or may not have happened: " + reason,
         "check whether the write was applied before you retry it");
   }
 

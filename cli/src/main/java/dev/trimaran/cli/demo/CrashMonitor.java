@@ -71,11 +71,11 @@ final class CrashMonitor {
       }
       Thread.sleep(POLL_MILLIS);
     }
-    String who =
+    String leaderText =
         next.get().equals(leader)
             ? leader + " still leads"
             : next.get() + " leads after " + (System.nanoTime() - aliveNanos) / 1_000_000 + " ms";
-    return dead + " killed, " + who + ", " + losses(System.nanoTime() + TIMEOUT.toNanos());
+    return dead + " killed, " + leaderText + ", " + losses(System.nanoTime() + TIMEOUT.toNanos());
   }
 
   private String losses(long deadline) throws InterruptedException {

@@ -106,13 +106,13 @@ public final class DemoCommand implements Callable<Integer> {
     cluster = Files.createTempDirectory("trimaran-demo-");
     CompletableFuture<Void> cleanedUp = new CompletableFuture<>();
     Thread main = Thread.currentThread();
-    Runnable atSignal =
+    Runnable onSignal =
         () -> {
           isStopping = true;
           main.interrupt();
           cleanedUp.join();
         };
-    Runtime.getRuntime().addShutdownHook(new Thread(atSignal));
+    Runtime.getRuntime().addShutdownHook(new Thread(onSignal));
     try {
       int exit = start();
       return exit == 0 ? run() : exit;
@@ -187,7 +187,7 @@ public final class DemoCommand implements Callable<Integer> {
       log = RemoteEventLog.connect(events);
       readModel = new DemoReadModel(log, cluster);
       List<RecordedLoad> loads = startLoads(log);
-      inBackground(new CrashMonitor(cluster, loads, this::printLine)::run);
+      startInBackground(new CrashMonitor(cluster, loads, this::printLine)::run);
       for (char key = ' '; key != 'q' && !isStopping; key = keyboard.next()) {
         handleKey(key);
         new Output(console, OutputFormat.table)
@@ -228,8 +228,8 @@ public final class DemoCommand implements Callable<Integer> {
             new RecordedLoad(new DemoKeys(new EtcdClient(keys)), STORE_PAUSE),
             new RecordedLoad(new DemoCache(LocalCluster.cacheEndpoints(cluster)), CACHE_PAUSE),
             new RecordedLoad(new DemoOrders(log), STORE_PAUSE));
-    loads.forEach(load -> inBackground(load::run));
-    inBackground(this::createGroup);
+    loads.forEach(load -> startInBackground(load::run));
+    startInBackground(this::createGroup);
     return loads;
   }
 
@@ -248,8 +248,8 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   /** Runs a task on a daemon thread, and ignores failures that occur during shutdown. */
-  private void inBackground(Runnable work) {
-    Runnable quietAtTheEnd =
+  private void startInBackground(Runnable work) {
+    Runnable task =
         () -> {
           try {
             work.run();
@@ -259,7 +259,7 @@ public final class DemoCommand implements Callable<Integer> {
             }
           }
         };
-    threads.add(Thread.ofPlatform().daemon().start(quietAtTheEnd));
+    threads.add(Thread.ofPlatform().daemon().start(task));
   }
 
   private void handleKey(char key) {

@@ -36,7 +36,7 @@ record DemoOrders(EventLog log) implements RecordedLoad.Target {
   private static final List<String> STEPS = List.of("OrderPlaced", "OrderPaid", "OrderShipped");
 
   /** The upper 64 bits of each event ID. The lower 64 bits are the number of the write. */
-  private static final long MARK = 0xde30_0000_0000_4000L;
+  private static final long ID_PREFIX = 0xde30_0000_0000_4000L;
 
   @Override
   public void write(int number) {
@@ -44,10 +44,10 @@ record DemoOrders(EventLog log) implements RecordedLoad.Target {
     String order = "order-" + number / STEPS.size();
     Map<String, Object> data = Map.of("order", order, "total", 5 + (number - step) * 7L % 95);
     Map<String, Object> metadata =
-        step == 0 ? Map.of() : Map.of("$causationId", new UUID(MARK, number - 1).toString());
+        step == 0 ? Map.of() : Map.of("$causationId", new UUID(ID_PREFIX, number - 1).toString());
     var event =
         new ProposedEvent(
-            new UUID(MARK, number),
+            new UUID(ID_PREFIX, number),
             STEPS.get(step),
             ContentType.JSON,
             Json.write(data).getBytes(UTF_8),
@@ -65,7 +65,7 @@ record DemoOrders(EventLog log) implements RecordedLoad.Target {
     Read all = Read.matching(EventQuery.ALL).upToDate();
     for (Page page = log.read(all); ; page = log.read(all.from(page.next()))) {
       page.events().stream()
-          .filter(event -> event.id().getMostSignificantBits() == MARK)
+          .filter(event -> event.id().getMostSignificantBits() == ID_PREFIX)
           .forEach(event -> found.set((int) event.id().getLeastSignificantBits()));
       if (page.end()) {
         return found;

@@ -43,13 +43,13 @@ final class RecordedLoad {
   void write(int number) {
     try {
       target.write(number);
-      note(number, true);
+      recordOutcome(number, true);
     } catch (RuntimeException _) {
-      note(number, false); // The outcome is unknown, so the write is not checked later.
+      recordOutcome(number, false); // The outcome is unknown, so the write is not checked later.
     }
   }
 
-  private synchronized void note(int number, boolean isAcknowledged) {
+  private synchronized void recordOutcome(int number, boolean isAcknowledged) {
     acknowledged.set(number, isAcknowledged);
     errors += isAcknowledged ? 0 : 1;
   }
@@ -64,11 +64,11 @@ final class RecordedLoad {
 
   /** Reads back all writes acknowledged so far and returns how many are missing. */
   int lost() {
-    BitSet promised;
+    BitSet missing;
     synchronized (this) {
-      promised = (BitSet) acknowledged.clone();
+      missing = (BitSet) acknowledged.clone();
     }
-    promised.andNot(target.read(promised.length()));
-    return promised.cardinality();
+    missing.andNot(target.read(missing.length()));
+    return missing.cardinality();
   }
 }

@@ -32,17 +32,17 @@ public sealed interface EndpointStatus {
 
   /** Requests the status of all endpoints concurrently. */
   static Map<String, EndpointStatus> ofEach(KvClientConfig config) {
-    Map<String, CompletableFuture<EndpointStatus>> asked = new LinkedHashMap<>();
+    Map<String, CompletableFuture<EndpointStatus>> pending = new LinkedHashMap<>();
     for (String endpoint : config.endpoints()) {
       KvClientConfig one =
           KvClientConfig.of(List.of(endpoint)).withTimeout(config.timeout()).withoutWaiting();
-      asked.put(
+      pending.put(
           endpoint,
           CompletableFuture.supplyAsync(
               () -> of(one), task -> Thread.ofPlatform().daemon().start(task)));
     }
     Map<String, EndpointStatus> statuses = new LinkedHashMap<>();
-    asked.forEach((endpoint, status) -> statuses.put(endpoint, status.join()));
+    pending.forEach((endpoint, status) -> statuses.put(endpoint, status.join()));
     return statuses;
   }
 

@@ -35,37 +35,38 @@ public final class EtcdClient {
     List<String> endpoints = config.endpoints();
     byte[] body = request.write();
     long deadline = System.nanoTime() + config.timeout().toNanos();
-    @Nullable KvException known = null;
+    @Nullable KvException failure = null;
     for (int i = 0; i < endpoints.size(); i++) {
       try {
         return GatewayRequest.send(endpoints.get(endpoint), call, body, timeout(call, deadline));
       } catch (NoGateway _) {
-        known = null;
+        failure = null;
         break;
       } catch (KvException e) {
         if (!e.mayRetry()) {
           throw e;
         }
         boolean isReached = e.kind() != KvException.Kind.UNREACHABLE;
-        known = isReached || known == null ? e : known;
+        failure = isReached || failure == null ? e : failure;
         endpoint = (endpoint + 1) % endpoints.size();
       }
     }
-    Duration left = Duration.ofNanos(deadline - System.nanoTime());
-    boolean isHopeless =
-        !left.isPositive() || known != null && known.kind() == KvException.Kind.UNREACHABLE;
-    if (known != null && isHopeless) {
-      throw known;
+    Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
+    boolean shouldGiveUp =
+        !remaining.isPositive()
+            || failure != null && failure.kind() == KvException.Kind.UNREACHABLE;
+    if (failure != null && shouldGiveUp) {
+      throw failure;
     }
-    Duration rest = left.isPositive() ? left : Duration.ofMillis(1);
+    Duration rest = remaining.isPositive() ? remaining : Duration.ofMillis(1);
     return GrpcFallback.call(config.withTimeout(rest), call, request);
   }
 
   /** Returns the timeout for the next attempt, in milliseconds. */
   private int timeout(EtcdCall call, long deadline) {
-    long left = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
+    long remaining = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
     boolean isOneOfMany = call.isSafe() && config.endpoints().size() > 1;
     long max = isOneOfMany ? config.attemptTimeout().toMillis() : Integer.MAX_VALUE;
-    return (int) Math.clamp(left, 1, max);
+    return (int) Math.clamp(remaining, 1, max);
   }
 }

@@ -96,7 +96,7 @@ public final class EtcdMessage {
     return text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
   }
 
-  public boolean is(String field) {
+  public boolean flag(String field) {
     return Boolean.TRUE.equals(fields.get(field));
   }
 

@@ -69,7 +69,7 @@ final class GatewayRequest {
 
   private EtcdMessage send(byte[] body) throws NoGateway {
     connect();
-    OutputStream out = begin();
+    OutputStream out = sendHeaders();
     try {
       out.write(body);
       out.close();
@@ -77,7 +77,7 @@ final class GatewayRequest {
       InputStream in = status == OK ? connection.getInputStream() : connection.getErrorStream();
       return result(status, in == null ? new byte[0] : in.readAllBytes());
     } catch (IOException e) {
-      throw lost(e);
+      throw connectionLost(e);
     }
   }
 
@@ -95,7 +95,7 @@ final class GatewayRequest {
   }
 
   /** Sends the headers. For a write, also waits for the server's 100 Continue response. */
-  private OutputStream begin() throws NoGateway {
+  private OutputStream sendHeaders() throws NoGateway {
     try {
       return connection.getOutputStream();
     } catch (SocketTimeoutException _) {
@@ -106,7 +106,7 @@ final class GatewayRequest {
   }
 
   /** Handles a connection that broke while or after the body was sent. */
-  private KvException lost(IOException e) throws NoGateway {
+  private KvException connectionLost(IOException e) throws NoGateway {
     if (e instanceof SocketTimeoutException) {
       return timedOut(call.isSafe());
     }
@@ -121,10 +121,10 @@ final class GatewayRequest {
     return KvException.of(Status.DEADLINE_EXCEEDED.withDescription(text), safe);
   }
 
-  private EtcdMessage result(int status, byte[] answer) throws NoGateway {
+  private EtcdMessage result(int status, byte[] response) throws NoGateway {
     EtcdMessage message;
     try {
-      message = EtcdMessage.read(answer);
+      message = EtcdMessage.read(response);
     } catch (IOException _) {
       if (call.isSafe() || status < SERVER_ERRORS && status != OK) {
         throw new NoGateway();

@@ -19,10 +19,10 @@ final class GetOptions {
     value("VALUE"),
     version("VERSION");
 
-    private final String word;
+    private final String protocolName;
 
-    SortBy(String word) {
-      this.word = word;
+    SortBy(String protocolName) {
+      this.protocolName = protocolName;
     }
   }
 
@@ -31,10 +31,10 @@ final class GetOptions {
     ascend("ASCEND"),
     descend("DESCEND");
 
-    private final String word;
+    private final String protocolName;
 
-    Order(String word) {
-      this.word = word;
+    Order(String protocolName) {
+      this.protocolName = protocolName;
     }
   }
 
@@ -90,10 +90,12 @@ final class GetOptions {
             .with("count_only", countOnly)
             .with("serializable", serializable);
     if (sortBy != null) {
-      request.with("sort_target", sortBy.word).with("sort_order", Order.ascend.word);
+      request
+          .with("sort_target", sortBy.protocolName)
+          .with("sort_order", Order.ascend.protocolName);
     }
     if (order != null) {
-      request.with("sort_order", order.word);
+      request.with("sort_order", order.protocolName);
     }
     return request;
   }

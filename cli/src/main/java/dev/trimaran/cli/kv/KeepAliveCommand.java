@@ -46,7 +46,7 @@ final class KeepAliveCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     long lease = PutOptions.leaseId(id);
-    Output answers = output.on(console);
+    Output printer = output.on(console);
     EtcdClient client = connection.client();
     EtcdMessage request = new EtcdMessage().with("ID", lease);
     try {
@@ -61,7 +61,7 @@ final class KeepAliveCommand implements Callable<Integer> {
         }
         Map<String, Object> data = LeaseSubcommand.data(lease);
         data.put("ttl_seconds", ttl);
-        answers.result(
+        printer.result(
             data, String.format(Locale.ROOT, "lease %s keepalived with TTL(%d)", id, ttl));
         if (once || console.out().checkError()) {
           return ExitCode.OK.number();

@@ -14,7 +14,7 @@ final class KvResponses {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("header", Kvs.header(response));
     data.put("kvs", Kvs.data(response.messages("kvs")));
-    data.put("more", response.is("more"));
+    data.put("more", response.flag("more"));
     data.put("count", response.number("count"));
     return data;
   }
@@ -57,7 +57,7 @@ final class KvResponses {
   static Map<String, Object> txn(EtcdMessage response) {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("header", Kvs.header(response));
-    data.put("succeeded", response.is("succeeded"));
+    data.put("succeeded", response.flag("succeeded"));
     data.put(
         "responses", response.messages("responses").stream().map(KvResponses::operation).toList());
     return data;
@@ -74,7 +74,7 @@ final class KvResponses {
   }
 
   static void printTxn(PrintStream out, EtcdMessage response) {
-    out.println(response.is("succeeded") ? "SUCCESS" : "FAILURE");
+    out.println(response.flag("succeeded") ? "SUCCESS" : "FAILURE");
     for (EtcdMessage operation : response.messages("responses")) {
       out.println();
       if (operation.has("response_range")) {

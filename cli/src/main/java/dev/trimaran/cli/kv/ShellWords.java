@@ -32,7 +32,7 @@ final class ShellWords {
               + "|U([0-9a-fA-F]{8}))");
 
   private static final String LETTERS = "abfnrtv\\\"";
-  private static final String MEANT = "\u0007\b\f\n\r\t\u000B\\\"";
+  private static final String UNESCAPED = "\u0007\b\f\n\r\t\u000B\\\"";
 
   private ShellWords() {}
 
@@ -42,18 +42,18 @@ final class ShellWords {
     int end = 0;
     while (end < word.regionEnd()) {
       if (!word.find(end) || word.start() != end) {
-        throw bad(
+        throw syntaxError(
             "a quote is not closed, or a closing quote is not followed by a space: "
                 + line.strip());
       }
-      words.add(plain(word.group(1)));
+      words.add(unquote(word.group(1)));
       end = word.end();
     }
     return words;
   }
 
   /** Removes the quotes around a word and resolves its escapes. */
-  static String plain(String word) {
+  static String unquote(String word) {
     if (word.startsWith("\"")) {
       return unescaped(word.substring(1, word.length() - 1));
     }
@@ -71,27 +71,27 @@ final class ShellWords {
     for (int next = text.indexOf('\\'); next >= 0; next = text.indexOf('\\', end)) {
       bytes.writeBytes(text.substring(end, next).getBytes(UTF_8));
       if (!escape.find(next) || escape.start() != next) {
-        throw bad(
+        throw syntaxError(
             text.substring(next, Math.min(next + 2, text.length()))
                 + " is not a valid escape; write \\\\ for a backslash, or use single quotes");
       }
-      bytes.writeBytes(meant(escape));
+      bytes.writeBytes(decodeEscape(escape));
       end = escape.end();
     }
     bytes.writeBytes(text.substring(end).getBytes(UTF_8));
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes.toByteArray())).toString();
     } catch (CharacterCodingException _) {
-      throw bad(
+      throw syntaxError(
           "\""
               + text
               + "\" is not UTF-8; to store binary data, pass it to kv put on standard input");
     }
   }
 
-  private static byte[] meant(Matcher escape) {
+  private static byte[] decodeEscape(Matcher escape) {
     if (escape.group(1) != null) {
-      return new byte[] {(byte) MEANT.charAt(LETTERS.indexOf(escape.group(1)))};
+      return new byte[] {(byte) UNESCAPED.charAt(LETTERS.indexOf(escape.group(1)))};
     }
     if (escape.group(2) != null) {
       return new byte[] {(byte) Integer.parseInt(escape.group(2), 16)};
@@ -102,12 +102,12 @@ final class ShellWords {
     String digits = escape.group(4) == null ? escape.group(5) : escape.group(4);
     int letter = Integer.parseUnsignedInt(digits, 16);
     if (!Character.isValidCodePoint(letter) || (letter >= 0xD800 && letter < 0xE000)) {
-      throw bad(escape.group() + " is not a valid Unicode character");
+      throw syntaxError(escape.group() + " is not a valid Unicode character");
     }
     return Character.toString(letter).getBytes(UTF_8);
   }
 
-  private static CliError bad(String message) {
+  private static CliError syntaxError(String message) {
     return new CliError(
         ExitCode.USAGE, "USAGE", message, "quote words that contain spaces: \"a value\"");
   }

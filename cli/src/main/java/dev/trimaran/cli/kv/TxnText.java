@@ -33,7 +33,7 @@ final class TxnText {
   static EtcdMessage compare(String line) {
     Matcher matcher = COMPARE.matcher(line);
     if (!matcher.matches()) {
-      throw bad(
+      throw syntaxError(
           "'" + line.strip() + "' is not a valid comparison; quote values that contain spaces");
     }
     EtcdMessage compare =
@@ -48,7 +48,9 @@ final class TxnText {
       case "m", "mod" -> compare.with("target", "MOD").with("mod_revision", number(operand));
       case "val", "value" -> compare.with("target", "VALUE").with("value", operand.getBytes(UTF_8));
       case "lease" -> compare.with("target", "LEASE").with("lease", PutOptions.leaseId(operand));
-      default -> throw bad("'" + matcher.group("target") + "' is not a field that can be compared");
+      default ->
+          throw syntaxError(
+              "'" + matcher.group("target") + "' is not a field that can be compared");
     };
   }
 
@@ -58,14 +60,14 @@ final class TxnText {
       case "!=" -> "NOT_EQUAL";
       case "<" -> "LESS";
       case ">" -> "GREATER";
-      default -> throw bad("'" + sign + "' is not a comparison operator");
+      default -> throw syntaxError("'" + sign + "' is not a comparison operator");
     };
   }
 
   static EtcdMessage operation(String line) {
     List<String> words = ShellWords.of(line);
     if (words.isEmpty()) {
-      throw bad("an operation is empty");
+      throw syntaxError("an operation is empty");
     }
     String[] rest = words.subList(1, words.size()).toArray(String[]::new);
     EtcdMessage operation = new EtcdMessage();
@@ -73,23 +75,23 @@ final class TxnText {
       case "put" ->
           operation.with(
               "request_put",
-              parsed(new PutOptions(), rest, line)
+              parse(new PutOptions(), rest, line)
                   .request(() -> {
-                    throw bad("'" + line.strip() + "' has no value");
+                    throw syntaxError("'" + line.strip() + "' has no value");
                   }));
-      case "get" -> operation.with("request_range", parsed(new GetOptions(), rest, line).request());
+      case "get" -> operation.with("request_range", parse(new GetOptions(), rest, line).request());
       case "del" ->
-          operation.with("request_delete_range", parsed(new DelOptions(), rest, line).request());
-      default -> throw bad("'" + words.getFirst() + "' is not a transaction operation");
+          operation.with("request_delete_range", parse(new DelOptions(), rest, line).request());
+      default -> throw syntaxError("'" + words.getFirst() + "' is not a transaction operation");
     };
   }
 
-  private static <T> T parsed(T options, String[] words, String line) {
+  private static <T> T parse(T options, String[] words, String line) {
     try {
       new CommandLine(options).setExpandAtFiles(false).parseArgs(words);
       return options;
     } catch (CommandLine.ParameterException e) {
-      throw bad("'" + line.strip() + "': " + e.getMessage());
+      throw syntaxError("'" + line.strip() + "': " + e.getMessage());
     }
   }
 
@@ -97,18 +99,18 @@ final class TxnText {
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException _) {
-      throw bad("'" + text + "' is not a number");
+      throw syntaxError("'" + text + "' is not a number");
     }
   }
 
   private static String operand(String word) {
     if (TYPOGRAPHIC.indexOf(word.charAt(0)) >= 0) {
-      throw bad("the quotes around " + word + " are typographic quotes; use \" instead");
+      throw syntaxError("the quotes around " + word + " are typographic quotes; use \" instead");
     }
-    return ShellWords.plain(word);
+    return ShellWords.unquote(word);
   }
 
-  private static CliError bad(String message) {
+  private static CliError syntaxError(String message) {
     return new CliError(
         ExitCode.USAGE,
         "BAD_TXN",

@@ -90,15 +90,15 @@ public final class WatchCommand implements Runnable {
   }
 
   private void print(BlockingQueue<QueueItem> queue) throws InterruptedException {
-    Output answers = output.on(console);
-    long left = maxEvents;
-    while (left > 0 && !console.out().checkError()) {
+    Output printer = output.on(console);
+    long remaining = maxEvents;
+    while (remaining > 0 && !console.out().checkError()) {
       switch (queue.take()) {
         case QueueItem.End(KvException reason) -> throw connection.error(reason);
         case QueueItem.Response(WatchResponse response) -> {
           for (Event event : response.getEventsList()) {
-            if (left-- > 0) {
-              answers.result(data(event), out -> print(out, event));
+            if (remaining-- > 0) {
+              printer.result(data(event), out -> print(out, event));
             }
           }
         }

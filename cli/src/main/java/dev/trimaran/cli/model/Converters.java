@@ -22,7 +22,7 @@ public final class Converters {
   public static final class Seconds implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-      return reported(() -> DurationText.parse(text, ChronoUnit.SECONDS));
+      return translateErrors(() -> DurationText.parse(text, ChronoUnit.SECONDS));
     }
   }
 
@@ -54,7 +54,7 @@ public final class Converters {
   public static final class WholeSeconds implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-      return reported(() -> DurationText.count(text, ChronoUnit.SECONDS));
+      return translateErrors(() -> DurationText.count(text, ChronoUnit.SECONDS));
     }
   }
 
@@ -62,7 +62,7 @@ public final class Converters {
   public static final class WholeMillis implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-      return reported(() -> DurationText.count(text, ChronoUnit.MILLIS));
+      return translateErrors(() -> DurationText.count(text, ChronoUnit.MILLIS));
     }
   }
 
@@ -95,7 +95,7 @@ public final class Converters {
     }
   }
 
-  private static <T> T reported(Supplier<T> parser) {
+  private static <T> T translateErrors(Supplier<T> parser) {
     try {
       return parser.get();
     } catch (IllegalArgumentException e) {

@@ -12,13 +12,13 @@ public final class ByteSize {
     if (bytes < 1000) {
       return bytes + " B";
     }
-    double left = bytes / 1000.0;
+    double scaled = bytes / 1000.0;
     for (String unit : new String[] {"kB", "MB", "GB"}) {
-      if (left < 1000) {
-        return String.format(Locale.ROOT, "%.1f %s", left, unit);
+      if (scaled < 1000) {
+        return String.format(Locale.ROOT, "%.1f %s", scaled, unit);
       }
-      left /= 1000;
+      scaled /= 1000;
     }
-    return String.format(Locale.ROOT, "%.1f TB", left);
+    return String.format(Locale.ROOT, "%.1f TB", scaled);
   }
 }

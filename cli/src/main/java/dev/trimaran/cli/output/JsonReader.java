@@ -22,7 +22,7 @@ public final class JsonReader {
   private static final String NUMBER = "-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?";
 
   private final byte[] bytes;
-  private int at;
+  private int position;
 
   private JsonReader(byte[] bytes) {
     this.bytes = bytes;
@@ -36,7 +36,7 @@ public final class JsonReader {
   public static @Nullable Object read(byte[] utf8) throws IOException {
     JsonReader reader = new JsonReader(utf8);
     Object value = reader.value(0);
-    if (reader.next() >= 0) {
+    if (reader.peek() >= 0) {
       throw reader.syntaxError();
     }
     return value;
@@ -46,13 +46,13 @@ public final class JsonReader {
    * Skips white space and returns the next byte without consuming it, or -1 at the end of the
    * input.
    */
-  private int next() {
-    while (at < bytes.length) {
-      byte b = bytes[at];
+  private int peek() {
+    while (position < bytes.length) {
+      byte b = bytes[position];
       if (b != ' ' && b != '\n' && b != '\r' && b != '\t') {
         return b & 0xff;
       }
-      at++;
+      position++;
     }
     return -1;
   }
@@ -61,81 +61,81 @@ public final class JsonReader {
     if (depth > MAX_DEPTH) {
       throw syntaxError();
     }
-    return switch (next()) {
+    return switch (peek()) {
       case '{' -> object(depth);
       case '[' -> array(depth);
       case '"' -> string();
-      case 't' -> word("true", true);
-      case 'f' -> word("false", false);
-      case 'n' -> word("null", null);
+      case 't' -> literal("true", true);
+      case 'f' -> literal("false", false);
+      case 'n' -> literal("null", null);
       default -> number();
     };
   }
 
   private Map<String, @Nullable Object> object(int depth) throws IOException {
     Map<String, @Nullable Object> object = new LinkedHashMap<>();
-    at++;
-    if (next() == '}') {
-      at++;
+    position++;
+    if (peek() == '}') {
+      position++;
       return object;
     }
     do {
-      if (next() != '"') {
+      if (peek() != '"') {
         throw syntaxError();
       }
       String name = string();
-      if (next() != ':') {
+      if (peek() != ':') {
         throw syntaxError();
       }
-      at++;
+      position++;
       object.put(name, value(depth + 1));
-    } while (isFollowed('}'));
+    } while (consumeSeparator('}'));
     return object;
   }
 
   private List<@Nullable Object> array(int depth) throws IOException {
     List<@Nullable Object> array = new ArrayList<>();
-    at++;
-    if (next() == ']') {
-      at++;
+    position++;
+    if (peek() == ']') {
+      position++;
       return array;
     }
     do {
       array.add(value(depth + 1));
-    } while (isFollowed(']'));
+    } while (consumeSeparator(']'));
     return array;
   }
 
   /** Consumes a comma or the closing bracket, and returns whether it was a comma. */
-  private boolean isFollowed(char end) throws IOException {
-    int b = next();
+  private boolean consumeSeparator(char end) throws IOException {
+    int b = peek();
     if (b != ',' && b != end) {
       throw syntaxError();
     }
-    at++;
+    position++;
     return b == ',';
   }
 
   private String string() throws IOException {
-    int from = ++at;
+    int from = ++position;
     boolean ascii = true;
-    while (at < bytes.length && bytes[at] != '"') {
-      if (bytes[at] == '\\') {
+    while (position < bytes.length && bytes[position] != '"') {
+      if (bytes[position] == '\\') {
         return escaped(from);
       }
-      if (bytes[at] >= 0 && bytes[at] < ' ') {
+      if (bytes[position] >= 0 && bytes[position] < ' ') {
         throw syntaxError();
       }
-      ascii &= bytes[at++] >= 0;
+      ascii &= bytes[position++] >= 0;
     }
-    return end(new String(bytes, from, at - from, ascii ? ISO_8859_1 : UTF_8));
+    return end(new String(bytes, from, position - from, ascii ? ISO_8859_1 : UTF_8));
   }
 
   private String end(String text) throws IOException {
-    if (at == bytes.length) {
+    if (position == bytes.length) {
       throw syntaxError();
     }
-    at++;
+    position++;
     return text;
   }
 
@@ -143,24 +143,24 @@ public final class JsonReader {
   private String escaped(int from) throws IOException {
     StringBuilder text = new StringBuilder();
     int plain = from;
-    while (at < bytes.length && bytes[at] != '"') {
-      if (bytes[at] >= 0 && bytes[at] < ' ') {
+    while (position < bytes.length && bytes[position] != '"') {
+      if (bytes[position] >= 0 && bytes[position] < ' ') {
         throw syntaxError();
       }
-      if (bytes[at] == '\\') {
-        text.append(new String(bytes, plain, at - plain, UTF_8));
-        at++;
+      if (bytes[position] == '\\') {
+        text.append(new String(bytes, plain, position - plain, UTF_8));
+        position++;
         text.append(escape());
-        plain = at;
+        plain = position;
       } else {
-        at++;
+        position++;
       }
     }
-    return end(text.append(new String(bytes, plain, at - plain, UTF_8)).toString());
+    return end(text.append(new String(bytes, plain, position - plain, UTF_8)).toString());
   }
 
   private char escape() throws IOException {
-    int b = at < bytes.length ? bytes[at++] : -1;
+    int b = position < bytes.length ? bytes[position++] : -1;
     return switch (b) {
       case '"', '\\', '/' -> (char) b;
       case 'b' -> '\b';
@@ -168,40 +168,40 @@ public final class JsonReader {
       case 'n' -> '\n';
       case 'r' -> '\r';
       case 't' -> '\t';
-      case 'u' -> unit();
+      case 'u' -> codeUnit();
       default -> throw syntaxError();
     };
   }
 
-  private char unit() throws IOException {
-    int unit = 0;
+  private char codeUnit() throws IOException {
+    int codeUnit = 0;
     for (int i = 0; i < 4; i++) {
-      int digit = at < bytes.length ? Character.digit(bytes[at++], 16) : -1;
+      int digit = position < bytes.length ? Character.digit(bytes[position++], 16) : -1;
       if (digit < 0) {
         throw syntaxError();
       }
-      unit = unit << 4 | digit;
+      codeUnit = codeUnit << 4 | digit;
     }
-    return (char) unit;
+    return (char) codeUnit;
   }
 
-  private @Nullable Object word(String word, @Nullable Object value) throws IOException {
-    for (int i = 0; i < word.length(); i++) {
-      if (at == bytes.length || bytes[at] != word.charAt(i)) {
+  private @Nullable Object literal(String literal, @Nullable Object value) throws IOException {
+    for (int i = 0; i < literal.length(); i++) {
+      if (position == bytes.length || bytes[position] != literal.charAt(i)) {
         throw syntaxError();
       }
-      at++;
+      position++;
     }
     return value;
   }
 
   /** Reads a number as a {@link Long} if possible, and otherwise as a {@link BigDecimal}. */
   private Number number() throws IOException {
-    int from = at;
-    while (at < bytes.length && "+-.0123456789Ee".indexOf(bytes[at]) >= 0) {
-      at++;
+    int from = position;
+    while (position < bytes.length && "+-.0123456789Ee".indexOf(bytes[position]) >= 0) {
+      position++;
     }
-    String text = new String(bytes, from, at - from, ISO_8859_1);
+    String text = new String(bytes, from, position - from, ISO_8859_1);
     if (!text.matches(NUMBER)) {
       throw syntaxError();
     }
@@ -213,6 +213,6 @@ public final class JsonReader {
   }
 
   private IOException syntaxError() {
-    return new IOException("not JSON at byte " + at);
+    return new IOException("not JSON at byte " + position);
   }
 }

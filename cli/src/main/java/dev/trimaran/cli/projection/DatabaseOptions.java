@@ -72,7 +72,7 @@ final class DatabaseOptions {
     return states().stream()
         .filter(state -> state.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> absent(name));
+        .orElseThrow(() -> notFound(name));
   }
 
   /**
@@ -95,7 +95,7 @@ final class DatabaseOptions {
     }
   }
 
-  CliError absent(String name) {
+  CliError notFound(String name) {
     return new CliError(
         ExitCode.NOT_FOUND,
         "NOT_FOUND",
@@ -116,7 +116,7 @@ final class DatabaseOptions {
       throw new CliError(
           ExitCode.FAILED, "PROJECTION", withoutPassword(String.valueOf(e.getMessage())), "");
     } catch (EventLogException e) {
-      throw unreached(e);
+      throw toCliError(e);
     } catch (RuntimeException e) {
       throw e;
     } catch (Exception e) {
@@ -124,7 +124,7 @@ final class DatabaseOptions {
     }
   }
 
-  private static CliError unreached(EventLogException failure) {
+  private static CliError toCliError(EventLogException failure) {
     String message = String.valueOf(failure.getMessage());
     return switch (failure.kind()) {
       case UNAVAILABLE ->

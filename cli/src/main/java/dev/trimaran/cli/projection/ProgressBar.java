@@ -21,13 +21,13 @@ final class ProgressBar {
    * Shows the progress. The throughput is measured from the position that was passed to the first
    * call.
    */
-  void show(long position, long head, Duration spent) {
+  void show(long position, long head, Duration elapsed) {
     if (first < 0 && position >= 0) {
       first = position;
     }
-    double rate = (position - first) / Math.max(1e-3, spent.toNanos() / 1e9);
-    long left = rate > 0 ? (long) ((head - position) / rate * 1000) : 0;
-    show(new Progress(Math.max(0, position), head, rate, Duration.ofMillis(left)));
+    double rate = (position - first) / Math.max(1e-3, elapsed.toNanos() / 1e9);
+    long remainingMillis = rate > 0 ? (long) ((head - position) / rate * 1000) : 0;
+    show(new Progress(Math.max(0, position), head, rate, Duration.ofMillis(remainingMillis)));
   }
 
   void show(Progress progress) {

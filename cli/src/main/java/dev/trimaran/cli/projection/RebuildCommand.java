@@ -38,8 +38,8 @@ final class RebuildCommand implements Runnable {
   public void run() {
     Projection projection = projector.projection();
     projector.database.state(projection.name()); // Fails if the projection does not exist.
-    Output answers = output.on(console);
-    var bar = new ProgressBar(answers);
+    Output printer = output.on(console);
+    var bar = new ProgressBar(printer);
     DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.log()) {
         projector.projector(log).rebuild(projection, workers.count, bar::show);
@@ -49,7 +49,7 @@ final class RebuildCommand implements Runnable {
       }
     });
     var state = projector.database.state(projection.name());
-    answers.result(
+    printer.result(
         ExplainCommand.data(state),
         String.format(
             Locale.ROOT, "%s was rebuilt up to position %d", state.name(), state.position()));

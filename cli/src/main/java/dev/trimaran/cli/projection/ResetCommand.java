@@ -42,7 +42,7 @@ final class ResetCommand implements Runnable {
         "The tables %s of %s will be deleted. Running the projection again will repeat its side effects."
             .formatted(state.tables(), name));
     if (!DatabaseOptions.translateErrors(() -> Projector.reset(database.source(), name))) {
-      throw database.absent(name);
+      throw database.notFound(name);
     }
     output.on(console).result(Map.of("projection", name, "removed", true), "OK");
   }

@@ -71,9 +71,9 @@ final class RunCommand implements Runnable {
    *     permanently
    */
   void follow(EventLog log, RunningProjection running, String name) throws InterruptedException {
-    Output answers = output.on(console);
+    Output printer = output.on(console);
     long last = log.read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()).last();
-    var bar = new ProgressBar(answers);
+    var bar = new ProgressBar(printer);
     String lastReported = "";
     long began = System.nanoTime();
     while (!running.await(last, POLL_INTERVAL)) {
@@ -84,16 +84,16 @@ final class RunCommand implements Runnable {
         throw new ProjectionException(
             name + " cannot continue: " + failure.get().getMessage(), failure.get());
       }
-      lastReported = reportFailure(failure, lastReported, answers);
+      lastReported = reportFailure(failure, lastReported, printer);
     }
     bar.end();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("projection", name);
     data.put("position", running.position());
-    answers.result(data, name + " has processed all events before position " + running.position());
+    printer.result(data, name + " has processed all events before position " + running.position());
     while (!once) {
       var unused = running.await(Long.MAX_VALUE - 1, POLL_INTERVAL);
-      lastReported = reportFailure(running.failure(), lastReported, answers);
+      lastReported = reportFailure(running.failure(), lastReported, printer);
     }
   }
 
@@ -101,13 +101,15 @@ final class RunCommand implements Runnable {
    * Prints the current failure if it differs from the last one printed, and returns its message.
    */
   private static String reportFailure(
-      Optional<Throwable> failure, String lastReported, Output answers) {
-    String now = failure.map(Throwable::getMessage).orElse("");
-    if (!now.equals(lastReported)) {
-      boolean leftOut = failure.filter(QuarantineException.class::isInstance).isPresent();
-      answers.note(
-          "trimaran: " + DatabaseOptions.withoutPassword(now) + (leftOut ? "" : "; trying again"));
+      Optional<Throwable> failure, String lastReported, Output printer) {
+    String message = failure.map(Throwable::getMessage).orElse("");
+    if (!message.equals(lastReported)) {
+      boolean isQuarantined = failure.filter(QuarantineException.class::isInstance).isPresent();
+      printer.note(
+          "trimaran: "
+              + DatabaseOptions.withoutPassword(message)
+              + (isQuarantined ? "" : "; trying again"));
     }
-    return now;
+    return message;
   }
 }

@@ -21,13 +21,13 @@ final class Move {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final CacheOptions connection;
-  private final Output answers;
+  private final Output printer;
   private final String name;
   private RingState last;
 
-  Move(CacheOptions connection, Output answers, RingState before, String name) {
+  Move(CacheOptions connection, Output printer, RingState before, String name) {
     this.connection = connection;
-    this.answers = answers;
+    this.printer = printer;
     this.name = name;
     this.last = before;
     // Allow other nodes as fallbacks, because the node that we are connected to may exit.
@@ -68,22 +68,23 @@ final class Move {
   /**
    * Waits until the node holds no data.
    *
-   * @param ending returns true while the node's process is expected to exit but is still running
+   * @param isExitPending returns true while the node's process is expected to exit but is still
+   *     running
    */
-  void awaitEmpty(BooleanSupplier ending) throws InterruptedException {
+  void awaitEmpty(BooleanSupplier isExitPending) throws InterruptedException {
     await(
         () -> {},
         ring ->
-            ring.node(name).map(Move::isOut).orElse(true)
+            ring.node(name).map(Move::isEmptyVoter).orElse(true)
                 && isSettled(ring)
-                && !ending.getAsBoolean());
+                && !isExitPending.getAsBoolean());
   }
 
   /**
    * Returns whether the node is a voter (a member of the ring's Raft group) that holds no data.
    * This is the final state of a removed voter, which remains listed in the ring.
    */
-  private static boolean isOut(Fields node) {
+  private static boolean isEmptyVoter(Fields node) {
     return node.number("voter") == 1 && node.number("in_sets_of") + node.number("planned") == 0;
   }
 
@@ -93,10 +94,10 @@ final class Move {
    * cannot finish until that node returns.
    */
   private boolean isSettled(RingState ring) {
-    boolean anyAway =
+    boolean isAnyNodeDown =
         ring.nodes().stream()
             .anyMatch(node -> node.number("planned") > 0 && !RingState.isAlive(node));
-    return (anyAway || ring.health().moving() == 0)
+    return (isAnyNodeDown || ring.health().moving() == 0)
         && Fields.fetch(connection, List.of("PLAN")).parts("nodes").stream()
             .allMatch(node -> node.number("would_hold") == planned(ring, node.text("name")));
   }
@@ -111,28 +112,28 @@ final class Move {
       while (true) {
         check.run();
         List<Long> before = progress();
-        String why;
+        String reason;
         try {
           last = RingState.fetch(connection);
           if (isDone.test(last)) {
             return;
           }
           RingHealth health = last.health();
-          answers.rewrite(
+          printer.rewrite(
               health.moving() + " of " + health.vnodes() + " virtual nodes are still moving ...");
-          why = health.line();
+          reason = health.line();
         } catch (CliError e) {
-          why = e.message();
+          reason = e.message();
         }
         if (!progress().equals(before)) {
           movedNanos = System.nanoTime();
         } else if (System.nanoTime() - movedNanos > TIMEOUT.toNanos()) {
-          throw stalled(why);
+          throw stalled(reason);
         }
         Thread.sleep(POLL_MILLIS);
       }
     } finally {
-      answers.rewrite("");
+      printer.rewrite("");
     }
   }
 
@@ -147,7 +148,7 @@ final class Move {
         last.nodes().stream().mapToLong(node -> node.number("held_keys")).sum());
   }
 
-  private CliError stalled(String why) {
+  private CliError stalled(String reason) {
     return new CliError(
         ExitCode.INDEFINITE,
         "INDEFINITE",
@@ -156,7 +157,7 @@ final class Move {
             + " has made no progress for "
             + TIMEOUT.toSeconds()
             + " s ("
-            + why
+            + reason
             + ")",
         "the move resumes automatically; check trimaran ring show, and restart any dead nodes");
   }

@@ -36,7 +36,7 @@ abstract sealed class RingChange implements Callable<Integer> {
     this.console = console;
   }
 
-  Output answers() {
+  Output printer() {
     return output.on(console);
   }
 
@@ -92,15 +92,15 @@ abstract sealed class RingChange implements Callable<Integer> {
           || known.filter(node -> node.text("state").equals("leaving")).isPresent()) {
         Fields.fetch(connection, List.of("ADD", name));
       }
-      Move move = new Move(connection, answers(), before, name);
+      Move move = new Move(connection, printer(), before, name);
       if (starter.isPresent()) {
-        answers().progress("starting " + name + " ...");
+        printer().progress("starting " + name + " ...");
         move.awaitJoin(
             starter.get().start(name, flags), known.map(node -> node.number("run")).orElse(0L));
       } else if (local().isPresent()) {
         local().get().setLeaving(name, false);
       }
-      answer(name, noWait ? move.last() : move.awaitShare(), isMember);
+      report(name, noWait ? move.last() : move.awaitShare(), isMember);
       return ExitCode.OK.number();
     }
 
@@ -121,14 +121,14 @@ abstract sealed class RingChange implements Callable<Integer> {
               ring.nodes().stream().map(node -> node.text("name")).collect(Collectors.toSet()));
     }
 
-    private void answer(String name, RingState ring, boolean wasMember) {
+    private void report(String name, RingState ring, boolean wasMember) {
       Fields node = ring.node(name).orElseGet(() -> Fields.of(null));
       long holds = node.number("in_sets_of");
-      String what;
+      String detail;
       if (noWait) {
-        what = "its data is moving in the background; see trimaran ring show";
+        detail = "its data is moving in the background; see trimaran ring show";
       } else if (ring.vnodes().size() > 1) {
-        what =
+        detail =
             "it holds "
                 + holds
                 + " of "
@@ -137,7 +137,7 @@ abstract sealed class RingChange implements Callable<Integer> {
                 + node.number("primary_of")
                 + " as primary";
       } else {
-        what =
+        detail =
             holds > 0
                 ? "it holds all keys"
                 : "it serves clients, and receives a replica if another node fails";
@@ -147,14 +147,14 @@ abstract sealed class RingChange implements Callable<Integer> {
       data.put("waited", !noWait);
       data.put("node", node.data());
       data.put("already_member", wasMember);
-      answers()
+      printer()
           .result(
               data,
               (wasMember ? name + " is already in the ring" : "added " + name)
                   + " at "
                   + node.text("plain")
                   + "; "
-                  + what);
+                  + detail);
     }
   }
 
@@ -194,7 +194,7 @@ abstract sealed class RingChange implements Callable<Integer> {
         local.get().setLeaving(name, true);
       }
       if (!noWait) {
-        new Move(connection, answers(), before, name)
+        new Move(connection, printer(), before, name)
             .awaitEmpty(() -> !lost && local.filter(ring -> ring.isRunning(name)).isPresent());
       }
       Map<String, Object> data = new LinkedHashMap<>();
@@ -209,8 +209,8 @@ abstract sealed class RingChange implements Callable<Integer> {
                   + (lost
                       ? "; data that had no other replica is lost"
                       : "; the other nodes have its data");
-      String duty = lost ? "start it again" : "keep its process running";
-      answers()
+      String advice = lost ? "start it again" : "keep its process running";
+      printer()
           .result(
               data,
               isVoter
@@ -218,7 +218,7 @@ abstract sealed class RingChange implements Callable<Integer> {
                       + "\n"
                       + name
                       + " is a voter in the Raft group of the ownership table: "
-                      + duty
+                      + advice
                   : done);
       return ExitCode.OK.number();
     }

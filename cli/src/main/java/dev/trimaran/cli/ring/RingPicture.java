@@ -82,8 +82,8 @@ final class RingPicture {
     if (state.equals("active")) {
       return node.text("health");
     }
-    boolean isOut = state.equals("leaving") && node.number("in_sets_of") == 0;
-    return (isOut ? "removed" : state)
+    boolean isRemoved = state.equals("leaving") && node.number("in_sets_of") == 0;
+    return (isRemoved ? "removed" : state)
         + (RingState.isAlive(node) ? "" : ", " + node.text("health"));
   }
 
@@ -128,9 +128,9 @@ final class RingPicture {
   }
 
   private static String line(
-      List<Fields> vnodes, Map<String, String> symbols, Function<Fields, String> holder) {
+      List<Fields> vnodes, Map<String, String> symbols, Function<Fields, String> nodeName) {
     return vnodes.stream()
-        .map(vnode -> symbols.getOrDefault(holder.apply(vnode), "."))
+        .map(vnode -> symbols.getOrDefault(nodeName.apply(vnode), "."))
         .collect(Collectors.joining());
   }
 
@@ -141,11 +141,11 @@ final class RingPicture {
   private Map<String, String> symbols() {
     List<String> names = ring.nodes().stream().map(node -> node.text("name")).toList();
     List<String> ends = names.stream().map(name -> name.substring(name.length() - 1)).toList();
-    boolean differ =
+    boolean areUnique =
         ends.stream().filter(end -> end.matches("\\p{Alnum}")).distinct().count() == names.size();
     Map<String, String> symbols = new LinkedHashMap<>();
     for (int i = 0; i < names.size(); i++) {
-      symbols.put(names.get(i), differ ? ends.get(i) : LETTERS.substring(i, i + 1));
+      symbols.put(names.get(i), areUnique ? ends.get(i) : LETTERS.substring(i, i + 1));
     }
     return symbols;
   }

@@ -25,7 +25,7 @@ abstract sealed class RingQuery implements Runnable {
     this.console = console;
   }
 
-  Output answers() {
+  Output printer() {
     return output.on(console);
   }
 
@@ -50,7 +50,7 @@ abstract sealed class RingQuery implements Runnable {
     @Override
     public void run() {
       RingState ring = RingState.fetch(connection);
-      answers().result(ring.data(), out -> new RingPicture(ring).print(out, ranges));
+      printer().result(ring.data(), out -> new RingPicture(ring).print(out, ranges));
     }
   }
 
@@ -71,16 +71,16 @@ abstract sealed class RingQuery implements Runnable {
 
     @Override
     public void run() {
-      Fields place = Fields.fetch(connection, List.of("LOOKUP", key));
+      Fields location = Fields.fetch(connection, List.of("LOOKUP", key));
       Table table =
           new Table("SLOT", "VNODE", "PRIMARY", "REPLICAS", "EPOCH")
               .row(
-                  place.number("slot"),
-                  place.number("vnode"),
-                  RingPicture.orDash(place.text("primary")),
-                  RingPicture.orDash(String.join(",", RingState.replicas(place))),
-                  place.number("epoch"));
-      answers().result(place.data(), table::print);
+                  location.number("slot"),
+                  location.number("vnode"),
+                  RingPicture.orDash(location.text("primary")),
+                  RingPicture.orDash(String.join(",", RingState.replicas(location))),
+                  location.number("epoch"));
+      printer().result(location.data(), table::print);
     }
   }
 
@@ -117,7 +117,7 @@ abstract sealed class RingQuery implements Runnable {
       removed.forEach(name -> words.addAll(List.of("REMOVE", name)));
       added.forEach(name -> words.addAll(List.of("ADD", name)));
       Fields plan = Fields.fetch(connection, words);
-      answers().result(plan.data(), out -> print(out, plan));
+      printer().result(plan.data(), out -> print(out, plan));
     }
 
     private static void print(PrintStream out, Fields plan) {

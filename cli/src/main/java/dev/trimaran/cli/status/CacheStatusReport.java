@@ -33,13 +33,13 @@ record CacheStatusReport(List<Outcome> outcomes) {
 
   /** Queries all endpoints concurrently. */
   static CacheStatusReport of(List<String> endpoints, Duration timeout) {
-    List<CompletableFuture<Outcome>> asked =
+    List<CompletableFuture<Outcome>> pending =
         endpoints.stream()
             .map(endpoint ->
                 CompletableFuture.supplyAsync(
                     () -> fetch(endpoint, timeout), Thread::startVirtualThread))
             .toList();
-    return new CacheStatusReport(asked.stream().map(CompletableFuture::join).toList());
+    return new CacheStatusReport(pending.stream().map(CompletableFuture::join).toList());
   }
 
   private static Outcome fetch(String endpoint, Duration timeout) {
@@ -50,7 +50,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
     }
   }
 
-  private List<CacheStatus> answers() {
+  private List<CacheStatus> statuses() {
     return outcomes.stream()
         .filter(Answer.class::isInstance)
         .map(outcome -> ((Answer) outcome).status())
@@ -62,7 +62,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
    * (the table that assigns shards to nodes).
    */
   private Optional<RingHealth> ring() {
-    return answers().stream()
+    return statuses().stream()
         .flatMap(status -> status.inRing().stream())
         .max(Comparator.comparingLong(CacheStatus.InRing::tableVersion))
         .map(CacheStatus.InRing::health);
@@ -75,7 +75,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
   void describe(Map<String, Object> into) {
     if (!outcomes.isEmpty()) {
       into.put(
-          "cache", answers().isEmpty() ? data(outcomes.getFirst()) : answers().getFirst().data());
+          "cache", statuses().isEmpty() ? data(outcomes.getFirst()) : statuses().getFirst().data());
       into.put("caches", outcomes.stream().map(CacheStatusReport::data).toList());
       ring().ifPresent(health -> into.put("ring", health.data()));
     }
@@ -142,8 +142,10 @@ record CacheStatusReport(List<Outcome> outcomes) {
             cache.opsPerSecond(),
             cache.hitRatio(),
             cache.expiryLagMs() + " ms",
-            cache.isLogged() ? "yes" : "no");
-        cache.inRing().ifPresent(node -> Collections.addAll(cells, node.primaryOf(), node.holds()));
+            cache.isAppendOnly() ? "yes" : "no");
+        cache
+            .inRing()
+            .ifPresent(node -> Collections.addAll(cells, node.primaryOf(), node.storedVnodes()));
       }
       case NoAnswer failure ->
           Collections.addAll(

@@ -41,20 +41,20 @@ record EventStatus(
    */
   static EventStatus fetch(
       String endpoint, Transport transport, String credentials, Duration timeout) {
-    try (EventHttpClient pages = new EventHttpClient(endpoint, transport, credentials, timeout)) {
-      HttpResponse<String> answer = pages.get("/metrics");
-      if (answer.statusCode() == UNAUTHORIZED) {
+    try (EventHttpClient http = new EventHttpClient(endpoint, transport, credentials, timeout)) {
+      HttpResponse<String> response = http.get("/metrics");
+      if (response.statusCode() == UNAUTHORIZED) {
         throw new CliError(
             ExitCode.DENIED,
             "DENIED",
             "the event store at " + endpoint + " requires authentication to read its metrics",
             "specify a user with --user and set the password in " + EventLogin.PASSWORD);
       }
-      if (!answer.body().contains(PREFIX)) {
+      if (!response.body().contains(PREFIX)) {
         throw unreachable(
-            endpoint, "its reply (HTTP " + answer.statusCode() + ") has no event metrics");
+            endpoint, "its reply (HTTP " + response.statusCode() + ") has no event metrics");
       }
-      return of(endpoint, answer.body());
+      return of(endpoint, response.body());
     } catch (IOException e) {
       throw unreachable(endpoint, Failures.reason(e));
     } catch (InterruptedException e) {
@@ -63,11 +63,11 @@ record EventStatus(
     }
   }
 
-  private static CliError unreachable(String endpoint, String why) {
+  private static CliError unreachable(String endpoint, String reason) {
     return new CliError(
         ExitCode.UNREACHABLE,
         "UNREACHABLE",
-        "the event store at " + endpoint + " does not respond: " + why,
+        "the event store at " + endpoint + " does not respond: " + reason,
         "check the nodes with trimaran ps");
   }
 
@@ -75,10 +75,10 @@ record EventStatus(
   static EventStatus of(String endpoint, String text) {
     Map<String, Long> numbers = new HashMap<>();
     for (String line : text.lines().toList()) {
-      int blank = line.indexOf(' ');
-      if (line.startsWith(PREFIX) && blank > 0) {
-        double value = Double.parseDouble(line.substring(blank + 1));
-        numbers.put(line.substring(PREFIX.length(), blank), (long) value);
+      int space = line.indexOf(' ');
+      if (line.startsWith(PREFIX) && space > 0) {
+        double value = Double.parseDouble(line.substring(space + 1));
+        numbers.put(line.substring(PREFIX.length(), space), (long) value);
       }
     }
     return new EventStatus(

@@ -14,34 +14,34 @@ import java.util.Map;
 /**
  * The status of each event store node of a local cluster.
  *
- * @param answers the status of the nodes that responded
+ * @param statuses the status of the nodes that responded
  * @param failures the error for each endpoint that did not respond
  */
-record EventStatusReport(List<EventStatus> answers, Map<String, CliError> failures) {
+record EventStatusReport(List<EventStatus> statuses, Map<String, CliError> failures) {
 
   /** Queries the endpoints sequentially. */
   static EventStatusReport of(
       List<String> endpoints, Transport transport, String credentials, Duration timeout) {
-    List<EventStatus> answers = new ArrayList<>();
+    List<EventStatus> statuses = new ArrayList<>();
     Map<String, CliError> failures = new LinkedHashMap<>();
     for (String endpoint : endpoints) {
       try {
-        answers.add(EventStatus.fetch(endpoint, transport, credentials, timeout));
+        statuses.add(EventStatus.fetch(endpoint, transport, credentials, timeout));
       } catch (CliError e) {
         failures.put(endpoint, e);
       }
     }
-    return new EventStatusReport(answers, failures);
+    return new EventStatusReport(statuses, failures);
   }
 
   boolean isEmpty() {
-    return answers.isEmpty() && failures.isEmpty();
+    return statuses.isEmpty() && failures.isEmpty();
   }
 
   /** Returns the fields for JSON and YAML output. */
   List<Map<String, Object>> data() {
     List<Map<String, Object>> data = new ArrayList<>();
-    answers.forEach(answer -> data.add(answer.data()));
+    statuses.forEach(answer -> data.add(answer.data()));
     failures.forEach((endpoint, reason) ->
         data.add(Map.of("endpoint", endpoint, "unreachable", reason.message())));
     return data;
@@ -51,7 +51,7 @@ record EventStatusReport(List<EventStatus> answers, Map<String, CliError> failur
   void print(PrintStream out) {
     Table table =
         new Table("EVENT STORE", "LEADER", "TERM", "EVENTS", "STREAMS", "COMMITTED", "APPLIED");
-    for (EventStatus answer : answers) {
+    for (EventStatus answer : statuses) {
       table.row(
           answer.endpoint(),
           answer.isLeader() ? "yes" : "no",
@@ -61,7 +61,7 @@ record EventStatusReport(List<EventStatus> answers, Map<String, CliError> failur
           answer.committed(),
           answer.applied());
     }
-    failures.forEach((endpoint, why) ->
+    failures.forEach((endpoint, reason) ->
         table.row(
             endpoint,
             "-",
@@ -69,7 +69,7 @@ record EventStatusReport(List<EventStatus> answers, Map<String, CliError> failur
             "-",
             "-",
             "-",
-            why.exit() == ExitCode.DENIED ? "denied" : "unreachable"));
+            reason.exit() == ExitCode.DENIED ? "denied" : "unreachable"));
     out.println();
     table.print(out);
   }

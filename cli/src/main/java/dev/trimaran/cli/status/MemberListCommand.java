@@ -43,13 +43,13 @@ public final class MemberListCommand implements Runnable {
           member.text("name"),
           String.join(",", member.texts("peerURLs")),
           String.join(",", member.texts("clientURLs")),
-          member.is("isLearner"));
+          member.flag("isLearner"));
       Map<String, Object> entry = new LinkedHashMap<>();
       entry.put("id", id);
       entry.put("name", member.text("name"));
       entry.put("peer_urls", member.texts("peerURLs"));
       entry.put("client_urls", member.texts("clientURLs"));
-      entry.put("is_learner", member.is("isLearner"));
+      entry.put("is_learner", member.flag("isLearner"));
       data.add(entry);
     }
     output.on(console).result(Map.of("members", data), table::print);

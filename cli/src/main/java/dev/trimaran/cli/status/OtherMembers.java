@@ -41,10 +41,10 @@ record OtherMembers(int total, List<Member> members) {
    *
    * @throws KvException if the member list is not available
    */
-  static OtherMembers of(Map<String, EndpointStatus> asked, Duration timeout) {
+  static OtherMembers of(Map<String, EndpointStatus> statuses, Duration timeout) {
     List<String> reachable = new ArrayList<>();
     Set<Long> ids = new HashSet<>();
-    asked.forEach((endpoint, status) -> {
+    statuses.forEach((endpoint, status) -> {
       if (status instanceof EndpointStatus.Answer answer) {
         reachable.add(endpoint);
         ids.add(answer.member());
@@ -60,7 +60,7 @@ record OtherMembers(int total, List<Member> members) {
         all.stream()
             .filter(member -> !ids.contains(member.number("ID")))
             .map(member -> new Member(member.text("name"), address(member)))
-            .filter(member -> !asked.containsKey(member.address()))
+            .filter(member -> !statuses.containsKey(member.address()))
             .toList());
   }
 

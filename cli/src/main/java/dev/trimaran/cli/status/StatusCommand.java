@@ -75,7 +75,7 @@ public final class StatusCommand implements Callable<Integer> {
             connection.eventsTransport(),
             login.credentials(),
             connection.timeout());
-    Output answers = output.on(console);
+    Output printer = output.on(console);
     Map<String, Object> data = data(reports, cache);
     if (!events.isEmpty()) {
       data.put("events", events.data());
@@ -83,7 +83,7 @@ public final class StatusCommand implements Callable<Integer> {
     if (!others.members().isEmpty()) {
       data.put("other_members", others.data());
     }
-    answers.result(
+    printer.result(
         data,
         out -> {
           table(reports).print(out);
@@ -93,15 +93,15 @@ public final class StatusCommand implements Callable<Integer> {
           }
         });
     if (!others.members().isEmpty() && output.isText()) {
-      answers.note(others.line());
+      printer.note(others.line());
     }
-    events.failures().values().forEach(answers::error);
-    cache.errors().forEach(answers::error);
+    events.failures().values().forEach(printer::error);
+    cache.errors().forEach(printer::error);
     boolean answered = reports.values().stream().anyMatch(r -> r instanceof EndpointStatus.Answer);
     reports.forEach((endpoint, report) -> {
       if (report instanceof EndpointStatus.NoAnswer(KvException reason)) {
         CliError error = connection.error(reason);
-        answers.error(
+        printer.error(
             new CliError(
                 error.exit(), error.code(), endpoint + ": " + reason.text(), error.hint()));
       }
@@ -166,7 +166,7 @@ public final class StatusCommand implements Callable<Integer> {
     node.put("version", status.text("version"));
     node.put("db_size_bytes", status.number("dbSize"));
     node.put("is_leader", answer.isLeader());
-    node.put("is_learner", status.is("isLearner"));
+    node.put("is_learner", status.flag("isLearner"));
     node.put("raft_term", status.number("raftTerm"));
     node.put("raft_index", status.number("raftIndex"));
     node.put("raft_applied_index", status.number("raftAppliedIndex"));

@@ -98,8 +98,8 @@ final class AppendCommand implements Runnable {
     List<AppendReq> messages = new ArrayList<>();
     messages.add(Requests.options(stream, ExpectedVersion.parse(expect)));
     for (ByteString each : bodies()) {
-      UUID own = id == null ? UUID.randomUUID() : id;
-      messages.add(Requests.event(own.toString(), type, !binary, each));
+      UUID eventId = id == null ? UUID.randomUUID() : id;
+      messages.add(Requests.event(eventId.toString(), type, !binary, each));
     }
     if (messages.size() == 1) {
       throw new CliError(
@@ -113,11 +113,11 @@ final class AppendCommand implements Runnable {
       throw conflict(response.getWrongExpectedVersion());
     }
     AppendResp.Success success = response.getSuccess();
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("stream", stream);
-    answer.put("revision", success.hasNoStream() ? -1 : success.getCurrentRevision());
-    answer.put("position", success.getPosition().getCommitPosition());
-    output.on(console).result(answer, success.getCurrentRevision() + "@" + stream);
+    Map<String, Object> result = new LinkedHashMap<>();
+    result.put("stream", stream);
+    result.put("revision", success.hasNoStream() ? -1 : success.getCurrentRevision());
+    result.put("position", success.getPosition().getCommitPosition());
+    output.on(console).result(result, success.getCurrentRevision() + "@" + stream);
   }
 
   private CliError conflict(AppendResp.WrongExpectedVersion wrong) {
@@ -134,12 +134,12 @@ final class AppendCommand implements Runnable {
 
   private List<ByteString> bodies() {
     if (data != null) {
-      return List.of(EventData.typed(data, binary));
+      return List.of(EventData.fromArgument(data, binary));
     }
     try {
       return lines
           ? EventData.eachLine(console.in(), binary)
-          : List.of(EventData.whole(console.in(), binary));
+          : List.of(EventData.readAll(console.in(), binary));
     } catch (IOException e) {
       throw new CliError(
           ExitCode.USAGE,

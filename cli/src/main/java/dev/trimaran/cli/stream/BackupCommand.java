@@ -44,7 +44,7 @@ final class BackupCommand implements Callable<Integer> {
       paramLabel = "DIRECTORY",
       required = true,
       description = "Directory to write the backup to.")
-  Path to = Path.of("");
+  Path directory = Path.of("");
 
   private long lastReportNanos = System.nanoTime();
 
@@ -54,26 +54,26 @@ final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Output answers = output.on(console);
+    Output printer = output.on(console);
     try {
-      Backup before = Backup.open(to);
+      Backup before = Backup.open(directory);
       long position;
       try (BackupWriter writer = before.write(PART_BYTES)) {
-        position = transfer(writer, answers);
+        position = transfer(writer, printer);
       }
-      Backup after = Backup.open(to);
+      Backup after = Backup.open(directory);
       Map<String, Object> data = new LinkedHashMap<>();
-      data.put("directory", to.toString());
+      data.put("directory", directory.toString());
       data.put("position", position);
       data.put("lastIndex", after.lastIndex());
       data.put("bytes", after.bytes());
       data.put("addedBytes", after.bytes() - before.bytes());
-      answers.result(
+      printer.result(
           data,
           String.format(
               Locale.ROOT,
               "%s has all events up to position %d (%d bytes, %d of them new)",
-              to,
+              directory,
               position,
               after.bytes(),
               after.bytes() - before.bytes()));
@@ -87,8 +87,8 @@ final class BackupCommand implements Callable<Integer> {
    * Copies the log. After a connection failure, retries as long as each attempt copies at least one
    * entry.
    */
-  private long transfer(BackupWriter writer, Output answers) throws IOException {
-    var transfer = new BackupTransfer(writer, (last, goal) -> reportProgress(answers, last, goal));
+  private long transfer(BackupWriter writer, Output printer) throws IOException {
+    var transfer = new BackupTransfer(writer, (last, goal) -> reportProgress(printer, last, goal));
     while (true) {
       long before = writer.lastIndex();
       try {
@@ -110,10 +110,10 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private void reportProgress(Output answers, long last, long goal) {
+  private void reportProgress(Output printer, long last, long goal) {
     if (System.nanoTime() - lastReportNanos >= PROGRESS_NANOS) {
       lastReportNanos = System.nanoTime();
-      answers.progress(
+      printer.progress(
           String.format(Locale.ROOT, "%d of %d entries (%d %%)", last, goal, 100 * last / goal));
     }
   }

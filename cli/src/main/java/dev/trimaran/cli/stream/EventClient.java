@@ -105,13 +105,13 @@ final class EventClient implements AutoCloseable {
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
-  private StreamsGrpc.StreamsBlockingStub limited() {
+  private StreamsGrpc.StreamsBlockingStub streamsWithDeadline() {
     return streams().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Reads at most as many events as the request specifies. The timeout applies. */
   Iterator<ReadResp> read(ReadReq request) {
-    return limited().read(request);
+    return streamsWithDeadline().read(request);
   }
 
   /**
@@ -132,20 +132,20 @@ final class EventClient implements AutoCloseable {
 
   /** Sends an append, which consists of an options message followed by the events. */
   AppendResp append(List<AppendReq> messages) {
-    var answer = new CompletableFuture<AppendResp>();
+    var future = new CompletableFuture<AppendResp>();
     StreamObserver<AppendReq> call =
         StreamsGrpc.newStub(channel)
             .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
             .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-            .append(new Completing<>(answer));
+            .append(new Completing<>(future));
     messages.forEach(call::onNext);
     call.onCompleted();
-    return answered(answer);
+    return await(future);
   }
 
-  private static <T> T answered(CompletableFuture<T> answer) {
+  private static <T> T await(CompletableFuture<T> future) {
     try {
-      return answer.join();
+      return future.join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof StatusRuntimeException failure) {
         throw failure;
@@ -154,15 +154,15 @@ final class EventClient implements AutoCloseable {
     }
   }
 
-  private record Completing<T>(CompletableFuture<T> answer) implements StreamObserver<T> {
+  private record Completing<T>(CompletableFuture<T> future) implements StreamObserver<T> {
     @Override
     public void onNext(T response) {
-      answer.complete(response);
+      future.complete(response);
     }
 
     @Override
     public void onError(Throwable failure) {
-      answer.completeExceptionally(failure);
+      future.completeExceptionally(failure);
     }
 
     @Override
@@ -170,11 +170,11 @@ final class EventClient implements AutoCloseable {
   }
 
   void delete(DeleteReq request) {
-    var unused = limited().delete(request);
+    var unused = streamsWithDeadline().delete(request);
   }
 
   void tombstone(TombstoneReq request) {
-    var unused = limited().tombstone(request);
+    var unused = streamsWithDeadline().tombstone(request);
   }
 
   private OperationsGrpc.OperationsBlockingStub operations() {
@@ -236,14 +236,14 @@ final class EventClient implements AutoCloseable {
 
   /** Imports encryption keys of data subjects. */
   ImportResp importKeys(List<SubjectKey> keys) {
-    var answer = new CompletableFuture<ImportResp>();
+    var future = new CompletableFuture<ImportResp>();
     StreamObserver<SubjectKey> call =
         SubjectsGrpc.newStub(channel)
             .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-            .import_(new Completing<>(answer));
+            .import_(new Completing<>(future));
     keys.forEach(call::onNext);
     call.onCompleted();
-    return answered(answer);
+    return await(future);
   }
 
   /** Reads the Raft log for a backup, without a timeout. */

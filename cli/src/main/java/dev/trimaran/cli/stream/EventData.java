@@ -23,12 +23,12 @@ final class EventData {
   private EventData() {}
 
   /** Returns the data of one event given on the command line. */
-  static ByteString typed(String text, boolean binary) {
+  static ByteString fromArgument(String text, boolean binary) {
     return binary ? ByteString.copyFromUtf8(text) : json(text, "DATA");
   }
 
   /** Reads the entire input as the data of one event. */
-  static ByteString whole(InputStream in, boolean binary) throws IOException {
+  static ByteString readAll(InputStream in, boolean binary) throws IOException {
     return binary ? ByteString.readFrom(in) : json(String.join("\n", lines(in)), "standard input");
   }
 
@@ -50,13 +50,13 @@ final class EventData {
     return new TextInput(in, "standard input").lines();
   }
 
-  private static ByteString json(String text, String place) {
-    fault(text)
-        .ifPresent(fault -> {
+  private static ByteString json(String text, String source) {
+    syntaxError(text)
+        .ifPresent(syntaxError -> {
           throw new CliError(
               ExitCode.USAGE,
               "NO_JSON",
-              place + " is not valid JSON: " + fault,
+              source + " is not valid JSON: " + syntaxError,
               "quote JSON for the shell, as in '{\"total\": 12}', or pass --binary for other data");
         });
     return ByteString.copyFromUtf8(text);
@@ -65,7 +65,7 @@ final class EventData {
   /**
    * Returns the reason why the text is not a single JSON value (RFC 8259), or empty if it is valid.
    */
-  private static Optional<String> fault(String text) {
+  private static Optional<String> syntaxError(String text) {
     try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
       if (parser.nextToken() == null) {
         return Optional.of("it is empty");

@@ -131,12 +131,12 @@ public final class EventOptions {
     Transport known =
         named
             .transport()
-            .filter(asked -> !(asked instanceof Transport.Public))
+            .filter(requested -> !(requested instanceof Transport.Public))
             .or(() -> local().map(LocalCluster::eventsTransport))
             .or(() -> variable(AUTHORITY).map(file -> new Transport.Private(Path.of(file))))
             .orElseGet(Transport.Clear::new);
-    boolean isAsked = tls || named.isEncrypted();
-    return isAsked && known instanceof Transport.Clear ? new Transport.Public() : known;
+    boolean isTlsRequested = tls || named.isEncrypted();
+    return isTlsRequested && known instanceof Transport.Clear ? new Transport.Public() : known;
   }
 
   /**
@@ -162,7 +162,7 @@ public final class EventOptions {
         if (e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
           throw error(e, addresses);
         }
-        reason = reason == null || isAnswer(e) || !isAnswer(reason) ? e : reason;
+        reason = reason == null || isResponse(e) || !isResponse(reason) ? e : reason;
         if (i == addresses.size() - 1) {
           throw error(reason, addresses);
         }
@@ -181,7 +181,7 @@ public final class EventOptions {
       } catch (StatusRuntimeException e) {
         if (e.getStatus().getCode() == Status.Code.UNAVAILABLE
             && client.hasSent()
-            && !isAnswer(e)) {
+            && !isResponse(e)) {
           throw indefinite("the connection was lost");
         }
         throw e;
@@ -189,16 +189,16 @@ public final class EventOptions {
     });
   }
 
-  private static CliError indefinite(String why) {
+  private static CliError indefinite(String reason) {
     return new CliError(
         ExitCode.INDEFINITE,
         "INDEFINITE",
-        "the outcome is unknown, so a write may or may not have happened: " + why,
+        "the outcome is unknown, so a write may or may not have happened: " + reason,
         "check whether the write was applied before you retry it");
   }
 
   /** Returns whether the failure is a response from a node rather than a connection failure. */
-  private static boolean isAnswer(StatusRuntimeException failure) {
+  private static boolean isResponse(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
     return trailers != null && trailers.containsKey(CONTENT_TYPE);
   }
@@ -206,26 +206,26 @@ public final class EventOptions {
   /**
    * Runs {@code work} on each endpoint in turn. Fails if no endpoint is reachable.
    *
-   * @param gone the result to record for an unreachable endpoint
+   * @param unreachableResult the result to record for an unreachable endpoint
    */
-  <T> Map<String, T> executeOnEach(BiFunction<String, EventClient, T> work, T gone) {
+  <T> Map<String, T> executeOnEach(BiFunction<String, EventClient, T> work, T unreachableResult) {
     List<String> addresses = endpoints().addresses();
-    Map<String, T> answers = new LinkedHashMap<>();
+    Map<String, T> results = new LinkedHashMap<>();
     boolean answered = false;
     for (int i = 0; i < addresses.size(); i++) {
       String address = addresses.get(i);
       try (EventClient client = open(address)) {
-        answers.put(address, work.apply(address, client));
+        results.put(address, work.apply(address, client));
         answered = true;
       } catch (StatusRuntimeException e) {
-        boolean isGone = e.getStatus().getCode() == Status.Code.UNAVAILABLE;
-        if (!isGone || !answered && i == addresses.size() - 1) {
+        boolean isUnreachable = e.getStatus().getCode() == Status.Code.UNAVAILABLE;
+        if (!isUnreachable || !answered && i == addresses.size() - 1) {
           throw error(e, addresses);
         }
-        answers.put(address, gone);
+        results.put(address, unreachableResult);
       }
     }
-    return answers;
+    return results;
   }
 
   /**
@@ -250,7 +250,7 @@ public final class EventOptions {
         if (!host.isEmpty() && !addresses.contains(leader)) {
           addresses.add(leader);
         }
-        reason = reason == null || isAnswer(e) || !isAnswer(reason) ? e : reason;
+        reason = reason == null || isResponse(e) || !isResponse(reason) ? e : reason;
         if (i == addresses.size() - 1) {
           throw error(reason, addresses);
         }
@@ -306,12 +306,13 @@ public final class EventOptions {
     if (kind.startsWith("stream-")
         || kind.startsWith("persistent-subscription-")
         || kind.equals("scavenge-not-found")) {
-      return new CliError(ExitCode.NOT_FOUND, word(kind), text, "");
+      return new CliError(ExitCode.NOT_FOUND, errorCode(kind), text, "");
     }
     if (kind.equals("wrong-expected-version")) {
-      return new CliError(ExitCode.NOT_FOUND, word(kind), text, "read the stream, then try again");
+      return new CliError(
+          ExitCode.NOT_FOUND, errorCode(kind), text, "read the stream, then try again");
     }
-    if (TransportErrors.isOtherProtocol(failure) && !isOptional(text)) {
+    if (TransportErrors.isOtherProtocol(failure) && !isTrimaranExtension(text)) {
       return Service.EVENTS.notAt(String.join(", ", addresses));
     }
     return switch (status.getCode()) {
@@ -332,12 +333,12 @@ public final class EventOptions {
    * encryption keys). KurrentDB does not provide these services, so such an error does not indicate
    * a wrong port.
    */
-  private static boolean isOptional(String text) {
+  private static boolean isTrimaranExtension(String text) {
     return text.contains("trimaran.");
   }
 
   private CliError unreachable(StatusRuntimeException failure, String addresses) {
-    if (isAnswer(failure)) {
+    if (isResponse(failure)) {
       String reason = trailer(failure, "reason");
       return new CliError(
           ExitCode.FAILED,
@@ -348,7 +349,7 @@ public final class EventOptions {
           "check trimaran status, then try again");
     }
     Throwable root = TransportErrors.root(failure);
-    String why = root == failure ? failure.getStatus().getDescription() : root.getMessage();
+    String reason = root == failure ? failure.getStatus().getDescription() : root.getMessage();
     boolean maybeEncrypted =
         transport() instanceof Transport.Clear && TransportErrors.isHangUp(failure);
     return TransportErrors.of(addresses, failure)
@@ -356,7 +357,7 @@ public final class EventOptions {
             new CliError(
                 ExitCode.UNREACHABLE,
                 "UNREACHABLE",
-                "cannot reach " + addresses + ": " + why,
+                "cannot reach " + addresses + ": " + reason,
                 maybeEncrypted
                     ? Service.EVENTS.portHint()
                         + "; if it uses TLS, add --tls-ca FILE (or --tls for a certificate from a"
@@ -365,7 +366,7 @@ public final class EventOptions {
                         + " select another cluster with --endpoints"));
   }
 
-  private static String word(String kind) {
+  private static String errorCode(String kind) {
     return kind.replace('-', '_').toUpperCase(java.util.Locale.ROOT);
   }
 }

@@ -33,7 +33,7 @@ final class Events {
    * Returns the event's revision or position in the stream that was read. For a linked event, this
    * is the revision or position of the link.
    */
-  static long place(String stream, ReadResp.ReadEvent read) {
+  static long revisionOrPosition(String stream, ReadResp.ReadEvent read) {
     var event = read.hasLink() ? read.getLink() : read.getEvent();
     return stream.equals(Requests.ALL) ? event.getCommitPosition() : event.getStreamRevision();
   }
@@ -49,7 +49,7 @@ final class Events {
     return null;
   }
 
-  static CliError absent(String stream) {
+  static CliError streamNotFound(String stream) {
     return new CliError(ExitCode.NOT_FOUND, "NOT_FOUND", "there is no stream " + stream, "");
   }
 

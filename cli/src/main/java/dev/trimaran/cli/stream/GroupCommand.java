@@ -42,7 +42,7 @@ abstract sealed class GroupCommand implements Runnable {
     this.console = console;
   }
 
-  Output answers() {
+  Output printer() {
     return output.on(console);
   }
 
@@ -50,7 +50,7 @@ abstract sealed class GroupCommand implements Runnable {
    * Returns the name of the stream that holds links to the group's parked messages, oldest first. A
    * message is parked when the consumers have failed to process it.
    */
-  String parked() {
+  String parkedStream() {
     return "$persistentsubscription-" + stream + "::" + group + "-parked";
   }
 
@@ -76,11 +76,11 @@ abstract sealed class GroupCommand implements Runnable {
       }
       DeleteReq request = DeleteReq.newBuilder().setOptions(options).build();
       var unused = connection.executeOnLeader(client -> client.groups().delete(request));
-      answers().result(Map.of("stream", stream, "group", group, "deleted", true), "OK");
+      printer().result(Map.of("stream", stream, "group", group, "deleted", true), "OK");
     }
   }
 
-  /** {@code trimaran sub parked}. */
+  /** {@code trimaran sub parkedStream}. */
   @Command(
       name = "parked",
       description = {
@@ -120,12 +120,12 @@ abstract sealed class GroupCommand implements Runnable {
     public void run() {
       connection.executeOnLeader(client -> {
         requireGroup(client);
-        Iterator<ReadResp> responses = client.read(parked(), -1, false, max);
+        Iterator<ReadResp> responses = client.read(parkedStream(), -1, false, max);
         while (responses.hasNext()) {
           ReadResp response = responses.next();
           if (response.hasEvent()) {
             var event = Events.of(response);
-            answers().result(Events.data(event), out -> Events.print(out, event));
+            printer().result(Events.data(event), out -> Events.print(out, event));
           }
         }
         return true;
@@ -180,7 +180,7 @@ abstract sealed class GroupCommand implements Runnable {
                 .groups()
                 .replayParked(ReplayParkedReq.newBuilder().setOptions(options).build());
           });
-      answers().result(Map.of("stream", stream, "group", group, "replayed", true), "OK");
+      printer().result(Map.of("stream", stream, "group", group, "replayed", true), "OK");
     }
 
     /**
@@ -188,7 +188,8 @@ abstract sealed class GroupCommand implements Runnable {
      * specifies the revision to stop at, not a count.
      */
     private long first(EventClient client) {
-      ReadResp.ReadEvent read = Events.first(client.read(Requests.read(parked(), -1, false, 1)));
+      ReadResp.ReadEvent read =
+          Events.first(client.read(Requests.read(parkedStream(), -1, false, 1)));
       if (read == null) {
         return 0;
       }

@@ -41,8 +41,8 @@ final class InfoCommand implements Runnable {
   private Map<String, Object> info(EventClient client) {
     Map<String, Object> info = new LinkedHashMap<>();
     info.put("stream", stream);
-    one(client, stream, false, info, "first");
-    one(client, stream, true, info, "last");
+    describeEvent(client, stream, false, info, "first");
+    describeEvent(client, stream, true, info, "last");
     Iterator<ReadResp> metadata = client.read(Requests.read("$$" + stream, -1, true, 1));
     while (metadata.hasNext()) {
       ReadResp response = metadata.next();
@@ -53,13 +53,13 @@ final class InfoCommand implements Runnable {
     return info;
   }
 
-  private static void one(
+  private static void describeEvent(
       EventClient client, String stream, boolean backwards, Map<String, Object> info, String name) {
     Iterator<ReadResp> responses = client.read(Requests.read(stream, -1, backwards, 1));
     while (responses.hasNext()) {
       ReadResp response = responses.next();
       if (response.hasStreamNotFound()) {
-        throw Events.absent(stream);
+        throw Events.streamNotFound(stream);
       }
       if (response.hasEvent()) {
         Map<String, Object> event = Events.data(Events.of(response));

@@ -80,12 +80,12 @@ final class KeyFile {
     if (!Files.exists(path)) {
       return;
     }
-    Set<SubjectKey> there = new HashSet<>();
-    exported.forEach(key -> there.add(withoutBytes(key)));
+    Set<SubjectKey> known = new HashSet<>();
+    exported.forEach(key -> known.add(withoutBytes(key)));
     long lost =
         read().stream()
-            .filter(key -> !there.contains(withoutBytes(key)))
-            .filter(key -> !there.contains(forgotten(key.getSubject())))
+            .filter(key -> !known.contains(withoutBytes(key)))
+            .filter(key -> !known.contains(erased(key.getSubject())))
             .count();
     if (lost > 0) {
       throw new CliError(
@@ -103,7 +103,7 @@ final class KeyFile {
     }
   }
 
-  private static SubjectKey forgotten(String subject) {
+  private static SubjectKey erased(String subject) {
     return SubjectKey.newBuilder().setSubject(subject).build();
   }
 
@@ -119,8 +119,8 @@ final class KeyFile {
    * Writes the keys to a temporary file, syncs it to disk, and then atomically replaces this file.
    */
   void write(List<SubjectKey> keys) throws IOException {
-    Path draft = path.resolveSibling(path.getFileName() + ".new");
-    try (FileChannel channel = PrivateFiles.create(draft)) {
+    Path temporary = path.resolveSibling(path.getFileName() + ".new");
+    try (FileChannel channel = PrivateFiles.create(temporary)) {
       OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
       for (SubjectKey key : keys) {
         key.writeDelimitedTo(out);
@@ -129,7 +129,8 @@ final class KeyFile {
       out.flush();
       channel.force(true);
     }
-    Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    Files.move(
+        temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     Path directory = path.getParent();
     if (directory != null) {
       PrivateFiles.syncDirectory(directory);

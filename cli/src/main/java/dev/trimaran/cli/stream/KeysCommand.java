@@ -44,7 +44,7 @@ final class KeysCommand implements Callable<Integer> {
   @Mixin private final OutputOptions output = new OutputOptions();
 
   @ArgGroup(exclusive = true, multiplicity = "1")
-  KeyTransfer way = new KeyTransfer();
+  KeyTransfer transfer = new KeyTransfer();
 
   @Option(
       names = "--force",
@@ -71,10 +71,10 @@ final class KeysCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      if (way.to != null) {
-        write(way.to);
-      } else if (way.from != null) {
-        read(way.from);
+      if (transfer.to != null) {
+        write(transfer.to);
+      } else if (transfer.from != null) {
+        read(transfer.from);
       }
       return ExitCode.OK.number();
     } catch (IOException e) {

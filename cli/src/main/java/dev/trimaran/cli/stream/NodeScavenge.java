@@ -11,7 +11,7 @@ import java.util.Map;
  * @param state idle, running, completed or stopped; unreachable if the node does not respond
  * @param segments the number of log segments to process
  * @param done the number of segments processed so far
- * @param trouble the reason why the scavenge is currently blocked, or an empty string
+ * @param blockedReason the reason why the scavenge is currently blocked, or an empty string
  */
 record NodeScavenge(
     String id,
@@ -20,7 +20,7 @@ record NodeScavenge(
     long done,
     long savedBytes,
     long takenMs,
-    String trouble) {
+    String blockedReason) {
 
   private static final String PREFIX = "es-scavenge-";
   private static final int WIDTH = 30;
@@ -72,11 +72,11 @@ record NodeScavenge(
             done,
             segments,
             saved());
-    return trouble.isEmpty() ? line : line + "; waiting: " + trouble;
+    return blockedReason.isEmpty() ? line : line + "; waiting: " + blockedReason;
   }
 
   /** Returns the final result as text. */
-  String end(String endpoint) {
+  String summary(String endpoint) {
     return state.equals(UNREACHABLE)
         ? endpoint + ": cannot be reached; it will run the scavenge when it is back"
         : String.format(
@@ -104,7 +104,7 @@ record NodeScavenge(
     data.put("segments_done", done);
     data.put("saved_bytes", savedBytes);
     data.put("taken_ms", takenMs);
-    data.put("trouble", trouble);
+    data.put("trouble", blockedReason);
     return data;
   }
 }

@@ -71,24 +71,24 @@ final class ReadCommand implements Runnable {
 
   @Override
   public void run() {
-    Output answers = output.on(console);
+    Output printer = output.on(console);
     connection.execute(client -> {
       Iterator<ReadResp> responses = client.read(stream, from, backwards, max);
       while (!isAtStart && responses.hasNext() && !console.out().checkError()) {
-        print(answers, responses.next());
+        print(printer, responses.next());
       }
       return true;
     });
   }
 
-  private void print(Output answers, ReadResp response) {
+  private void print(Output printer, ReadResp response) {
     if (response.hasStreamNotFound()) {
-      throw Events.absent(stream);
+      throw Events.streamNotFound(stream);
     }
     if (response.hasEvent()) {
       var event = Events.of(response);
-      answers.result(Events.data(event), out -> Events.print(out, event));
-      advance(Events.place(stream, response.getEvent()));
+      printer.result(Events.data(event), out -> Events.print(out, event));
+      advance(Events.revisionOrPosition(stream, response.getEvent()));
     }
   }
 

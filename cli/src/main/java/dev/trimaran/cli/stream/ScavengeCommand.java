@@ -57,27 +57,27 @@ final class ScavengeCommand implements Runnable {
 
   @Override
   public void run() {
-    Output answers = output.on(console);
+    Output printer = output.on(console);
     if (stop != null) {
       String id = stop;
       String stopped =
           connection.execute(client -> client.stopScavenge(id.isEmpty() ? now(client) : id));
-      answers.result(Map.of("id", stopped, "result", "stopped"), "stopped " + stopped);
+      printer.result(Map.of("id", stopped, "result", "stopped"), "stopped " + stopped);
       return;
     }
-    ScavengeResp begun = connection.execute(EventClient::startScavenge);
-    String id = begun.getScavengeId();
-    boolean started = begun.getScavengeResult() == ScavengeResp.ScavengeResult.Started;
-    String how = started ? "started" : "in progress";
+    ScavengeResp response = connection.execute(EventClient::startScavenge);
+    String id = response.getScavengeId();
+    boolean started = response.getScavengeResult() == ScavengeResp.ScavengeResult.Started;
+    String outcome = started ? "started" : "in progress";
     if (noWait) {
-      answers.result(Map.of("id", id, "result", how), how + ": " + id);
+      printer.result(Map.of("id", id, "result", outcome), outcome + ": " + id);
       return;
     }
     Map<String, NodeScavenge> ended =
         connection.executeOnEach(
-            (endpoint, client) -> await(endpoint, client, id, answers),
+            (endpoint, client) -> await(endpoint, client, id, printer),
             NodeScavenge.unreachable(id));
-    report(answers, id, ended);
+    report(printer, id, ended);
   }
 
   private static String now(EventClient client) {
@@ -89,7 +89,7 @@ final class ScavengeCommand implements Runnable {
   }
 
   private static NodeScavenge await(
-      String endpoint, EventClient client, String id, Output answers) {
+      String endpoint, EventClient client, String id, Output printer) {
     Iterator<StatsResp> reports = client.stats();
     int others = 0;
     while (true) {
@@ -104,7 +104,7 @@ final class ScavengeCommand implements Runnable {
       NodeScavenge now = NodeScavenge.of(stats);
       boolean ours = now.id().equals(id);
       if (ours) {
-        answers.rewrite(now.bar(endpoint) + (now.isRunning() ? "" : "\n"));
+        printer.rewrite(now.bar(endpoint) + (now.isRunning() ? "" : "\n"));
       } else {
         others++;
       }
@@ -114,13 +114,14 @@ final class ScavengeCommand implements Runnable {
     }
   }
 
-  private static void report(Output answers, String id, Map<String, NodeScavenge> ended) {
+  private static void report(Output printer, String id, Map<String, NodeScavenge> ended) {
     List<Map<String, Object>> nodes =
         ended.entrySet().stream().map(each -> each.getValue().data(each.getKey())).toList();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("id", id);
     data.put("nodes", nodes);
-    answers.result(data, out -> ended.forEach((endpoint, node) -> out.println(node.end(endpoint))));
+    printer.result(
+        data, out -> ended.forEach((endpoint, node) -> out.println(node.summary(endpoint))));
     for (NodeScavenge node : ended.values()) {
       if (!node.isSettled(id)) {
         throw new CliError(

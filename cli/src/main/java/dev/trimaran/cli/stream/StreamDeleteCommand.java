@@ -32,13 +32,13 @@ abstract sealed class StreamDeleteCommand implements Runnable {
     this.console = console;
   }
 
-  abstract void end(EventClient client, ExpectedVersion expected);
+  abstract void delete(EventClient client, ExpectedVersion expected);
 
   @Override
   public void run() {
     ExpectedVersion expected = ExpectedVersion.parse(expect);
     connection.executeWrite(client -> {
-      end(client, expected);
+      delete(client, expected);
       return true;
     });
     output.on(console).result(Map.of("stream", stream, "ended", true), "OK");
@@ -60,7 +60,7 @@ abstract sealed class StreamDeleteCommand implements Runnable {
     }
 
     @Override
-    void end(EventClient client, ExpectedVersion expected) {
+    void delete(EventClient client, ExpectedVersion expected) {
       client.delete(Requests.delete(stream, expected));
     }
   }
@@ -81,7 +81,7 @@ abstract sealed class StreamDeleteCommand implements Runnable {
     }
 
     @Override
-    void end(EventClient client, ExpectedVersion expected) {
+    void delete(EventClient client, ExpectedVersion expected) {
       client.tombstone(Requests.tombstone(stream, expected));
     }
   }

@@ -59,22 +59,22 @@ final class TailCommand implements Runnable {
 
   @Override
   public void run() {
-    Output answers = output.on(console);
+    Output printer = output.on(console);
     // The fields after and maxEvents are updated for each event, so that after a node failure the
     // read continues on the next node without repeating or skipping events.
     connection.execute(client -> {
       if (after == Long.MIN_VALUE) {
         ReadResp.ReadEvent last = Events.first(client.read(Requests.read(stream, -1, true, 1)));
-        after = last == null ? -1 : Events.place(stream, last);
+        after = last == null ? -1 : Events.revisionOrPosition(stream, last);
       }
       Iterator<ReadResp> responses = client.follow(Requests.read(stream, after, false, -1));
       while (maxEvents > 0 && responses.hasNext() && !console.out().checkError()) {
         ReadResp response = responses.next();
         if (response.hasEvent()) {
           maxEvents--;
-          after = Events.place(stream, response.getEvent());
+          after = Events.revisionOrPosition(stream, response.getEvent());
           var event = Events.of(response);
-          answers.result(Events.data(event), out -> Events.print(out, event));
+          printer.result(Events.data(event), out -> Events.print(out, event));
         }
       }
       return true;

@@ -63,18 +63,18 @@ public record Endpoints(
       try {
         next = parseUrl(service, url.strip());
       } catch (IllegalArgumentException e) {
-        throw bad(service, text, String.valueOf(e.getMessage()));
+        throw invalidAddress(service, text, String.valueOf(e.getMessage()));
       }
       first = first == null ? next : first;
       if (!first.agreesWith(next)) {
-        throw bad(service, text, "the URLs differ in TLS, user or database");
+        throw invalidAddress(service, text, "the URLs differ in TLS, user or database");
       }
       addresses.addAll(next.addresses);
     }
-    return Objects.requireNonNull(first).at(addresses);
+    return Objects.requireNonNull(first).withAddresses(addresses);
   }
 
-  private Endpoints at(List<String> others) {
+  private Endpoints withAddresses(List<String> others) {
     return new Endpoints(List.copyOf(others), transport, user, password, database);
   }
 
@@ -87,7 +87,7 @@ public record Endpoints(
 
   /** Returns whether the URL requires TLS. */
   public boolean isEncrypted() {
-    return transport.filter(asked -> !(asked instanceof Transport.Clear)).isPresent();
+    return transport.filter(requested -> !(requested instanceof Transport.Clear)).isPresent();
   }
 
   private static Endpoints parseUrl(Service service, String text) {
@@ -186,12 +186,12 @@ public record Endpoints(
         text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
   }
 
-  private static CliError bad(Service service, String text, String why) {
+  private static CliError invalidAddress(Service service, String text, String reason) {
     String shown = text.replaceFirst("^(\\s*[A-Za-z+]+://)?.*@", "$1***@");
     return new CliError(
         ExitCode.USAGE,
         "BAD_ENDPOINT",
-        "cannot use the address '" + shown + "': " + why,
+        "cannot use the address '" + shown + "': " + reason,
         "--endpoints 127.0.0.1:" + service.defaultPort());
   }
 

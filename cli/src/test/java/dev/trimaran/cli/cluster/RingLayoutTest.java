@@ -72,13 +72,13 @@ class RingLayoutTest {
     Files.createDirectories(temporary.resolve("n4"));
     LocalRing ring = LocalRing.in(temporary).orElseThrow();
     ring.setLeaving("n4", true);
-    assertThat(cluster.existing()).as("stopped while its data moved").isEqualTo(layout);
+    assertThat(cluster.requireLayout()).as("stopped while its data moved").isEqualTo(layout);
     assertThat(ring.freeName(Set.of())).isEqualTo("n6");
 
     Files.writeString(
         temporary.resolve("n4/process"),
         ProcessHandle.current().pid() + "\n2001-01-01T00:00:00Z\n");
-    assertThat(cluster.existing().members())
+    assertThat(cluster.requireLayout().members())
         .extracting(Member::name)
         .containsExactly("n1", "n2", "n3", "n5");
     assertThat(ring.freeName(Set.of())).isEqualTo("n4");

@@ -118,7 +118,7 @@ class TxnTextTest {
     EtcdMessage put = TxnText.operation("put 'a key' \"a value\" --prev-kv");
     assertThat(text(put.message("request_put"), "key")).isEqualTo("a key");
     assertThat(text(put.message("request_put"), "value")).isEqualTo("a value");
-    assertThat(put.message("request_put").is("prev_kv")).isTrue();
+    assertThat(put.message("request_put").flag("prev_kv")).isTrue();
     EtcdMessage get = TxnText.operation("get a --prefix --order descend");
     assertThat(text(get.message("request_range"), "range_end")).isEqualTo("b");
     assertThat(get.message("request_range").text("sort_order")).isEqualTo("DESCEND");

@@ -72,23 +72,23 @@ class EventDataTest {
         "{\"a\": 1}}"
       })
   void whatIsNoJsonIsRefused(String text) {
-    assertThatThrownBy(() -> EventData.typed(text, false))
+    assertThatThrownBy(() -> EventData.fromArgument(text, false))
         .isInstanceOf(CliError.class)
         .hasMessageStartingWith("DATA is not valid JSON: ");
-    assertThat(EventData.typed(text, true).toStringUtf8()).isEqualTo(text);
+    assertThat(EventData.fromArgument(text, true).toStringUtf8()).isEqualTo(text);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"{}", " {\"total\": 12} ", "[1, 2]", "\"é\"", "12", "null", "1e3"})
   void jsonIsStoredAsItWasTyped(String text) throws IOException {
-    assertThat(EventData.typed(text, false).toStringUtf8()).isEqualTo(text);
-    assertThat(EventData.whole(in((text + "\r\n").getBytes(UTF_8)), false).toStringUtf8())
+    assertThat(EventData.fromArgument(text, false).toStringUtf8()).isEqualTo(text);
+    assertThat(EventData.readAll(in((text + "\r\n").getBytes(UTF_8)), false).toStringUtf8())
         .isEqualTo(text);
   }
 
   @Test
   void binaryDataIsNotTouched() throws IOException {
     byte[] bytes = {(byte) 0xFF, 0, '\r', '\n', '\n'};
-    assertThat(EventData.whole(in(bytes), true).toByteArray()).isEqualTo(bytes);
+    assertThat(EventData.readAll(in(bytes), true).toByteArray()).isEqualTo(bytes);
   }
 }

@@ -21,22 +21,25 @@ final class AccessErrors {
    *
    * @param root the data directory
    */
-  static IOException explained(IOException failure, Path root) {
-    if (!(failure instanceof FileSystemException known) || known.getFile() == null) {
+  static IOException explain(IOException failure, Path root) {
+    if (!(failure instanceof FileSystemException fileSystemError)
+        || fileSystemError.getFile() == null) {
       return failure;
     }
-    String file = known.getFile();
-    String reason = String.valueOf(known.getReason());
+    String file = fileSystemError.getFile();
+    String reason = String.valueOf(fileSystemError.getReason());
     FileSystemException advised;
-    if (known instanceof AccessDeniedException) {
+    if (fileSystemError instanceof AccessDeniedException) {
       Path denied = root.getFileSystem().getPath(file);
-      advised = new AccessDeniedException(file, null, denial(denied, root));
+      advised = new AccessDeniedException(file, null, describeDenial(denied, root));
     } else if (reason.contains("Read-only file system")) {
-      advised = withAdvice(known, "Mount the volume of " + root + " with write access");
+      advised = withAdvice(fileSystemError, "Mount the volume of " + root + " with write access");
     } else if (reason.contains("Too many open files")) {
-      advised = withAdvice(known, "Raise the open file limit, for example with ulimit -n");
+      advised =
+          withAdvice(fileSystemError, "Raise the open file limit, for example with ulimit -n");
     } else if (reason.contains("No space left on device")) {
-      advised = withAdvice(known, "Free space on the volume, but delete nothing in " + root);
+      advised =
+          withAdvice(fileSystemError, "Free space on the volume, but delete nothing in " + root);
     } else {
       return failure;
     }
@@ -48,17 +51,17 @@ final class AccessErrors {
     return new FileSystemException(failure.getFile(), null, failure.getReason() + ". " + advice);
   }
 
-  private static String denial(Path denied, Path root) {
+  private static String describeDenial(Path denied, Path root) {
     // If the file is missing or unreachable, the nearest visible ancestor denied the access.
-    Path obstacle = denied;
-    while (!Files.exists(obstacle) && obstacle.getParent() != null) {
-      obstacle = obstacle.getParent();
+    Path blockingPath = denied;
+    while (!Files.exists(blockingPath) && blockingPath.getParent() != null) {
+      blockingPath = blockingPath.getParent();
     }
     String user = System.getProperty("user.name", "?");
     String facts =
         "permission denied. This process runs as user %s, and %s belongs to %s. "
-            .formatted(user, obstacle, owner(obstacle));
-    if (!obstacle.startsWith(root)) {
+            .formatted(user, blockingPath, owner(blockingPath));
+    if (!blockingPath.startsWith(root)) {
       return facts
           + "Make sure that %s exists and that this user can enter and write to it".formatted(root);
     }

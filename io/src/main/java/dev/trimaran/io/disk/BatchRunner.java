@@ -35,22 +35,28 @@ final class BatchRunner {
         case Sync sync -> finishRun(sync, batch);
         case Zeros zeros ->
             runSingle(zeros, () -> zeros.file().writeZeros(zeros.position(), zeros.length()));
-        case WriteAgain again ->
+        case WriteAgain rewrite ->
             runSingle(
-                again,
-                () -> again.file().writeAgain(again.from(), again.position(), again.length()));
+                rewrite,
+                () ->
+                    rewrite
+                        .file()
+                        .writeAgain(rewrite.from(), rewrite.position(), rewrite.length()));
         case Truncate truncate ->
             runSingle(truncate, () -> truncate.file().truncate(truncate.size()));
         case Close close -> close.completion().done(close.file().closeChannels());
-        case NameOperation named -> named.completion().done(attempt(named.action()));
+        case NameOperation nameOperation ->
+            nameOperation.completion().done(attempt(nameOperation.action()));
       }
     }
   }
 
   private static void runSingle(OfFile operation, Operation.Action action) {
     OpenFile file = operation.file();
-    IOException before = file.earlierFailure();
-    operation.completion().done(before != null ? before : file.recordFailure(attempt(action)));
+    IOException earlierFailure = file.earlierFailure();
+    operation
+        .completion()
+        .done(earlierFailure != null ? earlierFailure : file.recordFailure(attempt(action)));
   }
 
   private void finishRun(OfFile first, Deque<Operation> batch) {
@@ -62,9 +68,9 @@ final class BatchRunner {
       run.add(next);
       batch.remove();
     }
-    IOException before = file.earlierFailure();
+    IOException earlierFailure = file.earlierFailure();
     IOException failure =
-        before != null ? before : file.recordFailure(attempt(() -> writeRun(file)));
+        earlierFailure != null ? earlierFailure : file.recordFailure(attempt(() -> writeRun(file)));
     while (!run.isEmpty()) {
       run.remove().completion().done(failure);
     }

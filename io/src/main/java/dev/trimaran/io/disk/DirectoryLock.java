@@ -25,7 +25,7 @@ final class DirectoryLock implements Closeable {
    * because on POSIX systems, closing any channel to a file releases the process's lock on that
    * file.
    */
-  private static final Set<Path> TAKEN = ConcurrentHashMap.newKeySet();
+  private static final Set<Path> LOCKED_DIRECTORIES = ConcurrentHashMap.newKeySet();
 
   private final Path directory;
   private final FileChannel channel;
@@ -35,9 +35,9 @@ final class DirectoryLock implements Closeable {
     this.channel = channel;
   }
 
-  static DirectoryLock take(Path directory) throws IOException {
+  static DirectoryLock acquire(Path directory) throws IOException {
     Path real = directory.toRealPath();
-    if (!TAKEN.add(real)) {
+    if (!LOCKED_DIRECTORIES.add(real)) {
       throw inUse(directory, null);
     }
     FileChannel locked = null;
@@ -46,7 +46,7 @@ final class DirectoryLock implements Closeable {
       return new DirectoryLock(real, locked);
     } finally {
       if (locked == null) {
-        TAKEN.remove(real);
+        LOCKED_DIRECTORIES.remove(real);
       }
     }
   }
@@ -91,7 +91,7 @@ final class DirectoryLock implements Closeable {
     try {
       channel.close();
     } finally {
-      TAKEN.remove(directory);
+      LOCKED_DIRECTORIES.remove(directory);
     }
   }
 }

@@ -19,19 +19,19 @@ final class DiskFullCheck {
    *
    * @param path the path of the file, relative to its disk
    * @param directory the directory that contains the file
-   * @param wanted the number of bytes that the operation tried to write
+   * @param requiredBytes the number of bytes that the operation tried to write
    */
-  static IOException classify(IOException failure, String path, Path directory, int wanted) {
+  static IOException classify(IOException failure, String path, Path directory, int requiredBytes) {
     String message = String.valueOf(failure.getMessage());
     boolean full =
         message.contains("No space left on device")
             || message.contains("not enough space on the disk") // Windows
             || message.contains("quota exceeded")
-            || usable(directory) < wanted;
+            || usableBytes(directory) < requiredBytes;
     return full ? new DiskFullException(path, failure) : failure;
   }
 
-  private static long usable(Path directory) {
+  private static long usableBytes(Path directory) {
     try {
       return Files.getFileStore(directory).getUsableSpace();
     } catch (IOException e) {

@@ -63,9 +63,9 @@ public final class FileDisk implements Disk, Closeable {
     FileDisk disk;
     try {
       createDirectories(root);
-      disk = locked(root, owner);
+      disk = openLocked(root, owner);
     } catch (IOException e) {
-      throw AccessErrors.explained(e, root);
+      throw AccessErrors.explain(e, root);
     }
     for (IoQueueThread queue : disk.queues) {
       queue.start();
@@ -73,8 +73,8 @@ public final class FileDisk implements Disk, Closeable {
     return disk;
   }
 
-  private static FileDisk locked(Path root, String owner) throws IOException {
-    DirectoryLock lock = DirectoryLock.take(root);
+  private static FileDisk openLocked(Path root, String owner) throws IOException {
+    DirectoryLock lock = DirectoryLock.acquire(root);
     try {
       FileNames names =
           Platform.hasWindowsRules(root) ? WindowsFileNames.recover(root) : new PosixFileNames();
@@ -144,7 +144,7 @@ public final class FileDisk implements Disk, Closeable {
   public DiskFile open(String path, Disk.IoQueue queue) throws IOException {
     Path file = resolve(path);
     try {
-      FileChannel channel = lookUp(() -> channelOf(file));
+      FileChannel channel = lookUp(() -> openChannel(file));
       OpenFile opened = new OpenFile(path, file, queue(queue), channel, openFiles::remove);
       openFiles.add(opened);
       return opened;
@@ -155,7 +155,7 @@ public final class FileDisk implements Disk, Closeable {
     }
   }
 
-  private FileChannel channelOf(Path file) throws IOException {
+  private FileChannel openChannel(Path file) throws IOException {
     Path directory = parent(file);
     createDirectories(directory);
     // Fail at startup, not hours later when the node needs another file in this directory.
@@ -168,7 +168,7 @@ public final class FileDisk implements Disk, Closeable {
     try {
       return names.lookUp(lookup);
     } catch (IOException e) {
-      throw AccessErrors.explained(e, root);
+      throw AccessErrors.explain(e, root);
     }
   }
 
@@ -249,9 +249,9 @@ public final class FileDisk implements Disk, Closeable {
     if (Files.isDirectory(directory)) {
       return;
     }
-    Path above = directory.getParent();
-    if (above != null) {
-      createDirectories(above);
+    Path parentDirectory = directory.getParent();
+    if (parentDirectory != null) {
+      createDirectories(parentDirectory);
     }
     try {
       Files.createDirectory(directory, ownerOnly(directory, "rwx------"));
@@ -267,8 +267,8 @@ public final class FileDisk implements Disk, Closeable {
             e);
       }
     }
-    if (above != null && !Platform.hasWindowsRules(above)) {
-      try (FileChannel parent = FileChannel.open(above, StandardOpenOption.READ)) {
+    if (parentDirectory != null && !Platform.hasWindowsRules(parentDirectory)) {
+      try (FileChannel parent = FileChannel.open(parentDirectory, StandardOpenOption.READ)) {
         parent.force(true);
       }
     }

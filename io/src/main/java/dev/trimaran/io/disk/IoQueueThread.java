@@ -55,7 +55,7 @@ final class IoQueueThread implements Runnable {
    */
   private static final class Worker extends Thread implements InlineExecutor {
 
-    private static final Deque<Operation> NOTHING = new ArrayDeque<>();
+    private static final Deque<Operation> NO_OPERATIONS = new ArrayDeque<>();
 
     private final Deque<Runnable> deferred = new ArrayDeque<>();
 
@@ -63,7 +63,7 @@ final class IoQueueThread implements Runnable {
      * The remaining operations of the current batch. A task can be deferred only when no operations
      * remain.
      */
-    private Deque<Operation> left = NOTHING;
+    private Deque<Operation> remaining = NO_OPERATIONS;
 
     Worker(Runnable loop, String name) {
       super(null, loop, name, 0, false);
@@ -71,7 +71,7 @@ final class IoQueueThread implements Runnable {
 
     @Override
     public boolean defer(Runnable task) {
-      return left.isEmpty() && deferred.add(task);
+      return remaining.isEmpty() && deferred.add(task);
     }
 
     void runDeferred() {
@@ -116,16 +116,16 @@ final class IoQueueThread implements Runnable {
   /** Stops the thread after all submitted operations have completed, and waits for it to exit. */
   void close() {
     lock.lock();
-    boolean inside;
+    boolean calledFromWorker;
     try {
       closed = true;
-      inside = Thread.currentThread() == thread || Thread.currentThread() == worker;
+      calledFromWorker = Thread.currentThread() == thread || Thread.currentThread() == worker;
       arrived.signal();
     } finally {
       lock.unlock();
     }
     boolean interrupted = false;
-    while (thread.isAlive() && !inside) {
+    while (thread.isAlive() && !calledFromWorker) {
       try {
         thread.join();
       } catch (InterruptedException e) {
@@ -177,12 +177,12 @@ final class IoQueueThread implements Runnable {
     long started = System.nanoTime();
     try {
       if (mayWait) {
-        thread.left = batch;
+        thread.remaining = batch;
       }
       work.run(batch);
     } finally {
       if (mayWait) {
-        thread.left = Worker.NOTHING;
+        thread.remaining = Worker.NO_OPERATIONS;
       }
       finish(batch, System.nanoTime() - started);
     }

@@ -27,7 +27,7 @@ final class OpenFile implements DiskFile {
    */
   private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(8 << 10).asReadOnlyBuffer();
 
-  private static final int PIECE_BYTES = 256 << 10;
+  private static final int CHUNK_BYTES = 256 << 10;
 
   private final String path;
   private final Path file;
@@ -186,17 +186,17 @@ final class OpenFile implements DiskFile {
   }
 
   void writeAgain(FileChannel from, long position, long length) throws IOException {
-    ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, length));
+    ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, length));
     long end = position + length;
     long at = position;
     while (at < end) {
-      piece.clear().limit((int) Math.min(piece.capacity(), end - at));
-      if (from.read(piece, at) < 0) {
+      chunk.clear().limit((int) Math.min(chunk.capacity(), end - at));
+      if (from.read(chunk, at) < 0) {
         throw new EOFException("the file was truncated unexpectedly: " + path);
       }
-      piece.flip();
-      while (piece.hasRemaining()) {
-        at += write(piece, at);
+      chunk.flip();
+      while (chunk.hasRemaining()) {
+        at += write(chunk, at);
       }
     }
   }
@@ -206,10 +206,10 @@ final class OpenFile implements DiskFile {
   }
 
   void truncate(long size) throws IOException {
-    long now = writer.size();
-    if (size < now) {
+    long currentSize = writer.size();
+    if (size < currentSize) {
       writer.truncate(size);
-    } else if (size > now) {
+    } else if (size > currentSize) {
       writer.write(ByteBuffer.allocate(1), size - 1);
     }
   }

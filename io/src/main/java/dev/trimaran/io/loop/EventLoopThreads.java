@@ -24,7 +24,7 @@ public final class EventLoopThreads extends DefaultThreadFactory {
   }
 
   /** Sets the event loop group to which these threads belong. */
-  public void serve(EventLoopGroup newGroup) {
+  public void setGroup(EventLoopGroup newGroup) {
     group = newGroup;
   }
 

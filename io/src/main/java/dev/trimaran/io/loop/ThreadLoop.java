@@ -48,12 +48,12 @@ final class ThreadLoop implements Loops.Loop, Runnable {
 
   @Override
   public void wake() {
-    if (state.get() != WOKEN && state.getAndSet(WOKEN) == PARKED && !isPolledInline()) {
+    if (state.get() != WOKEN && state.getAndSet(WOKEN) == PARKED && !tryPollInline()) {
       LockSupport.unpark(thread);
     }
   }
 
-  private boolean isPolledInline() {
+  private boolean tryPollInline() {
     return poller.isShort()
         && quickness.isQuick()
         && Thread.currentThread() instanceof InlineExecutor other
@@ -99,10 +99,10 @@ final class ThreadLoop implements Loops.Loop, Runnable {
       polling.unlock();
       return;
     }
-    long before = due;
+    long previousDue = due;
     if (!pollAndUnlock()) {
       wakeThread(); // more work arrived; leave it to the loop's own thread
-    } else if (isBefore(due, before)) {
+    } else if (isBefore(due, previousDue)) {
       LockSupport.unpark(thread); // the next poll is due earlier than the thread expects
     }
   }
@@ -155,11 +155,11 @@ final class ThreadLoop implements Loops.Loop, Runnable {
       if (until == Poller.IDLE) {
         LockSupport.park(this);
       } else {
-        long left = until - System.nanoTime();
-        if (left <= 0) {
+        long remainingNanos = until - System.nanoTime();
+        if (remainingNanos <= 0) {
           return;
         }
-        LockSupport.parkNanos(this, left);
+        LockSupport.parkNanos(this, remainingNanos);
       }
       // Clear the interrupt flag. An interrupt is not a reason to poll, and parking is impossible
       // while the flag is set.

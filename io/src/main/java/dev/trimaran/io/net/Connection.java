@@ -84,9 +84,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     if (cause instanceof ProtocolException) {
       network.logRejection(context.channel().remoteAddress() + ": " + cause.getMessage());
     } else if (cause instanceof IOException) {
-      network.log().debug("connection to {} lost: {}", other(), cause.getMessage());
+      network.log().debug("connection to {} lost: {}", peerName(), cause.getMessage());
     } else {
-      network.log().error("closing the connection to {} after an internal error", other(), cause);
+      network
+          .log()
+          .error("closing the connection to {} after an internal error", peerName(), cause);
     }
     context.close();
   }
@@ -108,13 +110,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
       }
       return false;
     }
-    Peer agreed = dialed != null ? dialed : network.accepted(hello.from());
+    Peer connectedPeer = dialed != null ? dialed : network.accepted(hello.from());
     if (dialed == null) {
       send(context, network.hello(hello.from(), ""));
     }
-    peer = agreed;
+    peer = connectedPeer;
     reader.maxBytes(network.limits().maxFrameBytes());
-    agreed.connected(context.channel());
+    connectedPeer.connected(context.channel());
     return true;
   }
 
@@ -124,8 +126,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
       return refusal;
     }
     if (dialed != null) {
-      boolean asDialed = hello.from().equals(dialed.id);
-      return asDialed
+      boolean isExpectedPeer = hello.from().equals(dialed.id);
+      return isExpectedPeer
           ? ""
           : "node " + hello.from() + " responded at the address of node " + dialed.id;
     }
@@ -144,7 +146,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return context.writeAndFlush(bytes);
   }
 
-  private String other() {
+  private String peerName() {
     Peer known = peer != null ? peer : dialed;
     return known == null ? "an unidentified peer" : known.id.toString();
   }

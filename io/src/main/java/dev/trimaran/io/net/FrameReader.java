@@ -47,7 +47,7 @@ final class FrameReader {
       if (headerFilled < HEADER_BYTES) {
         return null;
       }
-      target = begin();
+      target = allocatePayload();
       payload = target;
     }
     int length = Math.min(target.length - payloadFilled, bytes.readableBytes());
@@ -56,7 +56,7 @@ final class FrameReader {
     return payloadFilled < target.length ? null : finish(target);
   }
 
-  private byte[] begin() throws ProtocolException {
+  private byte[] allocatePayload() throws ProtocolException {
     ByteBuffer fields = ByteBuffer.wrap(header);
     int length = fields.getInt();
     expectedCrc = fields.getInt();
@@ -70,15 +70,16 @@ final class FrameReader {
     return new byte[length];
   }
 
-  private ByteBuffer finish(byte[] whole) throws ProtocolException {
+  private ByteBuffer finish(byte[] completePayload) throws ProtocolException {
     crc.reset();
-    crc.update(whole, 0, whole.length);
+    crc.update(completePayload, 0, completePayload.length);
     if ((int) crc.getValue() != expectedCrc) {
-      throw new ProtocolException("a frame of " + whole.length + " bytes does not match its CRC");
+      throw new ProtocolException(
+          "a frame of " + completePayload.length + " bytes does not match its CRC");
     }
     payload = null;
     payloadFilled = 0;
     headerFilled = 0;
-    return ByteBuffer.wrap(whole);
+    return ByteBuffer.wrap(completePayload);
   }
 }

@@ -61,7 +61,7 @@ final class Outbox implements Runnable {
   }
 
   /** Returns the number of bytes that have not yet been written to the socket. */
-  int waiting() {
+  int queuedBytes() {
     return bytes.get();
   }
 
@@ -72,36 +72,37 @@ final class Outbox implements Runnable {
   @Override
   public void run() {
     scheduled.set(false);
-    Channel to = channel;
+    Channel target = channel;
     ByteBuf batch = null;
     int batchBytes = 0;
     for (Frame frame = queue.poll(); frame != null; frame = queue.poll()) {
-      if (to == null) {
+      if (target == null) {
         bytes.addAndGet(-frame.length);
         continue;
       }
       if (batch == null) {
         int size = frame.length + FrameReader.HEADER_BYTES;
-        batch = to.alloc().ioBuffer(Math.max(size, queue.isEmpty() ? size : BATCH_BYTES));
+        batch = target.alloc().ioBuffer(Math.max(size, queue.isEmpty() ? size : BATCH_BYTES));
       }
       writer.write(batch, frame.length, frame.parts);
       batchBytes += frame.length;
       if (batch.readableBytes() >= BATCH_BYTES) {
-        write(to, batch, batchBytes);
+        write(target, batch, batchBytes);
         batch = null;
         batchBytes = 0;
       }
     }
-    if (to != null) {
+    if (target != null) {
       if (batch != null) {
-        write(to, batch, batchBytes);
+        write(target, batch, batchBytes);
       }
-      to.flush();
+      target.flush();
     }
   }
 
-  private void write(Channel to, ByteBuf batch, int batchBytes) {
-    to.write(batch)
+  private void write(Channel target, ByteBuf batch, int batchBytes) {
+    target
+        .write(batch)
         .addListener(done -> {
           written++;
           bytes.addAndGet(-batchBytes);

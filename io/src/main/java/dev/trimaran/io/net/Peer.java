@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Peer {
 
   /** The number of liveness checks per stall timeout. */
-  private static final int CHECKS = 4;
+  private static final int CHECKS_PER_TIMEOUT = 4;
 
   final NodeId id;
   final Outbox outbox;
@@ -35,10 +35,10 @@ final class Peer {
   private boolean sendsKeepalives;
 
   /** The number of consecutive liveness checks since the last byte from the peer. */
-  private int silent;
+  private int silentChecks;
 
   /** The number of consecutive liveness checks in which the send queue made no progress. */
-  private int stuck;
+  private int stalledChecks;
 
   Peer(NodeId id, TcpNetwork network) {
     this.id = id;
@@ -58,15 +58,15 @@ final class Peer {
 
   /** Connects to the peer if this node has the smaller ID and no attempt is in progress. */
   void dial() {
-    InetSocketAddress to = address;
-    boolean mine = network.self().compareTo(id) < 0;
-    if (!mine || to == null || dialing || removed || retry != null) {
+    InetSocketAddress target = address;
+    boolean isInitiator = network.self().compareTo(id) < 0;
+    if (!isInitiator || target == null || dialing || removed || retry != null) {
       return;
     }
     if (outbox.channel() == null && network.open()) {
       dialing = true;
       network
-          .connect(this, to)
+          .connect(this, target)
           .addListener(done -> {
             if (!done.isSuccess()) { // runs on another thread if no socket could be opened
               network.loop().execute(() -> disconnected(null));
@@ -81,18 +81,19 @@ final class Peer {
       channel.close();
       return;
     }
-    Channel before = outbox.channel();
+    Channel previous = outbox.channel();
     dialing = false;
     attempts = 0;
     sendsKeepalives = false;
-    silent = 0;
-    stuck = 0;
+    silentChecks = 0;
+    stalledChecks = 0;
     outbox.channel(channel);
-    if (before != null && before != channel) {
-      before.close();
+    if (previous != null && previous != channel) {
+      previous.close();
     }
     if (livenessCheck == null) {
-      long period = Math.max(1, Durations.nanos(network.limits().stallTimeout()) / CHECKS);
+      long period =
+          Math.max(1, Durations.nanos(network.limits().stallTimeout()) / CHECKS_PER_TIMEOUT);
       livenessCheck =
           network
               .loop()
@@ -102,7 +103,7 @@ final class Peer {
 
   /** Records that data has arrived from the peer. */
   void dataReceived() {
-    silent = 0;
+    silentChecks = 0;
   }
 
   /** Records that the peer sends keepalives. From now on, a long silence counts as a failure. */
@@ -136,7 +137,7 @@ final class Peer {
     }
   }
 
-  void forget() {
+  void remove() {
     removed = true;
     if (retry != null) {
       retry.cancel(false);
@@ -156,8 +157,8 @@ final class Peer {
     NetworkLimits limits = network.limits();
     double doubled =
         Math.scalb((double) Durations.nanos(limits.firstRetry()), Math.min(attempts++, 20));
-    double longest = Math.min(doubled, (double) Durations.nanos(limits.maxRetry()));
-    return (long) (longest * (0.5 + network.randomness().nextDouble() / 2));
+    double maxDelay = Math.min(doubled, (double) Durations.nanos(limits.maxRetry()));
+    return (long) (maxDelay * (0.5 + network.randomness().nextDouble() / 2));
   }
 
   /**
@@ -170,13 +171,14 @@ final class Peer {
     if (channel == null) {
       return;
     }
-    boolean taken = outbox.waiting() == 0 || outbox.written() != writtenBefore;
+    boolean madeProgress = outbox.queuedBytes() == 0 || outbox.written() != writtenBefore;
     writtenBefore = outbox.written();
-    stuck = taken ? 0 : stuck + 1;
-    silent = sendsKeepalives ? silent + 1 : 0;
-    if (stuck >= CHECKS || silent > CHECKS) {
-      String what = stuck >= CHECKS ? "is not accepting data" : "is not responding";
-      network.log().warn("peer {} {}; closing the connection", id, what);
+    stalledChecks = madeProgress ? 0 : stalledChecks + 1;
+    silentChecks = sendsKeepalives ? silentChecks + 1 : 0;
+    if (stalledChecks >= CHECKS_PER_TIMEOUT || silentChecks > CHECKS_PER_TIMEOUT) {
+      String problem =
+          stalledChecks >= CHECKS_PER_TIMEOUT ? "is not accepting data" : "is not responding";
+      network.log().warn("peer {} {}; closing the connection", id, problem);
       channel.close();
     } else {
       ByteBuffer keepalive = network.hello(id, "").encode();

@@ -138,10 +138,10 @@ public final class TcpNetwork implements Network, Closeable {
   }
 
   /** Removes a peer and closes its connection. */
-  public void forget(NodeId id) {
+  public void removePeer(NodeId id) {
     Peer peer = peers.remove(id);
     if (peer != null) {
-      loop.execute(peer::forget);
+      loop.execute(peer::remove);
     }
   }
 
@@ -157,13 +157,13 @@ public final class TcpNetwork implements Network, Closeable {
   }
 
   @Override
-  public boolean send(NodeId to, ByteBuffer... parts) {
+  public boolean send(NodeId target, ByteBuffer... parts) {
     int length = 0;
     for (ByteBuffer part : parts) {
       length = Math.addExact(length, part.remaining());
     }
     Checks.argument(length <= limits.maxFrameBytes(), "the frame is larger than maxFrameBytes");
-    Peer peer = peers.get(to);
+    Peer peer = peers.get(target);
     return peer != null && !closed && peer.outbox.add(length, parts);
   }
 
@@ -217,32 +217,32 @@ public final class TcpNetwork implements Network, Closeable {
    *
    * @param refusal the reason to reject the connection, or empty to accept it
    */
-  Hello hello(NodeId to, String refusal) {
-    return new Hello(Hello.VERSION, clusterId, self, to, refusal);
+  Hello hello(NodeId target, String refusal) {
+    return new Hello(Hello.VERSION, clusterId, self, target, refusal);
   }
 
   void received(NodeId from, ByteBuffer frame) {
-    Receiver to = receiver;
-    if (to != null && !closed) {
-      to.received(from, frame);
+    Receiver target = receiver;
+    if (target != null && !closed) {
+      target.received(from, frame);
     }
   }
 
   void unreachable(NodeId peer) {
-    Receiver to = receiver;
-    if (to != null && !closed) {
-      to.unreachable(peer);
+    Receiver target = receiver;
+    if (target != null && !closed) {
+      target.unreachable(peer);
     }
   }
 
   /** Logs a rejected connection. Repeats of the same reason are logged at debug level. */
   void logRejection(String reason) {
-    String essence = reason.substring(reason.indexOf(' ') + 1);
-    if (essence.equals(lastRefusal)) {
+    String reasonWithoutAddress = reason.substring(reason.indexOf(' ') + 1);
+    if (reasonWithoutAddress.equals(lastRefusal)) {
       LOG.debug("node {}: {}", self, reason);
     } else {
       LOG.warn("node {}: {}", self, reason);
-      lastRefusal = essence;
+      lastRefusal = reasonWithoutAddress;
     }
   }
 

@@ -22,7 +22,7 @@ record Transport(
   static Transport start(String name) {
     var threads = new EventLoopThreads(name);
     Transport transport = start(threads);
-    threads.serve(transport.group());
+    threads.setGroup(transport.group());
     return transport;
   }
 

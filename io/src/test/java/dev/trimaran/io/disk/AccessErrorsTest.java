@@ -61,8 +61,7 @@ class AccessErrorsTest {
             "Too many open files", "ulimit -n",
             "No space left on device", "delete nothing")
         .forEach((reason, advice) ->
-            assertThat(
-                    AccessErrors.explained(new FileSystemException("f", null, reason), directory))
+            assertThat(AccessErrors.explain(new FileSystemException("f", null, reason), directory))
                 .hasMessageContainingAll(reason, advice));
   }
 }

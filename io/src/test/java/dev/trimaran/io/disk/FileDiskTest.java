@@ -56,7 +56,7 @@ class FileDiskTest {
   /** Tries to lock a directory; for a process of its own. */
   static final class Rival {
     public static void main(String[] directory) throws IOException {
-      DirectoryLock.take(Path.of(directory[0])).close();
+      DirectoryLock.acquire(Path.of(directory[0])).close();
     }
   }
 

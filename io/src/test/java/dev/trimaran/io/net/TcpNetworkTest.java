@@ -170,7 +170,7 @@ class TcpNetworkTest {
     one.open(a);
     two.open(b);
     sendOne(one, B);
-    one.forget(B);
+    one.removePeer(B);
     assertThat(one.send(B, ByteBuffer.allocate(1))).isFalse();
     Waiting.until(() -> b.hints.get() >= 1);
   }

@@ -56,7 +56,7 @@ final class Adapter implements Consensus {
   @Override
   public List<Effect> step(Input input) {
     dispatch(input);
-    noticeChange();
+    detectStatusChange();
     if (node.takeTimerReset()) {
       guards.cancelPreVote();
     }
@@ -108,7 +108,7 @@ final class Adapter implements Consensus {
     return status.role() == Role.LEADER;
   }
 
-  private void noticeChange() {
+  private void detectStatusChange() {
     Status now = requireNonNull(raft.status(), "status() returned null");
     if (now.equals(status)) {
       return;
@@ -154,7 +154,7 @@ final class Adapter implements Consensus {
 
   private void received(NodeId from, Message message) {
     switch (message) {
-      case Message.VoteRequest m when m.pre() -> guards.answer(from, m, status);
+      case Message.VoteRequest m when m.pre() -> guards.respondToPreVote(from, m, status);
       case Message.VoteRequest m -> vote(from, m);
       case Message.VoteResponse m when m.pre() -> preVoted(from, m);
       case Message.VoteResponse m -> raft.onVoteReply(from, new VoteReply(m.term(), m.granted()));
@@ -167,11 +167,11 @@ final class Adapter implements Consensus {
           node.asTransfer(raft::onElectionTimeout);
         }
       }
-      case Message.ForwardedProposals m -> take(from, m.proposals());
+      case Message.ForwardedProposals m -> appendProposals(from, m.proposals());
       case Message.ProposalsRefused m ->
           node.emit(new Effect.ProposalsRefused(m.ids(), m.why(), m.leader()));
-      case Message.ReadIndexRequest m -> reads.asked(from, m.context(), status);
-      case Message.ReadIndexResponse m -> reads.answered(m);
+      case Message.ReadIndexRequest m -> reads.onReadIndexRequest(from, m.context(), status);
+      case Message.ReadIndexResponse m -> reads.onReadIndexResponse(m);
       case Message.RejoinRequest _ -> {
         if (leads() && node.catchUp.rejoin(from, status.term())) {
           raft.onNewEntries();
@@ -196,7 +196,7 @@ final class Adapter implements Consensus {
       raft.onVoteReply(from, new VoteReply(vote.term(), false));
     } else if (vote.granted()
         && vote.term() == status.term() + 1
-        && guards.counted(from)
+        && guards.countPreVote(from)
         && !install.isInstalling()) {
       raft.onElectionTimeout();
     }
@@ -252,11 +252,11 @@ final class Adapter implements Consensus {
     return new AppendEntries(term, base, node.log().termAt(base), List.of(), 0);
   }
 
-  private void appended(NodeId from, Message.AppendResponse answer) {
-    long index = answer.success() ? answer.matchIndex() : answer.hintIndex();
-    replied(from, new AppendReply(answer.term(), answer.success(), index));
-    if (leads() && answer.term() == status.term()) {
-      reads.echoed(from, answer.readContext());
+  private void appended(NodeId from, Message.AppendResponse response) {
+    long index = response.success() ? response.matchIndex() : response.hintIndex();
+    replied(from, new AppendReply(response.term(), response.success(), index));
+    if (leads() && response.term() == status.term()) {
+      reads.echoed(from, response.readContext());
     }
   }
 
@@ -265,7 +265,7 @@ final class Adapter implements Consensus {
     if (current) {
       guards.followerHeard(from);
     }
-    if (!current || node.catchUp.passes(from, reply)) {
+    if (!current || node.catchUp.shouldDeliver(from, reply)) {
       raft.onAppendReply(from, reply);
     }
   }
@@ -279,24 +279,24 @@ final class Adapter implements Consensus {
     }
   }
 
-  private void chunkAnswered(NodeId from, Message.SnapshotResponse answer) {
-    if (answer.term() > status.term()) {
-      replied(from, new AppendReply(answer.term(), false, 0));
-    } else if (answer.term() == status.term() && node.catchUp.chunkAnswered(from, answer)) {
-      replied(from, new AppendReply(answer.term(), true, answer.snapshotIndex()));
+  private void chunkAnswered(NodeId from, Message.SnapshotResponse response) {
+    if (response.term() > status.term()) {
+      replied(from, new AppendReply(response.term(), false, 0));
+    } else if (response.term() == status.term() && node.catchUp.chunkAnswered(from, response)) {
+      replied(from, new AppendReply(response.term(), true, response.snapshotIndex()));
     }
   }
 
   private void proposed(List<Proposal> proposals) {
     NodeId leader = status.leader();
     if (leads() || leader == null || leader.equals(node.self())) {
-      take(node.self(), proposals);
+      appendProposals(node.self(), proposals);
     } else {
       node.sendNow(leader, new Message.ForwardedProposals(status.term(), proposals));
     }
   }
 
-  private void take(NodeId origin, List<Proposal> proposals) {
+  private void appendProposals(NodeId origin, List<Proposal> proposals) {
     LabLog log = node.log();
     long max = (long) node.limits.maxBatchEntries() * node.limits.maxInflightMessages();
     if (leads() && log.lastIndex() - log.commitIndex() < max) {
@@ -307,12 +307,13 @@ final class Adapter implements Consensus {
       raft.onNewEntries();
       return;
     }
-    Refusal why = leads() ? Refusal.OVERLOADED : Refusal.NO_LEADER;
+    Refusal reason = leads() ? Refusal.OVERLOADED : Refusal.NO_LEADER;
     List<Long> ids = proposals.stream().map(Proposal::id).toList();
     if (origin.equals(node.self())) {
-      node.emit(new Effect.ProposalsRefused(ids, why, status.leader()));
+      node.emit(new Effect.ProposalsRefused(ids, reason, status.leader()));
     } else {
-      node.sendNow(origin, new Message.ProposalsRefused(status.term(), ids, why, status.leader()));
+      node.sendNow(
+          origin, new Message.ProposalsRefused(status.term(), ids, reason, status.leader()));
     }
   }
 

@@ -57,9 +57,9 @@ final class CatchUp {
     return !rejoining.containsKey(follower);
   }
 
-  void send(NodeId to, AppendEntries wanted) {
+  void send(NodeId to, AppendEntries original) {
     Rejoining voter = rejoining.get(to);
-    AppendEntries request = voter == null ? wanted : from(voter.next, wanted.term());
+    AppendEntries request = voter == null ? original : from(voter.next, original.term());
     if (request.prevLogIndex() >= 0 && request.prevLogIndex() < node.log().base()) {
       if (!transfers.containsKey(to)) {
         begin(to);
@@ -94,7 +94,7 @@ final class CatchUp {
    * Handles a reply from the leader's current term, and returns whether to pass it on to the
    * learner.
    */
-  boolean passes(NodeId from, AppendReply reply) {
+  boolean shouldDeliver(NodeId from, AppendReply reply) {
     if (transfers.containsKey(from)) {
       if (!reply.success() || reply.index() < node.log().base()) {
         return false;
@@ -122,15 +122,15 @@ final class CatchUp {
    */
   boolean rejoin(NodeId from, long term) {
     Rejoining voter = rejoining.computeIfAbsent(from, _ -> new Rejoining());
-    boolean fresh = voter.barrier <= node.log().commitIndex();
-    if (fresh) {
+    boolean needsNewBarrier = voter.barrier <= node.log().commitIndex();
+    if (needsNewBarrier) {
       voter.barrier = node.log().lastIndex() + 1;
       node.log().append(Entry.noop(voter.barrier, term));
     }
     voter.next = voter.barrier;
     transfers.remove(from);
     node.sendNow(from, new Message.RejoinResponse(term, voter.barrier));
-    return fresh;
+    return needsNewBarrier;
   }
 
   /** Starts to send the latest snapshot. */
@@ -173,18 +173,18 @@ final class CatchUp {
   }
 
   /** Handles the reply to a chunk, and returns whether the follower has installed the snapshot. */
-  boolean chunkAnswered(NodeId from, Message.SnapshotResponse answer) {
-    Transfer transfer = transfer(from, answer.snapshotIndex());
+  boolean chunkAnswered(NodeId from, Message.SnapshotResponse response) {
+    Transfer transfer = transfer(from, response.snapshotIndex());
     if (transfer == null) {
       return false;
     }
-    if (answer.installed()) {
+    if (response.installed()) {
       transfers.remove(from);
-    } else if (answer.nextOffset() != transfer.offset) {
-      transfer.offset = answer.nextOffset();
+    } else if (response.nextOffset() != transfer.offset) {
+      transfer.offset = response.nextOffset();
       read(from, transfer);
     }
-    return answer.installed();
+    return response.installed();
   }
 
   private @Nullable Transfer transfer(NodeId to, long index) {

@@ -63,7 +63,7 @@ final class ElectionGuards {
   }
 
   /** Counts a pre-vote; returns whether it completes the majority. */
-  boolean counted(NodeId from) {
+  boolean countPreVote(NodeId from) {
     if (preVotes.isEmpty() || !preVotes.add(from) || preVotes.size() < node.majority()) {
       return false;
     }
@@ -71,12 +71,12 @@ final class ElectionGuards {
     return true;
   }
 
-  void answer(NodeId from, Message.VoteRequest request, Status status) {
-    boolean led =
+  void respondToPreVote(NodeId from, Message.VoteRequest request, Status status) {
+    boolean hasLeader =
         status.role() == Role.LEADER
             || (status.leader() != null && sinceLeader < node.electionTicks());
     boolean granted =
-        !led
+        !hasLeader
             && request.term() > status.term()
             && node.stored.isUpToDate(request.lastIndex(), request.lastTerm());
     long term = granted ? request.term() : status.term();

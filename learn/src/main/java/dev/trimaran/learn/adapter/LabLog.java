@@ -39,13 +39,13 @@ final class LabLog implements Log {
 
   @Override
   public long termAt(long index) {
-    within("termAt", index, 0, lastIndex());
+    checkRange("termAt", index, 0, lastIndex());
     return log.termAt(index == 0 ? 0 : Math.max(index, base()));
   }
 
   @Override
   public List<Entry> entriesFrom(long index) {
-    within("entriesFrom", index, 1, lastIndex() + 1);
+    checkRange("entriesFrom", index, 1, lastIndex() + 1);
     return index < log.firstIndex() || index > lastIndex()
         ? List.of()
         : log.batch(index, limits.maxBatchEntries(), limits.maxBatchBytes());
@@ -69,7 +69,7 @@ final class LabLog implements Log {
 
   @Override
   public void truncateFrom(long index) {
-    within("truncateFrom", index, 1, lastIndex() + 1);
+    checkRange("truncateFrom", index, 1, lastIndex() + 1);
     if (index <= commitIndex()) {
       throw new IllegalArgumentException(
           "truncateFrom("
@@ -89,11 +89,11 @@ final class LabLog implements Log {
 
   @Override
   public void commit(long index) {
-    within("commit", index, 0, lastIndex());
+    checkRange("commit", index, 0, lastIndex());
     log.commitTo(index);
   }
 
-  private void within(String call, long index, long first, long last) {
+  private void checkRange(String call, long index, long first, long last) {
     if (index < first || index > last) {
       throw new IllegalArgumentException(
           call

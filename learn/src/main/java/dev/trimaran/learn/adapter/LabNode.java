@@ -153,9 +153,9 @@ final class LabNode implements Node {
 
   /** Whether the timer was set since the last call. */
   boolean takeTimerReset() {
-    boolean was = timerWasReset;
+    boolean wasReset = timerWasReset;
     timerWasReset = false;
-    return was;
+    return wasReset;
   }
 
   /**

@@ -37,7 +37,7 @@ final class Reads {
     }
   }
 
-  void asked(NodeId from, long id, Status status) {
+  void onReadIndexRequest(NodeId from, long id, Status status) {
     var read = new ReadRounds.Read(from, id);
     if (status.role() == Role.LEADER) {
       node.rounds.add(read);
@@ -46,9 +46,9 @@ final class Reads {
     }
   }
 
-  void answered(Message.ReadIndexResponse answer) {
+  void onReadIndexResponse(Message.ReadIndexResponse answer) {
     if (forwarded.isForwarded(answer.context())) {
-      forwarded.takeForwarded().forEach(id -> answerOwn(id, answer.index()));
+      forwarded.takeForwarded().forEach(id -> completeLocalRead(id, answer.index()));
     }
   }
 
@@ -99,13 +99,13 @@ final class Reads {
   }
 
   private void reject(List<Long> ids) {
-    ids.forEach(id -> answerOwn(id, -1));
+    ids.forEach(id -> completeLocalRead(id, -1));
   }
 
   private void answer(List<ReadRounds.Read> reads, long index) {
     for (ReadRounds.Read read : reads) {
       if (read.origin().equals(node.self())) {
-        answerOwn(read.id(), index);
+        completeLocalRead(read.id(), index);
       } else {
         node.sendNow(
             read.origin(), new Message.ReadIndexResponse(node.savedTerm(), read.id(), index));
@@ -113,7 +113,7 @@ final class Reads {
     }
   }
 
-  private void answerOwn(long id, long index) {
+  private void completeLocalRead(long id, long index) {
     node.emit(
         index < 0
             ? new Effect.ReadRefused(id, Refusal.NO_LEADER)

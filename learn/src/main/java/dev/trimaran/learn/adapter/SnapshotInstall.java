@@ -36,10 +36,10 @@ final class SnapshotInstall {
       return;
     }
     term = chunk.term();
-    if (isHeld(meta)) {
+    if (isAlreadyInLog(meta)) {
       incoming.end();
       node.stored.commitTo(meta.index());
-      answer(from, meta, true);
+      reply(from, meta, true);
       return;
     }
     if (!incoming.isFor(from, term, meta)) {
@@ -52,7 +52,7 @@ final class SnapshotInstall {
       incoming.writing(chunk.data().length, chunk.last());
       node.emit(new Effect.WriteSnapshotChunk(meta, chunk.offset(), chunk.data()));
     } else {
-      answer(from, meta, false);
+      reply(from, meta, false);
     }
   }
 
@@ -68,7 +68,7 @@ final class SnapshotInstall {
     }
     incoming.written();
     if (incoming.phase() == IncomingSnapshot.Phase.WAITING) {
-      answer(leader, meta, false);
+      reply(leader, meta, false);
     }
   }
 
@@ -81,7 +81,7 @@ final class SnapshotInstall {
     if (meta == null || incoming.phase() != IncomingSnapshot.Phase.COMPLETE) {
       return;
     }
-    if (currentTerm != term || isHeld(meta)) {
+    if (currentTerm != term || isAlreadyInLog(meta)) {
       incoming.end();
     } else if (!node.stored.isApplying()) {
       incoming.installing();
@@ -94,16 +94,16 @@ final class SnapshotInstall {
     incoming.end();
     node.stored.reset(meta);
     if (leader != null) {
-      answer(leader, meta, true);
+      reply(leader, meta, true);
     }
   }
 
-  private boolean isHeld(SnapshotMeta meta) {
+  private boolean isAlreadyInLog(SnapshotMeta meta) {
     return meta.index() <= node.stored.knownCommit()
         || node.stored.matches(meta.index(), meta.term());
   }
 
-  private void answer(NodeId leader, SnapshotMeta meta, boolean installed) {
+  private void reply(NodeId leader, SnapshotMeta meta, boolean installed) {
     long offset = installed ? 0 : incoming.nextOffset();
     node.sendDurable(leader, new Message.SnapshotResponse(term, meta.index(), offset, installed));
   }

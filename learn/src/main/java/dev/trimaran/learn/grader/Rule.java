@@ -27,9 +27,9 @@ public record Rule(String name, String statement, String question, String place,
   }
 
   /** Throws a {@link Violation} unless the two values are equal. */
-  public void expect(String what, @Nullable Object expected, @Nullable Object actual) {
+  public void expect(String description, @Nullable Object expected, @Nullable Object actual) {
     if (!Objects.equals(expected, actual)) {
-      throw new Violation(this, what + ": expected " + expected + ", got " + actual);
+      throw new Violation(this, description + ": expected " + expected + ", got " + actual);
     }
   }
 }

@@ -36,7 +36,7 @@ public final class Seeds {
     for (int i = 0; i < seeds; i++) {
       long seed = first + i;
       List<A> plan = planner.apply(new SeededRandomness(seed));
-      Function<List<A>, Optional<Rule>> trial = part -> broken(attempt, seed, part, play);
+      Function<List<A>, Optional<Rule>> trial = part -> violatedRule(attempt, seed, part, play);
       Optional<Rule> rule = trial.apply(plan);
       if (rule.isPresent()) {
         List<A> shortest = shrink(plan, part -> trial.apply(part).equals(rule));
@@ -50,7 +50,8 @@ public final class Seeds {
     attempt.note("%d %s", seeds, seeds == 1 ? "seed" : "seeds");
   }
 
-  private static <A> Optional<Rule> broken(Attempt attempt, long seed, List<A> plan, Play<A> play) {
+  private static <A> Optional<Rule> violatedRule(
+      Attempt attempt, long seed, List<A> plan, Play<A> play) {
     attempt.running(seed, false);
     try {
       play.play(seed, plan, Story.silent());

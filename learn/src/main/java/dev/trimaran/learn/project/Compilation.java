@@ -51,7 +51,7 @@ public final class Compilation {
       }
       arguments.add(file.toString());
     }
-    empty(output);
+    deleteClassFiles(output);
     var messages = new ByteArrayOutputStream();
     if (javac.run(null, messages, messages, arguments.toArray(String[]::new)) != 0) {
       throw new LearnException("your code does not compile\n" + messages.toString(UTF_8).strip());
@@ -60,7 +60,7 @@ public final class Compilation {
         new URL[] {output.toUri().toURL()}, Compilation.class.getClassLoader());
   }
 
-  private static void empty(Path directory) throws IOException {
+  private static void deleteClassFiles(Path directory) throws IOException {
     Files.createDirectories(directory);
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.filter(file -> file.toString().endsWith(".class")).toList()) {

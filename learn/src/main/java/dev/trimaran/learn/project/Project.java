@@ -64,18 +64,19 @@ public final class Project {
     project.set("week", week.number());
     project.set("hint.for", "");
     project.save();
-    Map<String, String> words =
+    Map<String, String> placeholders =
         Map.of(
             "WEEK", String.valueOf(week.number()),
             "CLASS", week.exercise(),
             "PAGE", week.page());
-    project.add("README.md", "README.md.txt", words);
-    project.add("pom.xml", "pom.xml.txt", words);
-    project.add(".gitignore", "gitignore.txt", words);
-    project.add(source(week.exercise()), week.exercise() + ".java.txt", words);
-    project.add("src/test/java/lab/Week" + week.number() + "Test.java", "Test.java.txt", words);
+    project.add("README.md", "README.md.txt", placeholders);
+    project.add("pom.xml", "pom.xml.txt", placeholders);
+    project.add(".gitignore", "gitignore.txt", placeholders);
+    project.add(source(week.exercise()), week.exercise() + ".java.txt", placeholders);
+    project.add(
+        "src/test/java/lab/Week" + week.number() + "Test.java", "Test.java.txt", placeholders);
     if (week.number() == 4) {
-      project.add(source("Finale"), "Finale.java.txt", words);
+      project.add(source("Finale"), "Finale.java.txt", placeholders);
     }
     Libraries.pack(root.resolve("lib/trimaran-learn.jar"));
     return project;
@@ -95,7 +96,8 @@ public final class Project {
     return "src/main/java/lab/" + simpleName + ".java";
   }
 
-  private void add(String path, String template, Map<String, String> words) throws IOException {
+  private void add(String path, String template, Map<String, String> placeholders)
+      throws IOException {
     Path file = root.resolve(path);
     if (Files.exists(file)) {
       return;
@@ -104,8 +106,8 @@ public final class Project {
     try (InputStream in = Project.class.getResourceAsStream(template)) {
       text = new String(requireNonNull(in, template).readAllBytes(), UTF_8);
     }
-    for (Map.Entry<String, String> word : words.entrySet()) {
-      text = text.replace("{{" + word.getKey() + "}}", word.getValue());
+    for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
+      text = text.replace("{{" + placeholder.getKey() + "}}", placeholder.getValue());
     }
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);

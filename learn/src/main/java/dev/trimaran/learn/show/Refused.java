@@ -5,7 +5,7 @@ public final class Refused extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  public Refused(String why) {
-    super(why, null, false, false);
+  public Refused(String reason) {
+    super(reason, null, false, false);
   }
 }

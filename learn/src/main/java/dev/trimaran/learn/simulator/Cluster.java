@@ -172,7 +172,7 @@ public final class Cluster {
     if (machine.incarnation > 0 || machine.stored.term() > 0) {
       narrate("n" + node + " starts  => " + Narration.state(machine));
     }
-    judge();
+    reportViolation();
   }
 
   private Consensus traced(Consensus consensus, Restored restored) {
@@ -345,24 +345,28 @@ public final class Cluster {
       narrate("n" + machine.number + " " + Narration.turn(input, List.of()) + "  => fails");
       throw e;
     }
-    boolean bad = finding == null && setup.judging() != Setup.Judging.NONE && isBroken();
-    boolean asked = setup.judging() == Setup.Judging.NONE && input instanceof Input.Received;
+    boolean hasNewViolation =
+        finding == null && setup.judging() != Setup.Judging.NONE && isBroken();
+    boolean isScriptedInput =
+        setup.judging() == Setup.Judging.NONE && input instanceof Input.Received;
     if (recorded != null
-        && (bad || asked || Narration.matters(before, machine.view(), input, recorded))) {
+        && (hasNewViolation
+            || isScriptedInput
+            || Narration.isNoteworthy(before, machine.view(), input, recorded))) {
       String action = Narration.turn(input, recorded);
       narrate("n" + machine.number + " " + action + "  => " + Narration.state(machine));
-      if (!asked && !Narration.changes(before, machine.view())) {
+      if (!isScriptedInput && !Narration.changes(before, machine.view())) {
         story.markMinor();
       }
     }
-    judge();
+    reportViolation();
   }
 
   private boolean isBroken() {
     return invariants.first() != null;
   }
 
-  private void judge() {
+  private void reportViolation() {
     Violation violation = invariants.first();
     if (violation == null || finding != null || setup.judging() == Setup.Judging.NONE) {
       return;
@@ -407,11 +411,11 @@ public final class Cluster {
       machine.sync(sequence);
       return new Input.Persisted(sequence);
     }
-    int life = machine.incarnation;
+    int incarnationAtWrite = machine.incarnation;
     after(
         machine.syncMillis,
         () -> {
-          if (machine.incarnation == life
+          if (machine.incarnation == incarnationAtWrite
               && !machine.writes.isEmpty()
               && machine.writes.getFirst().sequence() <= sequence) {
             machine.sync(sequence);

@@ -62,7 +62,7 @@ final class Invariants {
     allowed.add(rule);
   }
 
-  private void broken(Rule rule, String detail, Object... arguments) {
+  private void recordViolation(Rule rule, String detail, Object... arguments) {
     if (first == null && !allowed.contains(rule)) {
       first = new Violation(rule, String.format(Locale.ROOT, detail, arguments));
     }
@@ -70,7 +70,7 @@ final class Invariants {
 
   void started(Machine node) {
     if (node.view().term() < node.stored.term()) {
-      broken(
+      recordViolation(
           RaftRules.TERMS,
           "n%d started in term %d, although it had saved term %d",
           node.number,
@@ -89,7 +89,8 @@ final class Invariants {
     }
     View now = node.view();
     if (now.term() < before.term()) {
-      broken(RaftRules.TERMS, "the term of n%d decreased from %d", node.number, before.term());
+      recordViolation(
+          RaftRules.TERMS, "the term of n%d decreased from %d", node.number, before.term());
     }
     if (now.role() == Role.LEADER) {
       leading(node, before);
@@ -102,13 +103,13 @@ final class Invariants {
         default -> {}
       }
     }
-    Slot promise = acknowledged[node.number];
-    if (promise.term() == now.term() && now.lastIndex() < promise.index()) {
-      broken(
+    Slot lastAcknowledged = acknowledged[node.number];
+    if (lastAcknowledged.term() == now.term() && now.lastIndex() < lastAcknowledged.index()) {
+      recordViolation(
           RaftRules.ACKNOWLEDGED,
           "n%d has removed entry %d, which it acknowledged in this term",
           node.number,
-          promise.index());
+          lastAcknowledged.index());
     }
     if (now.committed() > before.committed()) {
       committed(node, before.committed());
@@ -122,23 +123,24 @@ final class Invariants {
 
   private void received(Machine node, View before, NodeId from, Message message) {
     View now = node.view();
-    boolean binding =
+    boolean mustAdoptTerm =
         message instanceof Message.AppendRequest || message instanceof Message.AppendResponse;
     if (message instanceof Message.VoteResponse vote && !vote.pre()) {
-      binding = true;
+      mustAdoptTerm = true;
       if (vote.granted()) {
         grants.computeIfAbsent(new Voter(node.number, vote.term()), _ -> new HashSet<>()).add(from);
       }
     }
-    if (binding && now.term() < message.term()) {
-      broken(RaftRules.TERMS, "n%d saw term %d but did not adopt it", node.number, message.term());
+    if (mustAdoptTerm && now.term() < message.term()) {
+      recordViolation(
+          RaftRules.TERMS, "n%d saw term %d but did not adopt it", node.number, message.term());
     }
     boolean votesNow =
         from.equals(now.vote()) && (before.term() != now.term() || !from.equals(before.vote()));
     if (message instanceof Message.VoteRequest request && votesNow) {
       int order = Long.compare(request.lastTerm(), before.lastTerm());
       if (order < 0 || (order == 0 && request.lastIndex() < before.lastIndex())) {
-        broken(
+        recordViolation(
             RaftRules.UP_TO_DATE,
             "n%d, whose log ends with %d@%d, voted for n%s, whose log ends with %d@%d",
             node.number,
@@ -156,7 +158,7 @@ final class Invariants {
     Leadership leader = leaders.get(term);
     if (leader == null || before.role() != Role.LEADER || before.term() != term) {
       if (leader != null && leader.node() != node.number) {
-        broken(
+        recordViolation(
             RaftRules.ELECTION_SAFETY,
             "n%d and n%d are both leaders of term %d",
             leader.node(),
@@ -169,7 +171,8 @@ final class Invariants {
     }
     List<Entry> known = leader.log();
     if (Machine.termAt(node.log, known.size()) != Machine.termAt(known, known.size())) {
-      broken(RaftRules.APPEND_ONLY, "the leader n%d removed entry %d", node.number, known.size());
+      recordViolation(
+          RaftRules.APPEND_ONLY, "the leader n%d removed entry %d", node.number, known.size());
     } else if (node.log.size() > known.size()) {
       known.addAll(node.log.subList(known.size(), node.log.size()));
     }
@@ -178,7 +181,7 @@ final class Invariants {
   private void elected(Machine node, long term) {
     int count = 1 + grants.getOrDefault(new Voter(node.number, term), Set.of()).size();
     if (count <= machines.size() / 2) {
-      broken(
+      recordViolation(
           RaftRules.MAJORITY,
           "n%d became the leader of term %d with only %d of %d votes",
           node.number,
@@ -188,7 +191,7 @@ final class Invariants {
     }
     for (int i = 0; i < committed.size(); i++) {
       if (committedIn.get(i) < term && Machine.termAt(node.log, i + 1) != committed.get(i).term()) {
-        broken(
+        recordViolation(
             RaftRules.COMPLETENESS,
             "n%d became the leader without committed entry %d",
             node.number,
@@ -205,7 +208,7 @@ final class Invariants {
       long before = Machine.termAt(node.log, entry.index() - 1);
       Long elsewhere = termsBefore.putIfAbsent(new Slot(entry.index(), entry.term()), before);
       if (elsewhere != null && elsewhere != before) {
-        broken(
+        recordViolation(
             RaftRules.LOG_MATCHING,
             "just before entry %d@%d, n%d has an entry of term %d, but another node has an entry of"
                 + " term %d",
@@ -230,7 +233,7 @@ final class Invariants {
   private void voted(Machine node, long term, NodeId candidate) {
     NodeId earlier = votes.putIfAbsent(new Voter(node.number, term), candidate);
     if (earlier != null && !earlier.equals(candidate)) {
-      broken(
+      recordViolation(
           RaftRules.ONE_VOTE,
           "n%d voted for n%s and for n%s in term %d",
           node.number,
@@ -240,7 +243,7 @@ final class Invariants {
     }
     HardState stored = node.stored;
     if (stored.term() < term || (stored.term() == term && !candidate.equals(stored.vote()))) {
-      broken(
+      recordViolation(
           RaftRules.DURABLE,
           "the vote of n%d for n%s in term %d is not on its disk",
           node.number,
@@ -254,13 +257,13 @@ final class Invariants {
     Leadership leader = leaders.get(reply.term());
     long term = Machine.termAt(node.log, index);
     if (term < 0 || (leader != null && Machine.termAt(leader.log(), index) != term)) {
-      broken(
+      recordViolation(
           RaftRules.ACKNOWLEDGED,
           "n%d acknowledged index %d, where its log and the leader's don't match",
           node.number,
           index);
     } else if (node.stored.term() < reply.term() || Machine.termAt(node.disk, index) != term) {
-      broken(
+      recordViolation(
           RaftRules.DURABLE,
           "n%d acknowledged index %d in term %d before the term or the entry was on its disk",
           node.number,
@@ -276,7 +279,7 @@ final class Invariants {
   private void read(Machine node, Effect.ReadReady ready) {
     long min = reads.getOrDefault(ready.id(), 0L);
     if (ready.index() < min) {
-      broken(
+      recordViolation(
           RaftRules.FRESH_READS,
           "n%d served a read at index %d, but index %d was committed before the read began",
           node.number,
@@ -294,7 +297,7 @@ final class Invariants {
         committed.add(entry);
         committedIn.add(now.term());
         if (replicas(entry) <= machines.size() / 2) {
-          broken(
+          recordViolation(
               RaftRules.COMMIT,
               "n%d committed entry %d@%d, which is on only %d of %d disks",
               node.number,
@@ -305,7 +308,7 @@ final class Invariants {
         }
       } else if (committed.get(index - 1).term() != entry.term()
           || !Arrays.equals(committed.get(index - 1).data(), entry.data())) {
-        broken(
+        recordViolation(
             RaftRules.STATE_MACHINE,
             "n%d committed entry %d@%d, but another node committed a different entry of term %d at"
                 + " that index",
@@ -322,7 +325,7 @@ final class Invariants {
         && last.index() > known
         && last.term() != now.term()
         && replicas(last) < machines.size()) {
-      broken(
+      recordViolation(
           RaftRules.OWN_TERM,
           "n%d, the leader of term %d, committed entry %d@%d by counting its replicas",
           node.number,

@@ -26,7 +26,7 @@ final class Narration {
    * Returns whether a step is worth showing to the learner. This is the case if the step changes
    * the node's state or involves messages other than heartbeats.
    */
-  static boolean matters(View before, View after, Input input, List<Effect> effects) {
+  static boolean isNoteworthy(View before, View after, Input input, List<Effect> effects) {
     boolean routine =
         switch (input) {
           case Input.Tick _, Input.Persisted _ -> true;
@@ -35,10 +35,10 @@ final class Narration {
           case Input.Received(_, Message.AppendResponse _) -> true;
           default -> false;
         };
-    return !routine || changes(before, after) || effects.stream().anyMatch(Narration::matters);
+    return !routine || changes(before, after) || effects.stream().anyMatch(Narration::isNoteworthy);
   }
 
-  private static boolean matters(Effect effect) {
+  private static boolean isNoteworthy(Effect effect) {
     return switch (effect) {
       case Effect.Send(_, Message.AppendResponse reply) -> !reply.success();
       case Effect.Send(_, Message message) -> !(message instanceof Message.AppendRequest);
@@ -48,10 +48,10 @@ final class Narration {
   }
 
   static boolean changes(View before, View after) {
-    return !essence(before).equals(essence(after));
+    return !visibleState(before).equals(visibleState(after));
   }
 
-  private static List<?> essence(View view) {
+  private static List<?> visibleState(View view) {
     return Arrays.asList(
         view.role(),
         view.term(),
@@ -67,10 +67,10 @@ final class Narration {
    * that receives it, and not for the sender.
    */
   static String turn(Input input, List<Effect> effects) {
-    boolean stands =
+    boolean startsElection =
         input instanceof Input.Tick
             && effects.stream().anyMatch(e -> e instanceof Effect.Send(_, Message.VoteRequest _));
-    var text = new StringBuilder(stands ? "times out" : input(input));
+    var text = new StringBuilder(startsElection ? "times out" : input(input));
     Map<String, String> receivers = new LinkedHashMap<>();
     for (Effect effect : effects) {
       if (effect instanceof Effect.Send(NodeId to, Message message)

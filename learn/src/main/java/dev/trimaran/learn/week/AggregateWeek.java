@@ -95,11 +95,11 @@ final class AggregateWeek {
       }
       if (story.isRecording()) {
         String old = events < stream.size() ? " on the old state after " + events + " events" : "";
-        story.add("%s%s returns %s", command, old, words(actual));
+        story.add("%s%s returns %s", command, old, describe(actual));
       }
-      Optional<List<ShowEvent>> right = new Hall(stream.subList(0, events)).outcome(command);
-      if (!right.equals(actual)) {
-        throw new Violation(rule, "expected " + words(right) + ", got " + words(actual));
+      Optional<List<ShowEvent>> expected = new Hall(stream.subList(0, events)).outcome(command);
+      if (!expected.equals(actual)) {
+        throw new Violation(rule, "expected " + describe(expected) + ", got " + describe(actual));
       }
       return actual.orElse(List.of());
     }
@@ -111,7 +111,7 @@ final class AggregateWeek {
       return this;
     }
 
-    private static String words(Optional<List<ShowEvent>> outcome) {
+    private static String describe(Optional<List<ShowEvent>> outcome) {
       return outcome.map(String::valueOf).orElse("a rejection");
     }
   }

@@ -42,7 +42,7 @@ final class Bench {
   }
 
   /** Creates a follower whose election timer expires after 100 to 200 ms. */
-  static Bench impatient(Attempt attempt, long term, long... log) {
+  static Bench followerWithShortTimeout(Attempt attempt, long term, long... log) {
     return new Bench(attempt, Setup.LIVELY, new HardState(term, null), log);
   }
 
@@ -84,7 +84,7 @@ final class Bench {
 
   Message.VoteResponse requestVote(int from, long term, long lastIndex, long lastTerm) {
     var request = new Message.VoteRequest(term, false, false, lastIndex, lastTerm);
-    return ask(from, request, Message.VoteResponse.class);
+    return deliverAndGetReply(from, request, Message.VoteResponse.class);
   }
 
   void voteReply(int from, long term, boolean granted) {
@@ -93,7 +93,7 @@ final class Bench {
 
   Message.AppendResponse heartbeat(int from, long term) {
     var request = new Message.AppendRequest(term, 0, 0, List.of(), 0, 0);
-    return ask(from, request, Message.AppendResponse.class);
+    return deliverAndGetReply(from, request, Message.AppendResponse.class);
   }
 
   /**
@@ -105,17 +105,17 @@ final class Bench {
       entries.add(Cluster.entry(prevIndex + 1 + entries.size(), term));
     }
     var request = new Message.AppendRequest(view().term(), prevIndex, prevTerm, entries, commit, 0);
-    return ask(2, request, Message.AppendResponse.class);
+    return deliverAndGetReply(2, request, Message.AppendResponse.class);
   }
 
   void appendReply(int from, long term, boolean success, long index) {
     cluster.deliver(from, 1, new Message.AppendResponse(term, success, index, index, 0, 0));
   }
 
-  private <T extends Message> T ask(int from, Message request, Class<T> answer) {
+  private <T extends Message> T deliverAndGetReply(int from, Message request, Class<T> replyType) {
     cluster.takeSent();
     cluster.deliver(from, 1, request);
-    T reply = sent(answer).get(from);
+    T reply = sent(replyType).get(from);
     if (reply == null) {
       throw new Violation(RaftRules.TERMS, "the term of the reply is lower than the saved term");
     }

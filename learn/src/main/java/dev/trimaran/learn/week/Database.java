@@ -29,7 +29,7 @@ final class Database implements Tables {
     boolean fails = commitsUntilOutage > 0 && --commitsUntilOutage == 0;
     boolean applies = !fails || outageAfterCommit;
     if (story.isRecording()) {
-      story.add("  commit %s%s", words(changes), applies ? "" : " fails");
+      story.add("  commit %s%s", describe(changes), applies ? "" : " fails");
     }
     for (Change change : applies ? changes : List.<Change>of()) {
       switch (change) {
@@ -43,7 +43,7 @@ final class Database implements Tables {
     }
   }
 
-  private static List<String> words(List<Change> changes) {
+  private static List<String> describe(List<Change> changes) {
     return changes.stream()
         .map(change ->
             switch (change) {
@@ -60,7 +60,7 @@ final class Database implements Tables {
    *
    * @return whether the call reached that commit
    */
-  boolean failing(int commit, boolean afterwards, Runnable call) {
+  boolean runWithOutage(int commit, boolean afterwards, Runnable call) {
     commitsUntilOutage = commit;
     outageAfterCommit = afterwards;
     try {

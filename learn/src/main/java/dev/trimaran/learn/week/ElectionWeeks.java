@@ -211,7 +211,7 @@ final class ElectionWeeks {
    * be split forever.
    */
   private static void splitVote(Attempt attempt) {
-    Cluster cluster = RaftRuns.forgetful(attempt).startAll();
+    Cluster cluster = RaftRuns.withoutDurability(attempt).startAll();
     for (int node = 1; node <= 3; node++) {
       cluster.timeOut(node);
     }
@@ -224,7 +224,7 @@ final class ElectionWeeks {
   }
 
   private static void failover(Attempt attempt) {
-    Cluster cluster = RaftRuns.forgetful(attempt).startAll();
+    Cluster cluster = RaftRuns.withoutDurability(attempt).startAll();
     for (int round = 0; round < 4; round++) {
       int old = RaftRuns.awaitLeader(cluster);
       cluster.run(500);
@@ -254,7 +254,8 @@ final class ElectionWeeks {
         attempt,
         Seeds.COUNT,
         NETWORK,
-        (seed, story) -> RaftRuns.drawn(kind, Setup.LIVELY, seed, story).allow(DURABLE).startAll());
+        (seed, story) ->
+            RaftRuns.sizedBySeed(kind, Setup.LIVELY, seed, story).allow(DURABLE).startAll());
   }
 
   private static void remember(Attempt attempt) {
@@ -298,19 +299,20 @@ final class ElectionWeeks {
   }
 
   private static void timer(Attempt attempt) {
-    Bench pestered = Bench.impatient(attempt, 2, 1, 2);
-    boolean stood = false;
-    for (int round = 0; round < 40 && !stood; round++) {
-      pestered.requestVote(2, pestered.view().term() + 1, 1, 1);
-      pestered.heartbeat(3, 1);
-      stood = pestered.cluster.runUntil(50, () -> pestered.view().role() == Role.CANDIDATE);
+    Bench rejecting = Bench.followerWithShortTimeout(attempt, 2, 1, 2);
+    boolean startedElection = false;
+    for (int round = 0; round < 40 && !startedElection; round++) {
+      rejecting.requestVote(2, rejecting.view().term() + 1, 1, 1);
+      rejecting.heartbeat(3, 1);
+      startedElection =
+          rejecting.cluster.runUntil(50, () -> rejecting.view().role() == Role.CANDIDATE);
     }
     TIMER.require(
-        stood,
+        startedElection,
         "for 2 s, the node rejected every request that it received, but it never started an"
             + " election");
 
-    Bench voter = Bench.impatient(attempt, 2);
+    Bench voter = Bench.followerWithShortTimeout(attempt, 2);
     for (long term = 3; term < 23; term++) {
       voter.requestVote(2, term, 0, 0);
       boolean early = voter.cluster.runUntil(50, () -> voter.view().role() == Role.CANDIDATE);
@@ -340,11 +342,11 @@ final class ElectionWeeks {
         Seeds.COUNT,
         kinds,
         (seed, story) -> {
-          Cluster cluster = RaftRuns.drawn(kind, Setup.LIVELY, seed, story);
+          Cluster cluster = RaftRuns.sizedBySeed(kind, Setup.LIVELY, seed, story);
           var random = new SeededRandomness(~seed);
           for (int node = 1; node <= cluster.size(); node++) {
-            int which = random.nextInt(Figure7.FOLLOWERS);
-            cluster.preset(node, new HardState(7, null), Figure7.follower(which));
+            int logIndex = random.nextInt(Figure7.FOLLOWERS);
+            cluster.preset(node, new HardState(7, null), Figure7.follower(logIndex));
           }
           return cluster.startAll();
         });

@@ -165,18 +165,20 @@ final class GossipWeek {
       var rumour = new Rumour("m1", cluster.member(0).about("m1").incarnation(), health);
       cluster.narrate("m1 gets a ping with " + rumour);
       cluster.member(0).onMessage("m2", new Probe(Kind.PING, "m2", "m1", 1, List.of(rumour)));
-      Rumour own = cluster.member(0).about("m1");
+      Rumour selfBelief = cluster.member(0).about("m1");
       REFUTE.require(
-          own.health() == Health.ALIVE && own.incarnation() > rumour.incarnation(),
+          selfBelief.health() == Health.ALIVE && selfBelief.incarnation() > rumour.incarnation(),
           "m1 believes %s",
-          own);
+          selfBelief);
       REFUTE.require(
-          cluster.takeSent().stream().anyMatch(sent -> sent.probe().rumours().contains(own)),
+          cluster.takeSent().stream().anyMatch(sent -> sent.probe().rumours().contains(selfBelief)),
           "the ack of m1 does not carry %s",
-          own);
+          selfBelief);
       deliverRumour(cluster, rumour);
       REFUTE.expect(
-          "m1's belief after it hears the old rumour again", own, cluster.member(0).about("m1"));
+          "m1's belief after it hears the old rumour again",
+          selfBelief,
+          cluster.member(0).about("m1"));
     }
   }
 
@@ -224,10 +226,10 @@ final class GossipWeek {
       cluster.runUntil(5, () -> false);
       awaitTruth(cluster);
     }
-    long denials = cluster.member(3).about("m4").incarnation();
+    long refutations = cluster.member(3).about("m4").incarnation();
     NO_FALSE_DEATH.require(
-        denials > 0, "m4 was paused twelve times, but never had to refute a suspicion");
-    attempt.note("m4 refuted %d suspicions", denials);
+        refutations > 0, "m4 was paused twelve times, but never had to refute a suspicion");
+    attempt.note("m4 refuted %d suspicions", refutations);
   }
 
   private static void partition(Attempt attempt) {

@@ -105,7 +105,7 @@ final class ProjectionWeek {
       if (before + 1 == season.size()) {
         return;
       }
-      database.failing(commit, kind == Kind.CRASH_AFTER, () -> handle(before + 1));
+      database.runWithOutage(commit, kind == Kind.CRASH_AFTER, () -> handle(before + 1));
       if (kind != Kind.AWAY) {
         story.add("the process crashes and restarts");
         projection = factory.apply(database);
@@ -118,16 +118,16 @@ final class ProjectionWeek {
 
     private void compare(Rule rule) {
       long checkpoint = projection.checkpoint();
-      Map<String, Long> right = new TreeMap<>();
+      Map<String, Long> expected = new TreeMap<>();
       for (String show : Season.SHOWS) {
         Hall hall = season.hall(show, checkpoint);
         if (!hall.history().isEmpty()) {
-          right.put(show, hall.seats() - hall.sold());
+          expected.put(show, hall.seats() - hall.sold());
         }
       }
       rule.expect(
           "the table \"free\" at checkpoint " + checkpoint,
-          right,
+          expected,
           database.tables.getOrDefault("free", Map.of()));
     }
   }

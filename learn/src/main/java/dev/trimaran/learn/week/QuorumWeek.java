@@ -88,16 +88,16 @@ final class QuorumWeek {
    * nodes. This class checks each result of the coordinator against the data that the nodes
    * actually store.
    */
-  private static final class Side implements Replicas {
-    final Set<String> away = new HashSet<>();
-    final Set<String> unconfirming = new HashSet<>();
+  private static final class CoordinatorHarness implements Replicas {
+    final Set<String> unreachable = new HashSet<>();
+    final Set<String> losingAcks = new HashSet<>();
     final Coordinator coordinator;
     private final String name;
     private final Map<String, Versioned> data;
     private final Story story;
     private int writes;
 
-    Side(
+    CoordinatorHarness(
         String name,
         Function<Replicas, Coordinator> factory,
         Map<String, Versioned> data,
@@ -118,40 +118,44 @@ final class QuorumWeek {
       Checks.argument(
           of(key).contains(node), "cannot write to a node that is not a replica of the key");
       writes++;
-      if (!away.contains(node) && value.isNewerThan(held(node, key))) {
+      if (!unreachable.contains(node) && value.isNewerThan(storedValue(node, key))) {
         data.put(node + key, value);
       }
-      return !away.contains(node) && !unconfirming.contains(node);
+      return !unreachable.contains(node) && !losingAcks.contains(node);
     }
 
     @Override
     public Optional<Versioned> read(String node, String key) {
       Checks.argument(
           of(key).contains(node), "cannot read from a node that is not a replica of the key");
-      return away.contains(node) ? Optional.empty() : Optional.of(held(node, key));
+      return unreachable.contains(node) ? Optional.empty() : Optional.of(storedValue(node, key));
     }
 
-    Versioned held(String node, String key) {
+    Versioned storedValue(String node, String key) {
       return data.getOrDefault(node + key, Versioned.NONE);
     }
 
-    void reach(String... missing) {
-      away.clear();
-      unconfirming.clear();
-      away.addAll(List.of(missing));
+    void connectAllExcept(String... missing) {
+      unreachable.clear();
+      losingAcks.clear();
+      unreachable.addAll(List.of(missing));
       story.add(
-          "%s can reach all nodes%s", name, away.isEmpty() ? "" : " except " + List.of(missing));
+          "%s can reach all nodes%s",
+          name, unreachable.isEmpty() ? "" : " except " + List.of(missing));
     }
 
     private List<String> reachable(String key) {
-      return of(key).stream().filter(node -> !away.contains(node)).toList();
+      return of(key).stream().filter(node -> !unreachable.contains(node)).toList();
     }
 
     private void narrate(String action, Object result, String key) {
       if (story.isRecording()) {
         story.add(
             "%s: %s returns %s  => %s",
-            name, action, result, of(key).stream().map(n -> n + " has " + held(n, key)).toList());
+            name,
+            action,
+            result,
+            of(key).stream().map(n -> n + " has " + storedValue(n, key)).toList());
       }
     }
 
@@ -159,34 +163,36 @@ final class QuorumWeek {
       var value = new Versioned(text, timestamp, name);
       boolean done = coordinator.put(key, value);
       narrate("put " + key + " " + value, done, key);
-      long confirmed = reachable(key).stream().filter(n -> !unconfirming.contains(n)).count();
+      long confirmed = reachable(key).stream().filter(n -> !losingAcks.contains(n)).count();
       WRITE_QUORUM.expect("the result of put", confirmed >= 2, done);
       for (String node : reachable(key)) {
-        WRITE_QUORUM.require(!value.isNewerThan(held(node, key)), "%s did not get the write", node);
+        WRITE_QUORUM.require(
+            !value.isNewerThan(storedValue(node, key)), "%s did not get the write", node);
       }
       return done;
     }
 
     /**
-     * Reads a key and checks the result. If {@code repairs} is true, also checks that the
+     * Reads a key and checks the result. If {@code checkRepair} is true, also checks that the
      * coordinator has updated the stale replicas.
      */
-    Optional<Versioned> get(String key, boolean repairs) {
-      List<Versioned> answers = reachable(key).stream().map(node -> held(node, key)).toList();
+    Optional<Versioned> get(String key, boolean checkRepair) {
+      List<Versioned> responses =
+          reachable(key).stream().map(node -> storedValue(node, key)).toList();
       Optional<Versioned> newest =
-          answers.stream()
+          responses.stream()
               .reduce((x, y) -> x.isNewerThan(y) ? x : y)
-              .filter(_ -> answers.size() > 1);
+              .filter(_ -> responses.size() > 1);
       writes = 0;
       Optional<Versioned> result = coordinator.get(key);
       narrate("get " + key, result, key);
       READ_QUORUM.expect("the result of get", newest, result);
-      if (repairs && newest.isPresent()) {
+      if (checkRepair && newest.isPresent()) {
         for (String node : reachable(key)) {
-          READ_REPAIR.expect("the value on " + node, newest.get(), held(node, key));
+          READ_REPAIR.expect("the value on " + node, newest.get(), storedValue(node, key));
         }
-        long behind = answers.stream().filter(newest.get()::isNewerThan).count();
-        READ_REPAIR.expect("the number of writes", behind, (long) writes);
+        long stale = responses.stream().filter(newest.get()::isNewerThan).count();
+        READ_REPAIR.expect("the number of writes", stale, (long) writes);
       }
       return result;
     }
@@ -223,49 +229,51 @@ final class QuorumWeek {
             Step.seeds("partitions", "converges after partitions", QuorumWeek::seeds)));
   }
 
-  private static List<Side> sides(Attempt attempt, Story story) {
+  private static List<CoordinatorHarness> harnesses(Attempt attempt, Story story) {
     Function<Replicas, Coordinator> factory = attempt.factory(Coordinator.class, Replicas.class);
     Map<String, Versioned> data = new HashMap<>();
-    return List.of(new Side("P", factory, data, story), new Side("Q", factory, data, story));
+    return List.of(
+        new CoordinatorHarness("P", factory, data, story),
+        new CoordinatorHarness("Q", factory, data, story));
   }
 
   private static void put(Attempt attempt) {
-    Side side = sides(attempt, attempt.story()).getFirst();
+    CoordinatorHarness side = harnesses(attempt, attempt.story()).getFirst();
     side.put("x", "red", 1);
-    side.reach("a");
+    side.connectAllExcept("a");
     side.put("x", "green", 2);
-    side.reach("a", "b");
+    side.connectAllExcept("a", "b");
     side.put("x", "blue", 3);
   }
 
-  private static void get(Attempt attempt, boolean repairs) {
-    for (String behind : NODES.subList(0, 3)) {
+  private static void get(Attempt attempt, boolean checkRepair) {
+    for (String stale : NODES.subList(0, 3)) {
       attempt.story().clear();
-      List<Side> sides = sides(attempt, attempt.story());
-      Side reader = sides.getLast();
-      reader.get("x", repairs);
-      sides.getFirst().put("x", "red", 1);
-      sides.getFirst().reach(behind);
-      sides.getFirst().put("x", "green", 2);
-      reader.get("x", repairs);
-      reader.reach(behind);
-      reader.get("x", repairs);
-      reader.reach("a", "b");
-      reader.get("x", repairs);
+      List<CoordinatorHarness> harnesses = harnesses(attempt, attempt.story());
+      CoordinatorHarness reader = harnesses.getLast();
+      reader.get("x", checkRepair);
+      harnesses.getFirst().put("x", "red", 1);
+      harnesses.getFirst().connectAllExcept(stale);
+      harnesses.getFirst().put("x", "green", 2);
+      reader.get("x", checkRepair);
+      reader.connectAllExcept(stale);
+      reader.get("x", checkRepair);
+      reader.connectAllExcept("a", "b");
+      reader.get("x", checkRepair);
     }
   }
 
   private static void hints(Attempt attempt) {
-    Side side = sides(attempt, attempt.story()).getFirst();
-    side.reach("c");
+    CoordinatorHarness side = harnesses(attempt, attempt.story()).getFirst();
+    side.connectAllExcept("c");
     side.put("x", "green", 2);
     side.put("x", "red", 1);
     side.put("y", "blue", 3);
     side.handOff();
-    side.reach();
+    side.connectAllExcept();
     side.handOff();
-    HINTS.expect("the value of key x on node c", "green", side.held("c", "x").value());
-    HINTS.expect("the value of key y on node c", "blue", side.held("c", "y").value());
+    HINTS.expect("the value of key x on node c", "green", side.storedValue("c", "x").value());
+    HINTS.expect("the value of key y on node c", "blue", side.storedValue("c", "y").value());
     HINTS.expect("the number of writes after all hints were delivered", 0, side.handOff());
   }
 
@@ -274,17 +282,17 @@ final class QuorumWeek {
    * the learner's code is correct, which shows that quorums do not prevent lost updates.
    */
   private static void lostUpdate(Attempt attempt) {
-    List<Side> sides = sides(attempt, attempt.story());
-    Side p = sides.getFirst();
-    Side q = sides.getLast();
+    List<CoordinatorHarness> harnesses = harnesses(attempt, attempt.story());
+    CoordinatorHarness p = harnesses.getFirst();
+    CoordinatorHarness q = harnesses.getLast();
     p.put("x", "0", 1);
-    p.reach("c");
-    q.reach("a");
+    p.connectAllExcept("c");
+    q.connectAllExcept("a");
     int first = Integer.parseInt(p.get("x", true).orElseThrow().value());
     int second = Integer.parseInt(q.get("x", true).orElseThrow().value());
     int confirmed = p.put("x", String.valueOf(first + 1), 2) ? 1 : 0;
     confirmed += q.put("x", String.valueOf(second + 1), 3) ? 1 : 0;
-    p.reach();
+    p.connectAllExcept();
     String counter = p.get("x", true).orElseThrow().value();
     attempt.note("%d increments were acknowledged, but the counter is %s", confirmed, counter);
   }
@@ -305,13 +313,13 @@ final class QuorumWeek {
                         // The timestamps are not monotonic, to simulate clock skew.
                         100 * (time + random.nextInt(8)) + time))
                 .toList(),
-        (_, plan, story) -> play(sides(attempt, story), plan, story));
+        (_, plan, story) -> play(harnesses(attempt, story), plan, story));
   }
 
-  private static void play(List<Side> sides, List<Action> plan, Story story) {
+  private static void play(List<CoordinatorHarness> harnesses, List<Action> plan, Story story) {
     Map<String, Versioned> confirmed = new TreeMap<>();
     for (Action action : plan) {
-      Side side = sides.get(action.side());
+      CoordinatorHarness side = harnesses.get(action.side());
       switch (action.kind()) {
         case PUT -> {
           if (side.put(action.key(), "v", action.timestamp())) {
@@ -322,29 +330,29 @@ final class QuorumWeek {
         case GET -> side.get(action.key(), true);
         case HAND_OFF -> side.handOff();
         case CUT -> {
-          side.away.add(action.node());
+          side.unreachable.add(action.node());
           story.add("%s can't reach %s", side.name, action.node());
         }
         case LOSE_CONFIRMATIONS -> {
-          side.unconfirming.add(action.node());
+          side.losingAcks.add(action.node());
           story.add("acknowledgments from %s to %s are lost", action.node(), side.name);
         }
-        case HEAL -> side.reach();
+        case HEAL -> side.connectAllExcept();
       }
     }
-    for (Side side : sides) {
-      side.reach();
+    for (CoordinatorHarness side : harnesses) {
+      side.connectAllExcept();
       side.handOff();
     }
     confirmed.forEach((key, value) -> {
-      for (String node : sides.getFirst().of(key)) {
-        Versioned held = sides.getFirst().held(node, key);
+      for (String node : harnesses.getFirst().of(key)) {
+        Versioned storedValue = harnesses.getFirst().storedValue(node, key);
         HINTS.require(
-            !value.isNewerThan(held),
+            !value.isNewerThan(storedValue),
             "key %s on node %s has the value %s instead of %s",
             key,
             node,
-            held,
+            storedValue,
             value);
       }
     });

@@ -65,13 +65,13 @@ final class RaftRuns {
    * Creates a three-node cluster for week 1, with normal election timeouts. No node crashes in week
    * 1, so the nodes are not required to save their state.
    */
-  static Cluster forgetful(Attempt attempt) {
+  static Cluster withoutDurability(Attempt attempt) {
     return cluster(attempt, 3, Setup.LIVELY).allow(RaftRules.DURABLE);
   }
 
   /** Waits until all running nodes follow one leader, and returns it. */
   static int awaitLeader(Cluster cluster) {
-    if (!cluster.runUntil(TIMEOUT_MILLIS, () -> isLed(cluster))) {
+    if (!cluster.runUntil(TIMEOUT_MILLIS, () -> hasAgreedLeader(cluster))) {
       throw new Violation(
           RaftRules.LEADER_ELECTED,
           "after 10 s without faults, the nodes still do not agree on a leader" + cluster.states());
@@ -79,13 +79,14 @@ final class RaftRuns {
     return cluster.leader();
   }
 
-  private static boolean isLed(Cluster cluster) {
+  private static boolean hasAgreedLeader(Cluster cluster) {
     int leader = cluster.leader();
     if (leader == 0) {
       return false;
     }
-    View own = cluster.view(leader);
-    return cluster.all(view -> view.term() == own.term() && own.self().equals(view.leader()));
+    View leaderView = cluster.view(leader);
+    return cluster.all(
+        view -> view.term() == leaderView.term() && leaderView.self().equals(view.leader()));
   }
 
   /** Makes a node start elections until it becomes the leader. */
@@ -107,11 +108,11 @@ final class RaftRuns {
     while (cluster.now() < end) {
       int leader = awaitLeader(cluster);
       cluster.propose(leader);
-      View own = cluster.view(leader);
-      BooleanSupplier done = () -> cluster.all(view -> view.committed() >= own.lastIndex());
+      View leaderView = cluster.view(leader);
+      BooleanSupplier done = () -> cluster.all(view -> view.committed() >= leaderView.lastIndex());
       cluster.runUntil(
           Math.max(0, end - cluster.now()),
-          () -> done.getAsBoolean() || cluster.view(leader).term() != own.term());
+          () -> done.getAsBoolean() || cluster.view(leader).term() != leaderView.term());
       if (done.getAsBoolean()) {
         return;
       }
@@ -148,7 +149,7 @@ final class RaftRuns {
   }
 
   /** Creates a cluster with five nodes for every third seed, and with three nodes otherwise. */
-  static Cluster drawn(ConsensusFactory kind, RaftLimits limits, long seed, Story story) {
+  static Cluster sizedBySeed(ConsensusFactory kind, RaftLimits limits, long seed, Story story) {
     int nodes = seed % 3 == 0 ? 5 : 3;
     return new Cluster(Setup.of(nodes, kind, limits, Setup.Judging.STRICT), seed, story);
   }

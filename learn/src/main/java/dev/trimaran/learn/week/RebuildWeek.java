@@ -149,14 +149,14 @@ final class RebuildWeek {
     }
 
     void crash(int commit, boolean afterwards) {
-      database.failing(commit, afterwards, this::work);
+      database.runWithOutage(commit, afterwards, this::work);
       story.add("the process crashes and restarts");
       side = factory.apply(this);
     }
 
     /** Queries every show, and returns whether all answers are free of the injected error. */
     boolean queryAll() {
-      boolean whole = true;
+      boolean allCorrect = true;
       for (String show : Season.SHOWS) {
         Optional<ReadSide.Answer> found = side.query(show, -1);
         MONOTONIC.require(
@@ -167,17 +167,17 @@ final class RebuildWeek {
         TRUE_ANSWER.require(
             position < season.size(), "position %d is beyond the last event", position);
         seen = position;
-        long right = season.hall(show, position).sold();
+        long expected = season.hall(show, position).sold();
         TRUE_ANSWER.require(
-            answer.sold() >= right && (answer.sold() - right) % DAMAGE == 0,
+            answer.sold() >= expected && (answer.sold() - expected) % DAMAGE == 0,
             "%s has sold %d seats at position %d, but the answer is %d",
             show,
-            right,
+            expected,
             position,
             answer.sold());
-        whole &= answer.sold() == right;
+        allCorrect &= answer.sold() == expected;
       }
-      return whole;
+      return allCorrect;
     }
 
     void ownWrites() {

@@ -129,11 +129,11 @@ final class ReplicationWeeks {
    * figure.
    */
   private static void check(Attempt attempt) {
-    List<Boolean> fits = List.of(false, false, true, true, false, false);
-    for (int i = 0; i < fits.size(); i++) {
+    List<Boolean> shouldAccept = List.of(false, false, true, true, false, false);
+    for (int i = 0; i < shouldAccept.size(); i++) {
       Bench bench = Bench.follower(attempt, 8, Figure7.follower(i));
       Message.AppendResponse reply = bench.append(10, 6, 0);
-      LOG_MATCHING.expect("success", fits.get(i), reply.success());
+      LOG_MATCHING.expect("success", shouldAccept.get(i), reply.success());
       if (reply.success()) {
         expectAccepted(ACKNOWLEDGED, 10, reply);
         bench.expectLog(ACKNOWLEDGED, Figure7.follower(i));
@@ -251,7 +251,7 @@ final class ReplicationWeeks {
         Seeds.COUNT,
         ONE_LEADER,
         (seed, story) -> {
-          Cluster cluster = RaftRuns.drawn(kind, Setup.SCRIPTED, seed, story).startAll();
+          Cluster cluster = RaftRuns.sizedBySeed(kind, Setup.SCRIPTED, seed, story).startAll();
           RaftRuns.elect(cluster, 1);
           return cluster;
         });
@@ -265,9 +265,9 @@ final class ReplicationWeeks {
     bench.waitABit();
     acknowledge(bench, 4, 2, 2, 3);
     OWN_TERM.expect("the commit index", 0L, bench.view().committed());
-    long own = propose(bench);
-    acknowledge(bench, 4, own, 2, 3);
-    PROGRESS.expect("the commit index", own, bench.view().committed());
+    long ownTermIndex = propose(bench);
+    acknowledge(bench, 4, ownTermIndex, 2, 3);
+    PROGRESS.expect("the commit index", ownTermIndex, bench.view().committed());
   }
 
   /**
@@ -285,13 +285,13 @@ final class ReplicationWeeks {
     bench.append(0, 0, 0, 2);
     bench.cluster.timeOut(1);
     bench.win();
-    long own = propose(bench);
-    acknowledge(bench, 3, own, 2);
+    long ownTermIndex = propose(bench);
+    acknowledge(bench, 3, ownTermIndex, 2);
     COMMIT.expect(
         "the commit index (n4 acknowledged only entries from term 1)",
         0L,
         bench.view().committed());
-    acknowledge(bench, 1, own, 5);
+    acknowledge(bench, 1, ownTermIndex, 5);
     COMMIT.expect("the commit index after a reply from term 1", 0L, bench.view().committed());
   }
 
@@ -340,7 +340,7 @@ final class ReplicationWeeks {
         attempt,
         Seeds.COUNT,
         EVERYTHING,
-        (seed, story) -> RaftRuns.drawn(kind, Setup.LIVELY, seed, story).startAll());
+        (seed, story) -> RaftRuns.sizedBySeed(kind, Setup.LIVELY, seed, story).startAll());
   }
 
   /**

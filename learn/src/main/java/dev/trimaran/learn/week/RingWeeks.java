@@ -165,7 +165,7 @@ final class RingWeeks {
   }
 
   /** Builds a ring from members such as {@code a=10,70}. A zone may follow after a space. */
-  private static Ring drawn(Attempt attempt, String... members) {
+  private static Ring ringOf(Attempt attempt, String... members) {
     attempt.story().clear();
     Ring ring = ring(attempt, BY_HAND);
     for (String member : members) {
@@ -179,42 +179,42 @@ final class RingWeeks {
     return ring;
   }
 
-  private static void owns(Rule rule, Ring ring, long key, String member) {
+  private static void expectOwner(Rule rule, Ring ring, long key, String member) {
     rule.expect("the owner of position " + key, member, ring.owner(String.valueOf(key)));
   }
 
   private static void clockwise(Attempt attempt) {
-    Ring ring = drawn(attempt, "b=50", "a=10", "c=90");
-    owns(CLOCKWISE, ring, 5, "a=10");
-    owns(CLOCKWISE, ring, 11, "b=50");
-    owns(CLOCKWISE, ring, 50, "b=50");
-    owns(CLOCKWISE, ring, 89, "c=90");
+    Ring ring = ringOf(attempt, "b=50", "a=10", "c=90");
+    expectOwner(CLOCKWISE, ring, 5, "a=10");
+    expectOwner(CLOCKWISE, ring, 11, "b=50");
+    expectOwner(CLOCKWISE, ring, 50, "b=50");
+    expectOwner(CLOCKWISE, ring, 89, "c=90");
   }
 
   private static void wrap(Attempt attempt) {
-    Ring ring = drawn(attempt, "b=50", "a=-10");
-    owns(CLOCKWISE, ring, 51, "a=-10");
-    owns(CLOCKWISE, ring, Long.MAX_VALUE, "a=-10");
-    owns(CLOCKWISE, ring, Long.MIN_VALUE, "a=-10");
-    owns(CLOCKWISE, ring, -9, "b=50");
+    Ring ring = ringOf(attempt, "b=50", "a=-10");
+    expectOwner(CLOCKWISE, ring, 51, "a=-10");
+    expectOwner(CLOCKWISE, ring, Long.MAX_VALUE, "a=-10");
+    expectOwner(CLOCKWISE, ring, Long.MIN_VALUE, "a=-10");
+    expectOwner(CLOCKWISE, ring, -9, "b=50");
   }
 
   private static void virtual(Attempt attempt) {
-    Ring ring = drawn(attempt, "a=10,60", "b=30", "c=80");
-    owns(CLOCKWISE, ring, 40, "a=10,60");
+    Ring ring = ringOf(attempt, "a=10,60", "b=30", "c=80");
+    expectOwner(CLOCKWISE, ring, 40, "a=10,60");
     attempt.story().add("remove a=10,60");
     ring.remove("a=10,60");
-    owns(MINIMAL_MOVES, ring, 5, "b=30");
-    owns(MINIMAL_MOVES, ring, 40, "c=80");
+    expectOwner(MINIMAL_MOVES, ring, 5, "b=30");
+    expectOwner(MINIMAL_MOVES, ring, 40, "c=80");
   }
 
   private static void collision(Attempt attempt) {
-    owns(SAME_VIEW, drawn(attempt, "a=10", "b=10", "c=50"), 5, "a=10");
-    Ring ring = drawn(attempt, "b=10", "a=10", "c=50");
-    owns(SAME_VIEW, ring, 5, "a=10");
+    expectOwner(SAME_VIEW, ringOf(attempt, "a=10", "b=10", "c=50"), 5, "a=10");
+    Ring ring = ringOf(attempt, "b=10", "a=10", "c=50");
+    expectOwner(SAME_VIEW, ring, 5, "a=10");
     attempt.story().add("remove a=10");
     ring.remove("a=10");
-    owns(SAME_VIEW, ring, 5, "b=10");
+    expectOwner(SAME_VIEW, ring, 5, "b=10");
   }
 
   private static void balance(Attempt attempt) {
@@ -237,7 +237,7 @@ final class RingWeeks {
     attempt.note("the fullest node has %.2f times its fair share", fullest);
   }
 
-  private static void holds(Ring ring, long key, int count, String... members) {
+  private static void expectReplicas(Ring ring, long key, int count, String... members) {
     REPLICAS.expect(
         count + " replicas of position " + key,
         List.of(members),
@@ -245,21 +245,21 @@ final class RingWeeks {
   }
 
   private static void replicas(Attempt attempt) {
-    Ring ring = drawn(attempt, "a=10,20", "b=30", "c=40", "d=50");
-    holds(ring, 25, 3, "b=30", "c=40", "d=50");
-    holds(ring, 45, 3, "d=50", "a=10,20", "b=30");
-    holds(drawn(attempt, "a=10,20", "b=30"), 25, 3, "b=30", "a=10,20");
+    Ring ring = ringOf(attempt, "a=10,20", "b=30", "c=40", "d=50");
+    expectReplicas(ring, 25, 3, "b=30", "c=40", "d=50");
+    expectReplicas(ring, 45, 3, "d=50", "a=10,20", "b=30");
+    expectReplicas(ringOf(attempt, "a=10,20", "b=30"), 25, 3, "b=30", "a=10,20");
   }
 
   private static void zones(Attempt attempt) {
-    Ring ring = drawn(attempt, "a=10 east", "b=20 east", "c=30 west", "d=40 west");
-    holds(ring, 5, 2, "a=10", "c=30");
-    holds(ring, 5, 3, "a=10", "c=30", "b=20");
-    holds(ring, 15, 3, "b=20", "c=30", "d=40");
+    Ring ring = ringOf(attempt, "a=10 east", "b=20 east", "c=30 west", "d=40 west");
+    expectReplicas(ring, 5, 2, "a=10", "c=30");
+    expectReplicas(ring, 5, 3, "a=10", "c=30", "b=20");
+    expectReplicas(ring, 15, 3, "b=20", "c=30", "d=40");
   }
 
   private static void transfers(Attempt attempt) {
-    Ring ring = drawn(attempt, "a=10", "b=20", "d=40");
+    Ring ring = ringOf(attempt, "a=10", "b=20", "d=40");
     List<String> holders = List.of("a=10", "b=20");
     COPIES.expect("transfers when nothing has changed", List.of(), ring.transfers("5", 2, holders));
     attempt.story().add("a=10 and b=20 hold position 5; remove a=10");
@@ -284,7 +284,7 @@ final class RingWeeks {
     attempt.story().add("n9 joins a ring of nine members");
     int copied = 0;
     for (int key = 0; key < keys; key++) {
-      copied += copies(ring, "key" + key, before.get(key), members);
+      copied += checkTransfers(ring, "key" + key, before.get(key), members);
     }
     double part = 100.0 * copied / (keys * COUNT);
     MINIMAL_MOVES.require(
@@ -295,7 +295,8 @@ final class RingWeeks {
   }
 
   /** Checks the transfers of a key, and returns their number. */
-  private static int copies(Ring ring, String key, List<String> holders, Set<String> members) {
+  private static int checkTransfers(
+      Ring ring, String key, List<String> holders, Set<String> members) {
     List<String> missing = new ArrayList<>(ring.replicas(key, COUNT));
     missing.removeAll(holders);
     List<Transfer> transfers = ring.transfers(key, COUNT, holders);
@@ -345,27 +346,27 @@ final class RingWeeks {
             }
             for (int i = 0; i < KEYS / (replicated ? 4 : 2); i++) {
               String key = "key" + i;
-              List<String> right = nearest(positions, members.values(), key);
+              List<String> expected = nearest(positions, members.values(), key);
               if (!replicated) {
-                owned(ring, positions, key, right.getFirst());
+                checkOwner(ring, positions, key, expected.getFirst());
                 continue;
               }
-              REPLICAS.expect("the replicas of " + key, right, ring.replicas(key, COUNT));
-              copies(ring, key, holders.getOrDefault(key, right), members.keySet());
-              holders.put(key, right);
+              REPLICAS.expect("the replicas of " + key, expected, ring.replicas(key, COUNT));
+              checkTransfers(ring, key, holders.getOrDefault(key, expected), members.keySet());
+              holders.put(key, expected);
             }
           }
         });
   }
 
-  private static void owned(Ring ring, Positions positions, String key, String right) {
+  private static void checkOwner(Ring ring, Positions positions, String key, String expected) {
     String owner = ring.owner(key);
     SAME_VIEW.require(
-        right.equals(owner),
+        expected.equals(owner),
         "%s at %d belongs to %s, but your ring returns %s",
         key,
         positions.ofKey(key),
-        right,
+        expected,
         owner);
   }
 

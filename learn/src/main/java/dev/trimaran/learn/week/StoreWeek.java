@@ -90,7 +90,7 @@ final class StoreWeek {
     private final Function<Journal, EventStorage> factory;
     private final Story story;
     private final List<List<StoredEvent>> frames = new ArrayList<>();
-    private final List<StoredEvent> truth = new ArrayList<>();
+    private final List<StoredEvent> expectedEvents = new ArrayList<>();
     private final List<Request> requests = new ArrayList<>();
     private EventStorage store;
     private int synced;
@@ -127,7 +127,7 @@ final class StoreWeek {
     }
 
     List<StoredEvent> stream(String stream) {
-      return truth.stream().filter(event -> event.stream().equals(stream)).toList();
+      return expectedEvents.stream().filter(event -> event.stream().equals(stream)).toList();
     }
 
     long revision(String stream) {
@@ -140,15 +140,16 @@ final class StoreWeek {
       return requests.getLast();
     }
 
-    private boolean fits(Request request) {
+    private boolean matchesRevision(Request request) {
       return request.expected() == EventStorage.ANY
           || request.expected() == revision(request.stream());
     }
 
-    private void take(Request request) {
+    private void recordExpected(Request request) {
       for (String id : request.ids()) {
-        truth.add(
-            new StoredEvent(truth.size(), request.stream(), revision(request.stream()) + 1, id));
+        expectedEvents.add(
+            new StoredEvent(
+                expectedEvents.size(), request.stream(), revision(request.stream()) + 1, id));
       }
     }
 
@@ -157,25 +158,28 @@ final class StoreWeek {
           "append %s to %s, expecting %d", request.ids(), request.stream(), request.expected());
       AppendOutcome outcome = store.append(request.stream(), request.expected(), request.ids());
       String lastId = request.ids().getLast();
-      Optional<StoredEvent> known = truth.stream().filter(e -> e.id().equals(lastId)).findAny();
+      Optional<StoredEvent> known =
+          expectedEvents.stream().filter(e -> e.id().equals(lastId)).findAny();
       if (known.isPresent()) {
         IDEMPOTENT.expect(
             "the result", new AppendOutcome.Appended(known.get().revision()), outcome);
-        IDEMPOTENT.expect("all events", truth, store.readAll(0));
-      } else if (fits(request)) {
-        take(request);
+        IDEMPOTENT.expect("all events", expectedEvents, store.readAll(0));
+      } else if (matchesRevision(request)) {
+        recordExpected(request);
         Rule rule = outcome instanceof AppendOutcome.Conflict ? EXPECTED : NO_GAPS;
         rule.expect("the result", new AppendOutcome.Appended(revision(request.stream())), outcome);
       } else {
         EXPECTED.expect(
             "the result", new AppendOutcome.Conflict(revision(request.stream())), outcome);
-        EXPECTED.expect("all events", truth, store.readAll(0));
+        EXPECTED.expect("all events", expectedEvents, store.readAll(0));
       }
     }
 
     void read(String stream, int from) {
       NO_GAPS.expect(
-          "readAll(" + from + ")", truth.stream().skip(from).toList(), store.readAll(from));
+          "readAll(" + from + ")",
+          expectedEvents.stream().skip(from).toList(),
+          store.readAll(from));
       NO_GAPS.expect(
           "read(" + stream + ", " + from + ")",
           stream(stream).stream().skip(from).toList(),
@@ -189,7 +193,11 @@ final class StoreWeek {
       callsUntilCrash = 0;
       story.add("the power fails; the journal then has %s", frames());
       int kept = frames.stream().mapToInt(List::size).sum();
-      DURABLE.require(kept >= truth.size(), "the journal has %d of %d events", kept, truth.size());
+      DURABLE.require(
+          kept >= expectedEvents.size(),
+          "the journal has %d of %d events",
+          kept,
+          expectedEvents.size());
       store = factory.apply(this);
     }
 
@@ -206,14 +214,14 @@ final class StoreWeek {
         // The client gets no reply, just as if the crash had happened right after the call.
       }
       restart(survivors);
-      int more = frames.stream().mapToInt(List::size).sum() - truth.size();
+      int more = frames.stream().mapToInt(List::size).sum() - expectedEvents.size();
       ATOMIC.require(
           more == 0 || more == request.ids().size(),
           "the journal has %d of the %d events",
           more,
           request.ids().size());
       if (more > 0) {
-        take(request);
+        recordExpected(request);
       }
       read(request.stream(), 0);
       append(request);

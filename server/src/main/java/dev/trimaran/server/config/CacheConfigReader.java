@@ -30,11 +30,11 @@ final class CacheConfigReader {
           "volatile-random",
           "volatile-ttl");
 
-  private final ResolvedSettings from;
+  private final ResolvedSettings settings;
   private final SettingParser parser;
 
-  CacheConfigReader(ResolvedSettings from, SettingParser parser) {
-    this.from = from;
+  CacheConfigReader(ResolvedSettings settings, SettingParser parser) {
+    this.settings = settings;
     this.parser = parser;
   }
 
@@ -46,7 +46,7 @@ final class CacheConfigReader {
       listen.forEach(address -> checkBind(Setting.CACHE_LISTEN, address, tls));
       ring.ifPresent(node -> checkBind(Setting.CACHE_CLUSTER_LISTEN, node.clusterListen(), tls));
     }
-    String directory = from.text(Setting.CACHE_DIR);
+    String directory = settings.text(Setting.CACHE_DIR);
     return new ServerConfig.Cache(
         directory.isEmpty() ? dataDir.resolve("cache") : Path.of(directory),
         new CacheConfig(
@@ -77,11 +77,11 @@ final class CacheConfigReader {
   }
 
   private String keyspaceEvents() {
-    String letters = from.text(Setting.CACHE_KEYSPACE_EVENTS);
+    String letters = settings.text(Setting.CACHE_KEYSPACE_EVENTS);
     if (!letters.matches("[KEAg$lshzxetdmn]*")) {
       throw new ConfigException(
           "%s is '%s'; use only the letters KEAg$lshzxetdmn, such as Ex for expired keys"
-              .formatted(from.named(Setting.CACHE_KEYSPACE_EVENTS), letters));
+              .formatted(settings.sourceName(Setting.CACHE_KEYSPACE_EVENTS), letters));
     }
     return letters;
   }
@@ -98,11 +98,12 @@ final class CacheConfigReader {
 
   private List<SavePoint> savePoints() {
     try {
-      return SavePoint.parse(from.text(Setting.CACHE_SAVE));
+      return SavePoint.parse(settings.text(Setting.CACHE_SAVE));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(
           "%s is '%s'; expected pairs of seconds and changes, such as 3600 1 300 100"
-              .formatted(from.named(Setting.CACHE_SAVE), from.text(Setting.CACHE_SAVE)));
+              .formatted(
+                  settings.sourceName(Setting.CACHE_SAVE), settings.text(Setting.CACHE_SAVE)));
     }
   }
 
@@ -111,10 +112,10 @@ final class CacheConfigReader {
    * can see the command line of a process.
    */
   private Optional<String> password() {
-    String given = from.text(Setting.CACHE_PASSWORD);
-    String file = from.text(Setting.CACHE_PASSWORD_FILE);
+    String given = settings.text(Setting.CACHE_PASSWORD);
+    String file = settings.text(Setting.CACHE_PASSWORD_FILE);
     if (!given.isEmpty()
-        && from.value(Setting.CACHE_PASSWORD).origin() instanceof SettingSource.Flag) {
+        && settings.value(Setting.CACHE_PASSWORD).origin() instanceof SettingSource.Flag) {
       throw new ConfigException(
           "--cache-password would be visible to every user of this machine; put the password in a"
               + " file and pass --cache-password-file, or set TRIMARAN_CACHE_PASSWORD");
@@ -123,7 +124,8 @@ final class CacheConfigReader {
       throw new ConfigException(
           "both %s and %s are set; set only one of them"
               .formatted(
-                  from.named(Setting.CACHE_PASSWORD), from.named(Setting.CACHE_PASSWORD_FILE)));
+                  settings.sourceName(Setting.CACHE_PASSWORD),
+                  settings.sourceName(Setting.CACHE_PASSWORD_FILE)));
     }
     if (file.isEmpty()) {
       return given.isEmpty() ? Optional.empty() : Optional.of(given);
@@ -140,23 +142,25 @@ final class CacheConfigReader {
     }
   }
 
-  private ConfigException unreadable(String file, String why) {
+  private ConfigException unreadable(String file, String reason) {
     return new ConfigException(
         "%s is %s, but no password could be read from that file: %s"
-            .formatted(from.named(Setting.CACHE_PASSWORD_FILE), file, why));
+            .formatted(settings.sourceName(Setting.CACHE_PASSWORD_FILE), file, reason));
   }
 
   private Optional<CacheConfig.Tls> tls() {
-    String certificate = from.text(Setting.CACHE_TLS_CERT);
-    String key = from.text(Setting.CACHE_TLS_KEY);
-    String authority = from.text(Setting.CACHE_TLS_CA);
+    String certificate = settings.text(Setting.CACHE_TLS_CERT);
+    String key = settings.text(Setting.CACHE_TLS_KEY);
+    String authority = settings.text(Setting.CACHE_TLS_CA);
     if (certificate.isEmpty() && key.isEmpty() && authority.isEmpty()) {
       return Optional.empty();
     }
     if (certificate.isEmpty() || key.isEmpty()) {
       throw new ConfigException(
           "TLS needs both %s and %s"
-              .formatted(from.named(Setting.CACHE_TLS_CERT), from.named(Setting.CACHE_TLS_KEY)));
+              .formatted(
+                  settings.sourceName(Setting.CACHE_TLS_CERT),
+                  settings.sourceName(Setting.CACHE_TLS_KEY)));
     }
     return Optional.of(
         new CacheConfig.Tls(
@@ -168,11 +172,11 @@ final class CacheConfigReader {
   private void checkBind(Setting setting, HostPort address, Optional<CacheConfig.Tls> tls) {
     boolean allowed =
         parser.oneOf(Setting.SECURITY_INSECURE_BIND, Set.of("true", "false")).equals("true");
-    boolean known = tls.isPresent() && tls.get().clientAuthority().isPresent();
-    if (!allowed && !known && !address.isLoopback()) {
+    boolean requiresClientCertificate = tls.isPresent() && tls.get().clientAuthority().isPresent();
+    if (!allowed && !requiresClientCertificate && !address.isLoopback()) {
       throw new ConfigException(
           "%s is %s, which other machines can reach, but no password is required; set"
-                  .formatted(from.named(setting), address)
+                  .formatted(settings.sourceName(setting), address)
               + " TRIMARAN_CACHE_PASSWORD or --cache-password-file, listen on 127.0.0.1, or pass"
               + " --insecure-bind if the network is trusted");
     }

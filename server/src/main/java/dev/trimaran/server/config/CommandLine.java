@@ -19,32 +19,32 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
   /** The spellings of "false" that Go programs such as etcd accept. */
   private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "False", "FALSE");
 
-  static CommandLine parse(Dialect dialect, List<String> words) {
-    return new Parser(dialect, words).parse();
+  static CommandLine parse(Dialect dialect, List<String> arguments) {
+    return new Parser(dialect, arguments).parse();
   }
 
   private static final class Parser {
 
     private final Dialect dialect;
-    private final List<String> words;
+    private final List<String> arguments;
     private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
     private final List<String> ignored = new ArrayList<>();
     private @Nullable String file;
     private int at;
 
-    Parser(Dialect dialect, List<String> words) {
+    Parser(Dialect dialect, List<String> arguments) {
       this.dialect = dialect;
-      this.words = words;
+      this.arguments = arguments;
     }
 
     CommandLine parse() {
-      while (at < words.size()) {
-        String word = words.get(at++);
-        if (!word.startsWith("-") || word.equals("-") || word.equals("--")) {
+      while (at < arguments.size()) {
+        String argument = arguments.get(at++);
+        if (!argument.startsWith("-") || argument.equals("-") || argument.equals("--")) {
           throw new ConfigException(
-              "'%s' is not a flag; %s takes flags only".formatted(word, dialect.command()));
+              "'%s' is not a flag; %s takes flags only".formatted(argument, dialect.command()));
         }
-        flag(word.substring(word.startsWith("--") ? 2 : 1));
+        flag(argument.substring(argument.startsWith("--") ? 2 : 1));
       }
       return new CommandLine(file, values, ignored);
     }
@@ -52,40 +52,43 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
     private void flag(String text) {
       int equals = text.indexOf('=');
       String name = equals < 0 ? text : text.substring(0, equals);
-      FlagKind meaning = dialect.flags().get(name);
-      if (meaning == null) {
+      FlagKind kind = dialect.flags().get(name);
+      if (kind == null) {
         throw new ConfigException(
             "unknown flag --%s; did you mean --%s? Run '%s --help' to list all flags"
                 .formatted(
-                    name, NearestWord.to(name, dialect.flags().keySet()), dialect.command()));
+                    name, NearestWord.find(name, dialect.flags().keySet()), dialect.command()));
       }
-      apply(name, meaning, equals < 0 ? value(name, meaning) : text.substring(equals + 1));
+      apply(name, kind, equals < 0 ? value(name, kind) : text.substring(equals + 1));
     }
 
-    private String value(String name, FlagKind meaning) {
-      if (meaning.standsAlone()) {
+    private String value(String name, FlagKind kind) {
+      if (kind.takesNoValue()) {
         return "true";
       }
-      if (at == words.size()) {
+      if (at == arguments.size()) {
         throw new ConfigException("flag --%s needs a value".formatted(name));
       }
-      return words.get(at++);
+      return arguments.get(at++);
     }
 
-    private void apply(String name, FlagKind meaning, String value) {
-      switch (meaning) {
+    private void apply(String name, FlagKind kind, String value) {
+      switch (kind) {
         case FlagKind.Sets sets ->
             values.put(sets.setting(), new Value(value, new SettingSource.Flag(name)));
         case FlagKind.NamesFile _ -> file = value;
         case FlagKind.Ignored _ -> ignored.add("--" + name);
-        case FlagKind.Unsupported refused -> reject("--" + name, refused, value);
+        case FlagKind.Unsupported unsupported -> reject("--" + name, unsupported, value);
       }
     }
   }
 
-  static void reject(String name, FlagKind.Unsupported refused, String value) {
-    boolean off = refused.isSwitch() && refused.harmless().equals("false") && FALSE.contains(value);
-    if (!off && !value.equals(refused.harmless())) {
+  static void reject(String name, FlagKind.Unsupported unsupported, String value) {
+    boolean off =
+        unsupported.isSwitch()
+            && unsupported.acceptedValue().equals("false")
+            && FALSE.contains(value);
+    if (!off && !value.equals(unsupported.acceptedValue())) {
       throw new ConfigException(
           "%s is not supported (given: '%s'); remove it".formatted(name, value));
     }

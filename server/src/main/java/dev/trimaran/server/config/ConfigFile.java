@@ -42,7 +42,7 @@ final class ConfigFile {
           "the file %s is not well-formed%s: %s; expected %s"
               .formatted(
                   path,
-                  place(e.getLocation()),
+                  describeLocation(e.getLocation()),
                   e.getOriginalMessage(),
                   isJson ? "JSON" : "TOML, with strings in quotes: key = \"text\""));
     }
@@ -55,7 +55,7 @@ final class ConfigFile {
     return values;
   }
 
-  private static String place(@Nullable TokenStreamLocation location) {
+  private static String describeLocation(@Nullable TokenStreamLocation location) {
     return location == null || location.getLineNr() < 1
         ? ""
         : " in line " + location.getLineNr() + ", column " + location.getColumnNr();
@@ -70,17 +70,18 @@ final class ConfigFile {
         collect(path, key + ".", value, values);
       } else {
         values.put(
-            known(path, key), new Value(text(path, key, value), new SettingSource.File(path)));
+            requireKnownKey(path, key),
+            new Value(text(path, key, value), new SettingSource.File(path)));
       }
     }
   }
 
-  private static Setting known(String path, String key) {
+  private static Setting requireKnownKey(String path, String key) {
     return Setting.ofKey(key)
         .orElseThrow(() ->
             new ConfigException(
                 "unknown key %s in %s; did you mean %s?"
-                    .formatted(key, path, NearestWord.to(key, keys()))));
+                    .formatted(key, path, NearestWord.find(key, keys()))));
   }
 
   private static List<String> keys() {

@@ -42,12 +42,12 @@ public final class ConfigReader {
 
   private static final Pattern COUNT = Pattern.compile("\\d{1,18}");
 
-  private final ResolvedSettings from;
+  private final ResolvedSettings settings;
   private final SettingParser parser;
 
-  private ConfigReader(ResolvedSettings from) {
-    this.from = from;
-    this.parser = new SettingParser(from);
+  private ConfigReader(ResolvedSettings settings) {
+    this.settings = settings;
+    this.parser = new SettingParser(settings);
   }
 
   /**
@@ -55,70 +55,71 @@ public final class ConfigReader {
    *
    * @throws ConfigException if a value is invalid
    */
-  public static ServerConfig read(ResolvedSettings from) {
-    return new ConfigReader(from).read();
+  public static ServerConfig read(ResolvedSettings settings) {
+    return new ConfigReader(settings).read();
   }
 
   private ServerConfig read() {
-    String name = from.text(Setting.NAME);
+    String name = settings.text(Setting.NAME);
     if (name.isEmpty() || name.contains("=") || name.contains(",")) {
       throw new ConfigException(
           "%s is '%s'; a name must not be empty or contain '=' or ','"
-              .formatted(from.named(Setting.NAME), name));
+              .formatted(settings.sourceName(Setting.NAME), name));
     }
     HostPort peerListen = parser.single(Setting.PEER_LISTEN);
     List<MemberSpec> members = members(name, peerListen);
-    RingConfigReader rings = new RingConfigReader(from, parser);
-    boolean votes = !rings.isNonVoter(name, members);
-    if (votes && from.isGiven(Setting.CLUSTER_INITIAL)) {
+    RingConfigReader rings = new RingConfigReader(settings, parser);
+    boolean isVoter = !rings.isNonVoter(name, members);
+    if (isVoter && settings.isGiven(Setting.CLUSTER_INITIAL)) {
       checkMembers(name, members, parser.addresses(Setting.PEER_ADVERTISE));
     }
     ServerConfig.Cluster cluster = new ServerConfig.Cluster(members, token(), start());
     ServerConfig.Client client = client();
     checkBinds(peerListen, client);
-    String text = from.text(Setting.DATA_DIR);
+    String text = settings.text(Setting.DATA_DIR);
     Path dataDir = Path.of(text.isEmpty() ? name + ".trimaran" : text);
-    Optional<ServerConfig.Ring> ring = rings.read(name, votes ? members : List.of());
+    Optional<ServerConfig.Ring> ring = rings.read(name, isVoter ? members : List.of());
     return new ServerConfig(
-        ring.isPresent() ? rolesInRing(votes) : roles(),
+        ring.isPresent() ? rolesInRing(isVoter) : roles(),
         new ServerConfig.Member(name, dataDir, peerListen),
         cluster,
         client,
         raft(),
         store(),
-        new CacheConfigReader(from, parser).read(dataDir, ring),
-        new EventsConfigReader(from, parser).read(),
+        new CacheConfigReader(settings, parser).read(dataDir, ring),
+        new EventsConfigReader(settings, parser).read(),
         log(),
-        new InspectionConfigReader(from, parser).read());
+        new InspectionConfigReader(settings, parser).read());
   }
 
   /**
    * Returns the roles of a cache cluster node. A node that is not a member of the initial cluster
    * (a non-voter) runs no Raft group, so its only possible role is the cache.
    */
-  private Set<Role> rolesInRing(boolean votes) {
-    Set<Role> roles = votes || from.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);
-    if (!votes && !roles.equals(Set.of(Role.CACHE))) {
+  private Set<Role> rolesInRing(boolean isVoter) {
+    Set<Role> roles = isVoter || settings.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);
+    if (!isVoter && !roles.equals(Set.of(Role.CACHE))) {
       throw new ConfigException(
           ("%s is '%s', but a node that joins through %s can run only the cache;"
                   + " use --roles cache, or add the node to %s")
               .formatted(
-                  from.named(Setting.ROLES),
-                  from.text(Setting.ROLES),
-                  from.named(Setting.CACHE_SEEDS),
-                  from.named(Setting.CLUSTER_INITIAL)));
+                  settings.sourceName(Setting.ROLES),
+                  settings.text(Setting.ROLES),
+                  settings.sourceName(Setting.CACHE_SEEDS),
+                  settings.sourceName(Setting.CLUSTER_INITIAL)));
     }
     if (!roles.contains(Role.CACHE)) {
       throw new ConfigException(
           "%s is set, but this node does not run the cache; add cache to %s"
-              .formatted(from.named(Setting.CACHE_VNODES), from.named(Setting.ROLES)));
+              .formatted(
+                  settings.sourceName(Setting.CACHE_VNODES), settings.sourceName(Setting.ROLES)));
     }
     return roles;
   }
 
   private Set<Role> roles() {
     Set<Role> roles = EnumSet.noneOf(Role.class);
-    for (String part : from.text(Setting.ROLES).split(",")) {
+    for (String part : settings.text(Setting.ROLES).split(",")) {
       switch (part.strip().toLowerCase(Locale.ROOT)) {
         case "kv" -> roles.add(Role.KV);
         case "cache" -> roles.add(Role.CACHE);
@@ -126,14 +127,14 @@ public final class ConfigReader {
         default ->
             throw new ConfigException(
                 "%s is '%s'; expected a comma-separated list of kv, events and cache"
-                    .formatted(from.named(Setting.ROLES), from.text(Setting.ROLES)));
+                    .formatted(settings.sourceName(Setting.ROLES), settings.text(Setting.ROLES)));
       }
     }
     return roles;
   }
 
   private List<MemberSpec> members(String name, HostPort peerListen) {
-    String text = from.text(Setting.CLUSTER_INITIAL);
+    String text = settings.text(Setting.CLUSTER_INITIAL);
     List<HostPort> advertised = parser.addresses(Setting.PEER_ADVERTISE);
     if (text.isEmpty()) {
       return List.of(new MemberSpec(name, advertised.isEmpty() ? List.of(peerListen) : advertised));
@@ -144,17 +145,19 @@ public final class ConfigReader {
       if (equals <= 0) {
         throw new ConfigException(
             "%s contains '%s'; expected name=host:port for each member"
-                .formatted(from.named(Setting.CLUSTER_INITIAL), part));
+                .formatted(settings.sourceName(Setting.CLUSTER_INITIAL), part));
       }
       members
           .computeIfAbsent(part.substring(0, equals).strip(), _ -> new ArrayList<>())
-          .add(HostPort.parse(from.named(Setting.CLUSTER_INITIAL), part.substring(equals + 1)));
+          .add(
+              HostPort.parse(
+                  settings.sourceName(Setting.CLUSTER_INITIAL), part.substring(equals + 1)));
     }
     return members.entrySet().stream().map(e -> new MemberSpec(e.getKey(), e.getValue())).toList();
   }
 
   private void checkMembers(String name, List<MemberSpec> specs, List<HostPort> advertised) {
-    String cluster = from.named(Setting.CLUSTER_INITIAL);
+    String cluster = settings.sourceName(Setting.CLUSTER_INITIAL);
     MemberSpec self =
         specs.stream()
             .filter(m -> m.name().equals(name))
@@ -166,7 +169,7 @@ public final class ConfigReader {
                             cluster,
                             name,
                             name,
-                            from.named(Setting.NAME),
+                            settings.sourceName(Setting.NAME),
                             specs.stream().map(MemberSpec::name).toList())));
     List<HostPort> all = specs.stream().flatMap(m -> m.peers().stream()).toList();
     if (Set.copyOf(all).size() != all.size()) {
@@ -175,14 +178,16 @@ public final class ConfigReader {
     if (!advertised.isEmpty() && !Set.copyOf(advertised).equals(Set.copyOf(self.peers()))) {
       throw new ConfigException(
           "%s lists %s for this node, but %s is %s; use the same addresses in both"
-              .formatted(cluster, self.peers(), from.named(Setting.PEER_ADVERTISE), advertised));
+              .formatted(
+                  cluster, self.peers(), settings.sourceName(Setting.PEER_ADVERTISE), advertised));
     }
   }
 
   private String token() {
-    String token = from.text(Setting.CLUSTER_TOKEN);
+    String token = settings.text(Setting.CLUSTER_TOKEN);
     if (token.isEmpty()) {
-      throw new ConfigException("%s is empty".formatted(from.named(Setting.CLUSTER_TOKEN)));
+      throw new ConfigException(
+          "%s is empty".formatted(settings.sourceName(Setting.CLUSTER_TOKEN)));
     }
     return token;
   }
@@ -198,14 +203,15 @@ public final class ConfigReader {
   private ServerConfig.Client client() {
     List<HostPort> listen = parser.addresses(Setting.CLIENT_LISTEN);
     if (listen.isEmpty()) {
-      throw new ConfigException("%s is empty".formatted(from.named(Setting.CLIENT_LISTEN)));
+      throw new ConfigException(
+          "%s is empty".formatted(settings.sourceName(Setting.CLIENT_LISTEN)));
     }
     List<HostPort> advertise = parser.addresses(Setting.CLIENT_ADVERTISE);
     List<HostPort> metrics = parser.addresses(Setting.METRICS_LISTEN);
     if (metrics.size() > 1) {
       throw new ConfigException(
           "%s lists several addresses; only one is supported"
-              .formatted(from.named(Setting.METRICS_LISTEN)));
+              .formatted(settings.sourceName(Setting.METRICS_LISTEN)));
     }
     return new ServerConfig.Client(
         listen,
@@ -241,10 +247,10 @@ public final class ConfigReader {
               Locale.ROOT,
               "%s is %d ms, which is less than five heartbeat intervals of %d ms; raise it, or"
                   + " lower %s",
-              from.named(Setting.RAFT_ELECTION_MS),
+              settings.sourceName(Setting.RAFT_ELECTION_MS),
               election,
               heartbeat,
-              from.named(Setting.RAFT_HEARTBEAT_MS)));
+              settings.sourceName(Setting.RAFT_HEARTBEAT_MS)));
     }
     return new ServerConfig.Raft(
         Duration.ofMillis(heartbeat),
@@ -255,11 +261,11 @@ public final class ConfigReader {
 
   private Optional<ServerConfig.Consensus> consensus() {
     List<Path> path =
-        Arrays.stream(from.text(Setting.RAFT_CONSENSUS_PATH).split(File.pathSeparator))
+        Arrays.stream(settings.text(Setting.RAFT_CONSENSUS_PATH).split(File.pathSeparator))
             .filter(place -> !place.isEmpty())
             .map(Path::of)
             .toList();
-    return Optional.of(from.text(Setting.RAFT_CONSENSUS))
+    return Optional.of(settings.text(Setting.RAFT_CONSENSUS))
         .filter(name -> !name.isEmpty())
         .map(name -> new ServerConfig.Consensus(name, path));
   }
@@ -287,14 +293,14 @@ public final class ConfigReader {
       return count == 0 ? new HistoryRetention.All() : new HistoryRetention.Revisions(count);
     }
     Duration period =
-        COUNT.matcher(from.text(setting)).matches()
+        COUNT.matcher(settings.text(setting)).matches()
             ? Duration.ofHours(parser.number(setting, 0, MAX_HOURS))
             : parser.duration(setting);
     return period.isZero() ? new HistoryRetention.All() : new HistoryRetention.Period(period);
   }
 
   private ServerConfig.Log log() {
-    String level = from.text(Setting.LOG_LEVEL).toLowerCase(Locale.ROOT);
+    String level = settings.text(Setting.LOG_LEVEL).toLowerCase(Locale.ROOT);
     return new ServerConfig.Log(
         ABOVE_ERROR.contains(level) ? "error" : parser.oneOf(Setting.LOG_LEVEL, LEVELS),
         parser.oneOf(Setting.LOG_FORMAT, Set.of("text", "console", "json")).equals("json"));
@@ -317,7 +323,7 @@ public final class ConfigReader {
     if (!address.isLoopback()) {
       throw new ConfigException(
           "%s is %s, which other machines can reach without TLS or authentication; "
-                  .formatted(from.named(setting), address)
+                  .formatted(settings.sourceName(setting), address)
               + "listen on 127.0.0.1, or pass --insecure-bind if the network is trusted");
     }
   }

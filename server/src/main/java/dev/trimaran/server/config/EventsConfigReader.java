@@ -11,11 +11,11 @@ import java.util.Set;
 /** Reads the {@code events} section of the settings. */
 final class EventsConfigReader {
 
-  private final ResolvedSettings from;
+  private final ResolvedSettings settings;
   private final SettingParser parser;
 
-  EventsConfigReader(ResolvedSettings from, SettingParser parser) {
-    this.from = from;
+  EventsConfigReader(ResolvedSettings settings, SettingParser parser) {
+    this.settings = settings;
     this.parser = parser;
   }
 
@@ -31,7 +31,7 @@ final class EventsConfigReader {
     checkBind(listen, tls.isPresent(), authentication);
     return new ServerConfig.Events(
         listen,
-        from.text(Setting.EVENTS_ADVERTISE).isEmpty()
+        settings.text(Setting.EVENTS_ADVERTISE).isEmpty()
             ? listen
             : parser.single(Setting.EVENTS_ADVERTISE),
         tls,
@@ -48,13 +48,13 @@ final class EventsConfigReader {
     try {
       return lines.isEmpty() ? Optional.empty() : Optional.of(MasterKeys.parse(lines));
     } catch (IllegalArgumentException e) {
-      String file = from.text(Setting.EVENTS_MASTER_KEY_FILE);
+      String file = settings.text(Setting.EVENTS_MASTER_KEY_FILE);
       throw new ConfigException(
           file.isEmpty()
-              ? from.named(Setting.EVENTS_MASTER_KEY)
+              ? settings.sourceName(Setting.EVENTS_MASTER_KEY)
                   + " does not contain a valid master key: "
                   + e.getMessage()
-              : from.named(Setting.EVENTS_MASTER_KEY_FILE)
+              : settings.sourceName(Setting.EVENTS_MASTER_KEY_FILE)
                   + " is "
                   + file
                   + ", which does not contain a valid master key: "
@@ -70,9 +70,10 @@ final class EventsConfigReader {
     }
     String password = lines.getFirst();
     if (password.isEmpty() || password.equals("changeit")) {
-      boolean named = from.text(Setting.EVENTS_ADMIN_PASSWORD_FILE).isEmpty();
+      boolean isInline = settings.text(Setting.EVENTS_ADMIN_PASSWORD_FILE).isEmpty();
       throw new ConfigException(
-          from.named(named ? Setting.EVENTS_ADMIN_PASSWORD : Setting.EVENTS_ADMIN_PASSWORD_FILE)
+          settings.sourceName(
+                  isInline ? Setting.EVENTS_ADMIN_PASSWORD : Setting.EVENTS_ADMIN_PASSWORD_FILE)
               + " contains "
               + (password.isEmpty() ? "no password in its first line" : "the default password")
               + "; choose a password of your own");
@@ -81,15 +82,17 @@ final class EventsConfigReader {
   }
 
   private Optional<ServerConfig.Tls> tls() {
-    String certificate = from.text(Setting.EVENTS_TLS_CERT);
-    String key = from.text(Setting.EVENTS_TLS_KEY);
+    String certificate = settings.text(Setting.EVENTS_TLS_CERT);
+    String key = settings.text(Setting.EVENTS_TLS_KEY);
     if (certificate.isEmpty() && key.isEmpty()) {
       return Optional.empty();
     }
     if (certificate.isEmpty() || key.isEmpty()) {
       throw new ConfigException(
           "TLS needs both %s and %s"
-              .formatted(from.named(Setting.EVENTS_TLS_CERT), from.named(Setting.EVENTS_TLS_KEY)));
+              .formatted(
+                  settings.sourceName(Setting.EVENTS_TLS_CERT),
+                  settings.sourceName(Setting.EVENTS_TLS_KEY)));
     }
     return Optional.of(new ServerConfig.Tls(Path.of(certificate), Path.of(key)));
   }
@@ -118,8 +121,8 @@ final class EventsConfigReader {
           String.format(
               Locale.ROOT,
               "%s is '%s'; it must be between 1 and %d bytes",
-              from.named(setting),
-              from.text(setting),
+              settings.sourceName(setting),
+              settings.text(setting),
               max));
     }
     return (int) bytes;
@@ -134,7 +137,7 @@ final class EventsConfigReader {
       throw new ConfigException(
           "%s is %s, which other machines can reach %s; %s"
               .formatted(
-                  from.named(Setting.EVENTS_LISTEN),
+                  settings.sourceName(Setting.EVENTS_LISTEN),
                   address,
                   encrypted ? "without a password" : "without TLS",
                   "set --events-tls-cert and --events-tls-key and enable authentication, listen on"

@@ -16,16 +16,16 @@ sealed interface FlagKind {
    * A flag for an unsupported feature. The flag is rejected unless its value matches what Trimaran
    * does anyway.
    *
-   * @param harmless the only value that is accepted
+   * @param acceptedValue the only value that is accepted
    */
-  record Unsupported(boolean isSwitch, String harmless) implements FlagKind {}
+  record Unsupported(boolean isSwitch, String acceptedValue) implements FlagKind {}
 
-  default boolean standsAlone() {
+  default boolean takesNoValue() {
     return switch (this) {
       case Sets sets -> sets.setting().isSwitch();
       case NamesFile _ -> false;
       case Ignored ignored -> ignored.isSwitch();
-      case Unsupported refused -> refused.isSwitch();
+      case Unsupported unsupported -> unsupported.isSwitch();
     };
   }
 }

@@ -17,13 +17,13 @@ public record HostPort(String host, int port) {
    * Parses {@code host:port}, {@code [v6]:port} or {@code :port}, with an optional {@code http://}
    * prefix.
    */
-  static HostPort parse(String named, String text) {
+  static HostPort parse(String settingName, String text) {
     String rest = text.strip();
     String lower = rest.toLowerCase(Locale.ROOT);
     if (lower.startsWith("https://") || lower.startsWith("unix")) {
       throw new ConfigException(
           "%s is '%s', but TLS and Unix sockets are not supported; use http://host:port"
-              .formatted(named, text));
+              .formatted(settingName, text));
     }
     if (lower.startsWith("http://")) {
       rest = rest.substring("http://".length());
@@ -33,19 +33,19 @@ public record HostPort(String host, int port) {
     }
     int colon = rest.lastIndexOf(':');
     if (colon < 0) {
-      throw new ConfigException("%s is '%s', which has no port".formatted(named, text));
+      throw new ConfigException("%s is '%s', which has no port".formatted(settingName, text));
     }
     String host = rest.substring(0, colon);
     if (host.startsWith("[") && host.endsWith("]")) {
       host = host.substring(1, host.length() - 1);
     } else if (host.indexOf(':') >= 0) {
       throw new ConfigException(
-          "%s is '%s'; write an IPv6 address in brackets: [::1]:2379".formatted(named, text));
+          "%s is '%s'; write an IPv6 address in brackets: [::1]:2379".formatted(settingName, text));
     }
-    return new HostPort(host.isEmpty() ? "0.0.0.0" : host, port(named, text, rest, colon));
+    return new HostPort(host.isEmpty() ? "0.0.0.0" : host, port(settingName, text, rest, colon));
   }
 
-  private static int port(String named, String text, String rest, int colon) {
+  private static int port(String settingName, String text, String rest, int colon) {
     try {
       int port = Integer.parseInt(rest.substring(colon + 1));
       if (port >= 0 && port <= 65_535) {
@@ -55,7 +55,7 @@ public record HostPort(String host, int port) {
       // reported below with the whole address
     }
     throw new ConfigException(
-        "%s is '%s', whose port is not a number from 0 to 65535".formatted(named, text));
+        "%s is '%s', whose port is not a number from 0 to 65535".formatted(settingName, text));
   }
 
   /** Returns this address as a URL in etcd's format. */

@@ -24,7 +24,7 @@ final class ImageOptions {
   private final Set<String> used = new TreeSet<>();
   private final Map<Setting, Value> settings = new EnumMap<>(Setting.class);
 
-  private static String plain(String name) {
+  private static String normalize(String name) {
     return name.replace("_", "").replace("-", "").toLowerCase(Locale.ROOT);
   }
 
@@ -69,7 +69,7 @@ final class ImageOptions {
   }
 
   void put(String name, Value value) {
-    given.put(plain(name), value);
+    given.put(normalize(name), value);
   }
 
   /**
@@ -79,20 +79,20 @@ final class ImageOptions {
   Optional<Value> take(String... names) {
     Optional<Value> first = Optional.empty();
     for (String name : names) {
-      used.add(plain(name));
-      first = first.or(() -> Optional.ofNullable(given.get(plain(name))));
+      used.add(normalize(name));
+      first = first.or(() -> Optional.ofNullable(given.get(normalize(name))));
     }
     return first;
   }
 
-  String text(String otherwise, String... names) {
-    return take(names).map(Value::text).orElse(otherwise);
+  String text(String defaultValue, String... names) {
+    return take(names).map(Value::text).orElse(defaultValue);
   }
 
-  boolean isOn(boolean otherwise, String... names) {
+  boolean isOn(boolean defaultValue, String... names) {
     Value value = take(names).orElse(null);
     if (value == null) {
-      return otherwise;
+      return defaultValue;
     }
     String word = value.text().toLowerCase(Locale.ROOT);
     if (!YES.contains(word) && !NO.contains(word)) {

@@ -33,21 +33,21 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
         KurrentImage.PREFIX, KurrentImage.OLD_PREFIX, "(?i)--(insecure($|=)|certificate.?file)"),
     TRIMARAN("TRIMARAN_ROLES", "TRIMARAN_CONFIG", "--roles");
 
-    private final String sign;
-    private final String otherSign;
+    private final String variablePrefix;
+    private final String altVariablePrefix;
 
     /** Matches the beginning of flags that only this product has. */
     private final Pattern flags;
 
-    Product(String sign, String otherSign, String flags) {
+    Product(String variablePrefix, String altVariablePrefix, String flags) {
       this.flags = Pattern.compile(flags);
-      this.sign = sign;
-      this.otherSign = otherSign;
+      this.variablePrefix = variablePrefix;
+      this.altVariablePrefix = altVariablePrefix;
     }
 
     boolean isIn(Map<String, String> environment) {
       return environment.keySet().stream()
-          .anyMatch(name -> name.startsWith(sign) || name.startsWith(otherSign));
+          .anyMatch(name -> name.startsWith(variablePrefix) || name.startsWith(altVariablePrefix));
     }
   }
 
@@ -71,7 +71,7 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
         var given = ResolvedSettings.of(Dialect.TRIMARAN, flags(words), all);
         var options = new ImageOptions();
         options.set(Setting.DATA_DIR, "/data");
-        yield new ImageSettings(Dialect.TRIMARAN, below(given, options));
+        yield new ImageSettings(Dialect.TRIMARAN, mergeAsDefaults(given, options));
       }
     };
   }
@@ -158,16 +158,16 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
       }
     }
     var given = ResolvedSettings.of(Dialect.ETCD, flags, environment);
-    return new ImageSettings(Dialect.ETCD, below(given, options));
+    return new ImageSettings(Dialect.ETCD, mergeAsDefaults(given, options));
   }
 
   private static ImageSettings other(ImageOptions options, Map<String, String> environment) {
     var given = ResolvedSettings.of(Dialect.TRIMARAN, List.of(), environment);
-    return new ImageSettings(Dialect.TRIMARAN, below(given, options));
+    return new ImageSettings(Dialect.TRIMARAN, mergeAsDefaults(given, options));
   }
 
   /** Merges the image options into the settings. Explicitly given settings take precedence. */
-  private static ResolvedSettings below(ResolvedSettings given, ImageOptions options) {
+  private static ResolvedSettings mergeAsDefaults(ResolvedSettings given, ImageOptions options) {
     Map<Setting, Value> values = new EnumMap<>(given.values());
     options
         .settings()

@@ -12,11 +12,11 @@ final class InspectionConfigReader {
   private static final long MIN_TRACE_BYTES = 128 << 10;
   private static final long MAX_TRACE_BYTES = 1 << 30;
 
-  private final ResolvedSettings from;
+  private final ResolvedSettings settings;
   private final SettingParser parser;
 
-  InspectionConfigReader(ResolvedSettings from, SettingParser parser) {
-    this.from = from;
+  InspectionConfigReader(ResolvedSettings settings, SettingParser parser) {
+    this.settings = settings;
     this.parser = parser;
   }
 
@@ -25,14 +25,17 @@ final class InspectionConfigReader {
     if (traceBytes != 0 && (traceBytes < MIN_TRACE_BYTES || traceBytes > MAX_TRACE_BYTES)) {
       throw new ConfigException(
           "%s is '%s'; it must be between 128kb and 1gb, or 0 to disable tracing"
-              .formatted(from.named(Setting.TRACE_BYTES), from.text(Setting.TRACE_BYTES)));
+              .formatted(
+                  settings.sourceName(Setting.TRACE_BYTES), settings.text(Setting.TRACE_BYTES)));
     }
     Optional<ServerConfig.Dashboard> dashboard = dashboard();
     boolean chaos = isOn(Setting.CHAOS);
     if (chaos && dashboard.isEmpty()) {
       throw new ConfigException(
           "%s receives its commands on the dashboard's port; set %s as well"
-              .formatted(from.named(Setting.CHAOS), from.named(Setting.DASHBOARD_LISTEN)));
+              .formatted(
+                  settings.sourceName(Setting.CHAOS),
+                  settings.sourceName(Setting.DASHBOARD_LISTEN)));
     }
     return new ServerConfig.Inspection(
         dashboard, traceBytes, path(Setting.TRACE_FILE), chaos, path(Setting.CHAOS_CLUSTER));
@@ -43,11 +46,11 @@ final class InspectionConfigReader {
   }
 
   private Optional<Path> path(Setting setting) {
-    return Optional.of(from.text(setting)).filter(text -> !text.isEmpty()).map(Path::of);
+    return Optional.of(settings.text(setting)).filter(text -> !text.isEmpty()).map(Path::of);
   }
 
   private Optional<ServerConfig.Dashboard> dashboard() {
-    if (from.text(Setting.DASHBOARD_LISTEN).isEmpty()) {
+    if (settings.text(Setting.DASHBOARD_LISTEN).isEmpty()) {
       return Optional.empty();
     }
     HostPort listen = parser.single(Setting.DASHBOARD_LISTEN);
@@ -57,24 +60,24 @@ final class InspectionConfigReader {
     if (password.filter(String::isBlank).isPresent()) {
       throw new ConfigException(
           "the dashboard's password is empty; put it in the first line of the file named by "
-              + from.named(Setting.DASHBOARD_PASSWORD_FILE));
+              + settings.sourceName(Setting.DASHBOARD_PASSWORD_FILE));
     }
     if (password.isEmpty() && !listen.isLoopback()) {
       throw new ConfigException(
           "%s is %s, which other machines can reach; listen on 127.0.0.1, or set %s"
               .formatted(
-                  from.named(Setting.DASHBOARD_LISTEN),
+                  settings.sourceName(Setting.DASHBOARD_LISTEN),
                   listen,
-                  from.named(Setting.DASHBOARD_PASSWORD_FILE)));
+                  settings.sourceName(Setting.DASHBOARD_PASSWORD_FILE)));
     }
     return Optional.of(
         new ServerConfig.Dashboard(listen, nodes(), password.map(ServerConfig.Secret::new)));
   }
 
   private SequencedMap<String, HostPort> nodes() {
-    String setting = from.named(Setting.DASHBOARD_NODES);
+    String setting = settings.sourceName(Setting.DASHBOARD_NODES);
     SequencedMap<String, HostPort> nodes = new LinkedHashMap<>();
-    String text = from.text(Setting.DASHBOARD_NODES);
+    String text = settings.text(Setting.DASHBOARD_NODES);
     for (String part : text.isEmpty() ? new String[0] : text.split(",")) {
       int equals = part.indexOf('=');
       if (equals <= 0) {

@@ -62,11 +62,11 @@ final class KurrentImage {
     String port = options.text("2113", "NODE_PORT", "HTTP_PORT");
     String bound = options.text("0.0.0.0", "NODE_IP", "EXT_IP");
     options.set(Setting.EVENTS_LISTEN, ImageOptions.address(bound, port));
-    String own = options.text(reachable(bound, hostName), "NODE_HOST_ADVERTISE_AS");
+    String ownHost = options.text(reachable(bound, hostName), "NODE_HOST_ADVERTISE_AS");
     options.set(
         Setting.EVENTS_ADVERTISE,
         ImageOptions.address(
-            options.text(own, "ADVERTISE_HOST_TO_CLIENT_AS"),
+            options.text(ownHost, "ADVERTISE_HOST_TO_CLIENT_AS"),
             options.text(
                 port, "ADVERTISE_NODE_PORT_TO_CLIENT_AS", "ADVERTISE_HTTP_PORT_TO_CLIENT_AS")));
     String peerPort = options.text("1112", "REPLICATION_PORT", "INT_TCP_PORT");
@@ -79,7 +79,9 @@ final class KurrentImage {
     options.set(Setting.PEER_LISTEN, ImageOptions.address(peerBound, peerPort));
     String self =
         options.text(
-            reachable(peerBound, own), "REPLICATION_HOST_ADVERTISE_AS", "INT_HOST_ADVERTISE_AS");
+            reachable(peerBound, ownHost),
+            "REPLICATION_HOST_ADVERTISE_AS",
+            "INT_HOST_ADVERTISE_AS");
     options.set(Setting.NAME, self);
     options.set(
         Setting.CLUSTER_INITIAL,
@@ -88,8 +90,8 @@ final class KurrentImage {
             .collect(Collectors.joining(",")));
   }
 
-  private static String reachable(String bound, String otherwise) {
-    return new HostPort(bound, 0).isWildcard() ? otherwise : bound;
+  private static String reachable(String bound, String fallback) {
+    return new HostPort(bound, 0).isWildcard() ? fallback : bound;
   }
 
   /**

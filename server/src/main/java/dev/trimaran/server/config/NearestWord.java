@@ -9,7 +9,7 @@ final class NearestWord {
   private NearestWord() {}
 
   /** Returns the known word with the smallest edit distance to {@code word}. */
-  static String to(String word, Collection<String> known) {
+  static String find(String word, Collection<String> known) {
     return known.stream()
         .min(Comparator.comparingInt((String k) -> distance(word, k)).thenComparing(k -> k))
         .orElse("");

@@ -57,8 +57,8 @@ final class RedisImage {
       options.take(more).ifPresent(value -> options.flags(split(value.text())));
     }
     image.rejectUnsupported();
-    image.access();
-    image.data();
+    image.configureAccess();
+    image.configureStorage();
     for (SettingSource unknown : options.unused()) {
       if (unknown instanceof SettingSource.Flag) {
         throw new ConfigException(unknown + " is not supported; remove it");
@@ -88,7 +88,7 @@ final class RedisImage {
     options.reject("set REDIS_TLS_CA_FILE to a single file", "TLS_CA_DIR");
   }
 
-  private void access() {
+  private void configureAccess() {
     options.set(Setting.ROLES, "cache");
     String port = options.text("6379", "port", "PORT_NUMBER");
     if (options.isOn(false, "TLS_ENABLED")) {
@@ -121,12 +121,12 @@ final class RedisImage {
     options.copy(setting, name);
   }
 
-  private void data() {
+  private void configureStorage() {
     String directory = options.text(bitnami ? "/bitnami/redis/data" : "/data", "dir", "DATA_DIR");
     options.set(Setting.CACHE_DIR, directory); // where Redis stored its dump.rdb
     options.set(Setting.DATA_DIR, directory + "/trimaran");
-    boolean logs = options.isOn(bitnami, "appendonly", "AOF_ENABLED");
-    options.set(Setting.CACHE_APPEND_ONLY, Boolean.toString(logs));
+    boolean appendOnly = options.isOn(bitnami, "appendonly", "AOF_ENABLED");
+    options.set(Setting.CACHE_APPEND_ONLY, Boolean.toString(appendOnly));
     options
         .take("RDB_POLICY")
         .ifPresent(points -> options.set(Setting.CACHE_SAVE, points.text().replace('#', ' ')));

@@ -22,7 +22,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
    * Variables that start with {@code TRIMARAN_} but are not server settings. They are read
    * elsewhere, for example by the launcher or by other subcommands.
    */
-  private static final Set<String> OTHERS =
+  private static final Set<String> NON_SETTING_VARIABLES =
       Set.of(
           "TRIMARAN_CONFIG",
           "TRIMARAN_JAVA_HOME",
@@ -82,11 +82,11 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
     Map<String, FlagKind> known = new TreeMap<>();
     dialect
         .flags()
-        .forEach((flag, meaning) ->
-            known.put(Setting.variable(dialect.variablePrefix(), flag), meaning));
+        .forEach((flag, kind) -> known.put(Setting.variable(dialect.variablePrefix(), flag), kind));
     Map<Setting, Value> values = new EnumMap<>(Setting.class);
     environment.forEach((variable, text) -> {
-      if (!variable.startsWith(dialect.variablePrefix()) || OTHERS.contains(variable)) {
+      if (!variable.startsWith(dialect.variablePrefix())
+          || NON_SETTING_VARIABLES.contains(variable)) {
         return;
       }
       if (dialect.equals(Dialect.ETCD) && text.isEmpty()) {
@@ -94,19 +94,19 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
         // empty variables.
         return;
       }
-      FlagKind meaning = known.get(variable);
-      if (meaning == null) {
+      FlagKind kind = known.get(variable);
+      if (kind == null) {
         warnings.add(
             "ignoring unknown environment variable %s; did you mean %s?"
-                .formatted(variable, NearestWord.to(variable, known.keySet())));
+                .formatted(variable, NearestWord.find(variable, known.keySet())));
         return;
       }
-      switch (meaning) {
+      switch (kind) {
         case FlagKind.Sets sets ->
             values.put(sets.setting(), new Value(text, new SettingSource.Environment(variable)));
         case FlagKind.NamesFile _ -> {}
         case FlagKind.Ignored _ -> ignored.add(variable);
-        case FlagKind.Unsupported refused -> CommandLine.reject(variable, refused, text);
+        case FlagKind.Unsupported unsupported -> CommandLine.reject(variable, unsupported, text);
       }
     });
     return values;
@@ -129,7 +129,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
   /**
    * Returns the flag, variable or file key that provided a setting's value, for use in messages.
    */
-  String named(Setting setting) {
+  String sourceName(Setting setting) {
     SettingSource origin = value(setting).origin();
     return switch (origin) {
       case SettingSource.Default _ -> "--" + setting.flag();

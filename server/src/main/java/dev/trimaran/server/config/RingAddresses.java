@@ -16,7 +16,7 @@ final class RingAddresses {
 
   private static final int LAST_PORT = 65_535;
 
-  private final ResolvedSettings from;
+  private final ResolvedSettings settings;
   private final SettingParser parser;
   private final String name;
   private final List<MemberSpec> voters;
@@ -24,19 +24,20 @@ final class RingAddresses {
   private final HostPort clusterListen;
   private final HostPort busListen;
 
-  RingAddresses(ResolvedSettings from, SettingParser parser, String name, List<MemberSpec> voters) {
-    this.from = from;
+  RingAddresses(
+      ResolvedSettings settings, SettingParser parser, String name, List<MemberSpec> voters) {
+    this.settings = settings;
     this.parser = parser;
     this.name = name;
     this.voters = voters;
     List<HostPort> plain = parser.addresses(Setting.CACHE_LISTEN);
     if (plain.isEmpty()) {
       throw new ConfigException(
-          from.named(Setting.CACHE_LISTEN)
+          settings.sourceName(Setting.CACHE_LISTEN)
               + " is empty; a cache cluster node must listen on this port");
     }
-    plainListen = fixed(Setting.CACHE_LISTEN, plain.getFirst());
-    clusterListen = fixed(Setting.CACHE_CLUSTER_LISTEN);
+    plainListen = requireFixedPort(Setting.CACHE_LISTEN, plain.getFirst());
+    clusterListen = requireFixedPort(Setting.CACHE_CLUSTER_LISTEN);
     busListen = given(Setting.CACHE_BUS_LISTEN).orElseGet(this::defaultBus);
     plain.forEach(address -> requireDistinctPort(Setting.CACHE_LISTEN, address));
     requireDistinctPort(Setting.CACHE_BUS_LISTEN, busListen);
@@ -51,23 +52,23 @@ final class RingAddresses {
   }
 
   HostPort plain() {
-    return announced(Setting.CACHE_ADVERTISE, plainListen);
+    return advertised(Setting.CACHE_ADVERTISE, plainListen);
   }
 
   HostPort cluster() {
-    return announced(Setting.CACHE_CLUSTER_ADVERTISE, clusterListen);
+    return advertised(Setting.CACHE_CLUSTER_ADVERTISE, clusterListen);
   }
 
   HostPort bus() {
     if (given(Setting.CACHE_BUS_ADVERTISE).isEmpty() && busListen.isLoopback()) {
       requireAllNodesLocal();
     }
-    return announced(Setting.CACHE_BUS_ADVERTISE, busListen);
+    return advertised(Setting.CACHE_BUS_ADVERTISE, busListen);
   }
 
   List<HostPort> seeds() {
     return parser.addresses(Setting.CACHE_SEEDS).stream()
-        .map(seed -> reachable(Setting.CACHE_SEEDS, seed))
+        .map(seed -> requireReachable(Setting.CACHE_SEEDS, seed))
         .toList();
   }
 
@@ -75,7 +76,7 @@ final class RingAddresses {
     if (clusterListen.port() + BUS_PORT_OFFSET > LAST_PORT) {
       throw new ConfigException(
           "%s is %s, so the default bus port (10000 higher) would exceed 65535; set --cache-bus-listen"
-              .formatted(from.named(Setting.CACHE_CLUSTER_LISTEN), clusterListen));
+              .formatted(settings.sourceName(Setting.CACHE_CLUSTER_LISTEN), clusterListen));
     }
     return new HostPort(clusterListen.host(), clusterListen.port() + BUS_PORT_OFFSET);
   }
@@ -89,7 +90,9 @@ final class RingAddresses {
       throw new ConfigException(
           "%s and %s both use port %s; give them different ports"
               .formatted(
-                  from.named(setting), from.named(Setting.CACHE_CLUSTER_LISTEN), address.port()));
+                  settings.sourceName(setting),
+                  settings.sourceName(Setting.CACHE_CLUSTER_LISTEN),
+                  address.port()));
     }
   }
 
@@ -115,12 +118,12 @@ final class RingAddresses {
    * listens on the wildcard address, the host is taken from another advertised address of this
    * node.
    */
-  private HostPort announced(Setting setting, HostPort listen) {
+  private HostPort advertised(Setting setting, HostPort listen) {
     Optional<HostPort> given = given(setting);
     if (given.isPresent() || !listen.isWildcard()) {
-      return reachable(setting, given.orElse(listen));
+      return requireReachable(setting, given.orElse(listen));
     }
-    Stream<HostPort> announced =
+    Stream<HostPort> advertised =
         Stream.of(
                 Setting.CACHE_CLUSTER_ADVERTISE,
                 Setting.CACHE_ADVERTISE,
@@ -128,41 +131,43 @@ final class RingAddresses {
             .flatMap(other -> given(other).stream());
     Stream<HostPort> asMember =
         voters.stream()
-            .filter(voter -> voter.name().equals(name) && from.isGiven(Setting.CLUSTER_INITIAL))
+            .filter(voter -> voter.name().equals(name) && settings.isGiven(Setting.CLUSTER_INITIAL))
             .flatMap(voter -> voter.peers().stream());
-    return Stream.concat(announced, asMember)
+    return Stream.concat(advertised, asMember)
         .filter(address -> !address.isWildcard())
         .findFirst()
         .map(address -> new HostPort(address.host(), listen.port()))
         .orElseThrow(() ->
             new ConfigException(
                 "the cache listens on %s, but must advertise a specific host; set %s to HOST:%s"
-                    .formatted(listen, from.named(setting), listen.port())));
+                    .formatted(listen, settings.sourceName(setting), listen.port())));
   }
 
   private Optional<HostPort> given(Setting setting) {
-    return from.text(setting).isEmpty() ? Optional.empty() : Optional.of(fixed(setting));
+    return settings.text(setting).isEmpty()
+        ? Optional.empty()
+        : Optional.of(requireFixedPort(setting));
   }
 
-  private HostPort fixed(Setting setting) {
-    return fixed(setting, parser.single(setting));
+  private HostPort requireFixedPort(Setting setting) {
+    return requireFixedPort(setting, parser.single(setting));
   }
 
-  private HostPort fixed(Setting setting, HostPort address) {
+  private HostPort requireFixedPort(Setting setting, HostPort address) {
     if (address.port() == 0) {
       throw new ConfigException(
           "%s is %s; other nodes must know this port, so set a fixed port number"
-              .formatted(from.named(setting), address));
+              .formatted(settings.sourceName(setting), address));
     }
     return address;
   }
 
-  private HostPort reachable(Setting setting, HostPort address) {
+  private HostPort requireReachable(Setting setting, HostPort address) {
     if (address.isWildcard()) {
       throw new ConfigException(
           "%s is %s, a wildcard address that cannot be connected to; specify a host"
-              .formatted(from.named(setting), address));
+              .formatted(settings.sourceName(setting), address));
     }
-    return fixed(setting, address);
+    return requireFixedPort(setting, address);
   }
 }

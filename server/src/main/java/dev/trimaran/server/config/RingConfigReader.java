@@ -30,11 +30,11 @@ final class RingConfigReader {
   /** An explicitly configured replication backlog may use at most 1/4 of the heap. */
   private static final int MAX_HEAP_SHARE = 4;
 
-  private final ResolvedSettings from;
+  private final ResolvedSettings settings;
   private final SettingParser parser;
 
-  RingConfigReader(ResolvedSettings from, SettingParser parser) {
-    this.from = from;
+  RingConfigReader(ResolvedSettings settings, SettingParser parser) {
+    this.settings = settings;
     this.parser = parser;
   }
 
@@ -43,7 +43,7 @@ final class RingConfigReader {
    */
   boolean isNonVoter(String name, List<MemberSpec> members) {
     return !parser.addresses(Setting.CACHE_SEEDS).isEmpty()
-        && (from.text(Setting.CLUSTER_INITIAL).isEmpty()
+        && (settings.text(Setting.CLUSTER_INITIAL).isEmpty()
             || members.stream().noneMatch(member -> member.name().equals(name)));
   }
 
@@ -53,18 +53,18 @@ final class RingConfigReader {
    * @param voters all voters, or an empty list if this node is not a voter
    */
   Optional<ServerConfig.Ring> read(String name, List<MemberSpec> voters) {
-    if (from.text(Setting.CACHE_VNODES).isEmpty()) {
+    if (settings.text(Setting.CACHE_VNODES).isEmpty()) {
       requireStandalone();
       return Optional.empty();
     }
-    if (voters.isEmpty() && !from.isGiven(Setting.NAME)) {
+    if (voters.isEmpty() && !settings.isGiven(Setting.NAME)) {
       throw new ConfigException(
           "this node joins through %s but has no name; set --name to a name that is unique in the cluster"
-              .formatted(from.named(Setting.CACHE_SEEDS)));
+              .formatted(settings.sourceName(Setting.CACHE_SEEDS)));
     }
     int vnodes = Integer.parseInt(parser.oneOf(Setting.CACHE_VNODES, Set.of("1", "256")));
     int copies = (int) parser.number(Setting.CACHE_COPIES, 1, RingShape.MOST_COPIES);
-    RingAddresses addresses = new RingAddresses(from, parser, name, voters);
+    RingAddresses addresses = new RingAddresses(settings, parser, name, voters);
     NodeSettings node =
         new NodeSettings(
             new NodeFacts(
@@ -72,7 +72,7 @@ final class RingConfigReader {
                 addresses.plain().toString(),
                 addresses.cluster().toString(),
                 addresses.bus().toString(),
-                from.text(Setting.CACHE_ZONE),
+                settings.text(Setting.CACHE_ZONE),
                 (int) parser.number(Setting.CACHE_WEIGHT, 1, NodeFacts.MOST_WEIGHT),
                 !voters.isEmpty(),
                 NodeFacts.RELEASE),
@@ -94,9 +94,9 @@ final class RingConfigReader {
    */
   private void requireStandalone() {
     for (Setting setting : EnumSet.range(Setting.CACHE_COPIES, Setting.CACHE_DISCARD_DATA)) {
-      if (from.isGiven(setting)) {
+      if (settings.isGiven(setting)) {
         throw new ConfigException(
-            from.named(setting)
+            settings.sourceName(setting)
                 + " applies only to a cache cluster, but this cache is standalone; add"
                 + " --cache-vnodes 1 or --cache-vnodes 256, or remove the setting");
       }
@@ -114,14 +114,14 @@ final class RingConfigReader {
           ("%s is %s, more than the %s replicas set by %s, so every write would be rejected;"
                   + " lower it, or raise the replication factor")
               .formatted(
-                  from.named(Setting.CACHE_MIN_COPIES),
+                  settings.sourceName(Setting.CACHE_MIN_COPIES),
                   min,
                   copies,
-                  from.named(Setting.CACHE_COPIES)));
+                  settings.sourceName(Setting.CACHE_COPIES)));
     }
     Duration timeout = parser.duration(Setting.CACHE_FAILURE_TIMEOUT);
     if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
-      throw wrong(Setting.CACHE_FAILURE_TIMEOUT, "between 200ms and 1m");
+      throw invalid(Setting.CACHE_FAILURE_TIMEOUT, "between 200ms and 1m");
     }
     return new RingRules(
         min, timeout.toMillis(), bytes(Setting.CACHE_MOVE_RATE), backlogBytes(), Set.of());
@@ -129,12 +129,12 @@ final class RingConfigReader {
 
   private long backlogBytes() {
     long heap = Runtime.getRuntime().maxMemory();
-    if (from.text(Setting.CACHE_BACKLOG).equalsIgnoreCase("auto")) {
+    if (settings.text(Setting.CACHE_BACKLOG).equalsIgnoreCase("auto")) {
       return Math.min(RingRules.USUAL.backlogBytes(), heap / DEFAULT_HEAP_SHARE);
     }
     long bytes = bytes(Setting.CACHE_BACKLOG);
     if (bytes > heap / MAX_HEAP_SHARE) {
-      throw wrong(
+      throw invalid(
           Setting.CACHE_BACKLOG,
           "at most a quarter of the heap (%smb); to enlarge the heap, set TRIMARAN_JAVA_OPTS=-Xmx..."
               .formatted((heap / MAX_HEAP_SHARE) >> 20));
@@ -145,14 +145,15 @@ final class RingConfigReader {
   private long bytes(Setting setting) {
     long bytes = parser.bytes(setting);
     if (bytes < MIN_BYTES) {
-      throw wrong(setting, "at least 64kb");
+      throw invalid(setting, "at least 64kb");
     }
     return bytes;
   }
 
-  private ConfigException wrong(Setting setting, String right) {
+  private ConfigException invalid(Setting setting, String requirement) {
     return new ConfigException(
-        "%s is '%s'; it must be %s".formatted(from.named(setting), from.text(setting), right));
+        "%s is '%s'; it must be %s"
+            .formatted(settings.sourceName(setting), settings.text(setting), requirement));
   }
 
   /**
@@ -168,7 +169,7 @@ final class RingConfigReader {
     if (secret.isEmpty() && !lines.isEmpty()) {
       throw new ConfigException(
           "%s is %s, which contains no secret; generate a secret with: openssl rand -hex 32"
-              .formatted(from.named(file), from.text(file)));
+              .formatted(settings.sourceName(file), settings.text(file)));
     }
     if (secret.isEmpty() && !bus.isLoopback()) {
       throw new ConfigException(

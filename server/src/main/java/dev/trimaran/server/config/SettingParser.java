@@ -17,10 +17,10 @@ final class SettingParser {
 
   private static final List<String> UNITS = List.of("k", "m", "g", "t");
 
-  private final ResolvedSettings from;
+  private final ResolvedSettings settings;
 
-  SettingParser(ResolvedSettings from) {
-    this.from = from;
+  SettingParser(ResolvedSettings settings) {
+    this.settings = settings;
   }
 
   HostPort single(Setting setting) {
@@ -28,16 +28,16 @@ final class SettingParser {
     if (all.size() != 1) {
       throw new ConfigException(
           "%s is '%s'; exactly one address is supported"
-              .formatted(from.named(setting), from.text(setting)));
+              .formatted(settings.sourceName(setting), settings.text(setting)));
     }
     return all.getFirst();
   }
 
   List<HostPort> addresses(Setting setting) {
-    return Arrays.stream(from.text(setting).split(","))
+    return Arrays.stream(settings.text(setting).split(","))
         .map(String::strip)
         .filter(part -> !part.isEmpty())
-        .map(part -> HostPort.parse(from.named(setting), part))
+        .map(part -> HostPort.parse(settings.sourceName(setting), part))
         .toList();
   }
 
@@ -46,7 +46,7 @@ final class SettingParser {
    * flag ends in {@code -ms} or {@code -seconds}, a duration such as {@code 2s} is also accepted.
    */
   long number(Setting setting, long min, long max) {
-    String text = from.text(setting);
+    String text = settings.text(setting);
     boolean isMillis = setting.flag().endsWith("-ms");
     boolean isTime = isMillis || setting.flag().endsWith("-seconds");
     try {
@@ -65,7 +65,7 @@ final class SettingParser {
         String.format(
             Locale.ROOT,
             "%s is '%s'; expected a number from %d to %d%s",
-            from.named(setting),
+            settings.sourceName(setting),
             text,
             min,
             max,
@@ -73,13 +73,13 @@ final class SettingParser {
   }
 
   String oneOf(Setting setting, Set<String> allowed) {
-    String text = from.text(setting).toLowerCase(Locale.ROOT);
+    String text = settings.text(setting).toLowerCase(Locale.ROOT);
     if (allowed.contains(text)) {
       return text;
     }
     throw new ConfigException(
         "%s is '%s'; expected one of %s"
-            .formatted(from.named(setting), text, allowed.stream().sorted().toList()));
+            .formatted(settings.sourceName(setting), text, allowed.stream().sorted().toList()));
   }
 
   /**
@@ -89,9 +89,9 @@ final class SettingParser {
    * @param separator the line separator for a value that does not come from a file
    */
   List<String> secret(Setting given, Setting file, String separator) {
-    String text = from.text(given);
-    String path = from.text(file);
-    if (!text.isEmpty() && from.value(given).origin() instanceof SettingSource.Flag) {
+    String text = settings.text(given);
+    String path = settings.text(file);
+    if (!text.isEmpty() && settings.value(given).origin() instanceof SettingSource.Flag) {
       throw new ConfigException(
           "--%s would be visible to every user of this machine; put the value in a file and pass --%s, or"
                   .formatted(given.flag(), file.flag())
@@ -101,7 +101,7 @@ final class SettingParser {
     if (!text.isEmpty() && !path.isEmpty()) {
       throw new ConfigException(
           "both %s and %s are set; set only one of them"
-              .formatted(from.named(given), from.named(file)));
+              .formatted(settings.sourceName(given), settings.sourceName(file)));
     }
     if (path.isEmpty()) {
       return text.isEmpty() ? List.of() : List.of(text.split(separator));
@@ -110,7 +110,7 @@ final class SettingParser {
       List<String> lines = TextInput.lines(Path.of(path));
       return lines.isEmpty() ? List.of("") : lines;
     } catch (IOException | InvalidPathException e) {
-      throw new ConfigException(from.named(file) + ": " + e.getMessage());
+      throw new ConfigException(settings.sourceName(file) + ": " + e.getMessage());
     }
   }
 
@@ -119,13 +119,13 @@ final class SettingParser {
    * value 0 needs no unit.
    */
   Duration duration(Setting setting) {
-    String text = from.text(setting);
+    String text = settings.text(setting);
     try {
       return DurationText.parse(text);
     } catch (IllegalArgumentException _) {
       throw new ConfigException(
           "%s is '%s'; expected a duration, such as 500ms, 10s or 1h30m"
-              .formatted(from.named(setting), text));
+              .formatted(settings.sourceName(setting), text));
     }
   }
 
@@ -134,7 +134,7 @@ final class SettingParser {
    * bytes. The units m, g and t work in the same way.
    */
   long bytes(Setting setting) {
-    String text = from.text(setting).toLowerCase(Locale.ROOT);
+    String text = settings.text(setting).toLowerCase(Locale.ROOT);
     boolean binary = text.endsWith("b");
     String rest = binary ? text.substring(0, text.length() - 1) : text;
     int unit = rest.isEmpty() ? -1 : UNITS.indexOf(rest.substring(rest.length() - 1));
@@ -152,6 +152,6 @@ final class SettingParser {
     }
     throw new ConfigException(
         "%s is '%s'; expected a size in bytes, such as 1048576, 512mb or 2gb"
-            .formatted(from.named(setting), from.text(setting)));
+            .formatted(settings.sourceName(setting), settings.text(setting)));
   }
 }

@@ -37,9 +37,9 @@ final class CacheRoutes {
   private final CacheConfig config;
 
   CacheRoutes(InetSocketAddress listen, CacheConfig config) {
-    boolean isEverywhere = listen.getAddress().isAnyLocalAddress();
+    boolean isWildcard = listen.getAddress().isAnyLocalAddress();
     this.address =
-        isEverywhere
+        isWildcard
             ? new InetSocketAddress(InetAddress.getLoopbackAddress(), listen.getPort())
             : listen;
     this.config = config;
@@ -68,9 +68,9 @@ final class CacheRoutes {
     Map<String, Object> found =
         new HashMap<>(
             Map.of("type", type, "ttlMs", execute("PTTL", key), "value", value, "place", place));
-    String measure = LENGTHS.get(type.toString());
-    if (measure != null) {
-      found.put("length", execute(measure, key));
+    String lengthCommand = LENGTHS.get(type.toString());
+    if (lengthCommand != null) {
+      found.put("length", execute(lengthCommand, key));
       found.put("maxShown", type.equals("string") ? Request.SHOWN_BYTES : SHOWN_ELEMENTS);
     }
     return found;
@@ -81,7 +81,7 @@ final class CacheRoutes {
   }
 
   /** Runs a command and returns its reply as strings, numbers and lists. */
-  Object execute(String command, String... words) throws RejectedRequestException {
+  Object execute(String command, String... arguments) throws RejectedRequestException {
     if (config.listeners().tls().isPresent()) {
       throw new RejectedRequestException(
           501, "the dashboard cannot read a cache that has TLS enabled");
@@ -94,18 +94,18 @@ final class CacheRoutes {
             .password(config.password().orElse(null));
     var at = new HostAndPort(address.getAddress().getHostAddress(), address.getPort());
     try (var connection = new Connection(at, client.build())) {
-      connection.sendCommand(() -> command.getBytes(UTF_8), words);
-      return plain(connection.getOne());
+      connection.sendCommand(() -> command.getBytes(UTF_8), arguments);
+      return decodeReply(connection.getOne());
     } catch (JedisException e) {
       throw new RejectedRequestException(503, String.valueOf(e.getMessage()));
     }
   }
 
-  private static Object plain(@Nullable Object reply) {
+  private static Object decodeReply(@Nullable Object reply) {
     return switch (reply) {
       case null -> "";
-      case byte[] bytes -> Request.shown(bytes);
-      case List<?> list -> list.stream().map(CacheRoutes::plain).toList();
+      case byte[] bytes -> Request.toDisplayText(bytes);
+      case List<?> list -> list.stream().map(CacheRoutes::decodeReply).toList();
       default -> reply;
     };
   }

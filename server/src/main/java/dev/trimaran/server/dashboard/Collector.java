@@ -53,7 +53,7 @@ final class Collector {
   private final ServerConfig.Dashboard config;
   private final FlightRecorder lines = new FlightRecorder(KEPT_BYTES);
   private final List<Source> sources = new ArrayList<>();
-  private final AtomicInteger pages = new AtomicInteger();
+  private final AtomicInteger connectedBrowsers = new AtomicInteger();
   private @Nullable HttpClient client;
 
   Collector(ServerConfig.Dashboard config) {
@@ -68,12 +68,12 @@ final class Collector {
    * the browser determine the age of its data even if it reads the feed slowly.
    */
   void feed(OutputStream out, Map<String, Object> hello) throws IOException, InterruptedException {
-    pages.incrementAndGet();
+    connectedBrowsers.incrementAndGet();
     try {
       sources.forEach(source -> source.start(client()));
-      Map<String, Object> greeting = new HashMap<>(hello);
-      greeting.put("now", millis());
-      event(out, Request.JSON.writeValueAsString(greeting));
+      Map<String, Object> helloEvent = new HashMap<>(hello);
+      helloEvent.put("now", millis());
+      event(out, Request.JSON.writeValueAsString(helloEvent));
       long offset = 0;
       for (int turn = 0; ; turn++) {
         // Take the checkpoint first, so that the browser gets every line that the checkpoint
@@ -91,7 +91,7 @@ final class Collector {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } finally {
-      pages.decrementAndGet();
+      connectedBrowsers.decrementAndGet();
     }
   }
 
@@ -183,7 +183,7 @@ final class Collector {
       polling.lock();
       try {
         lastResponseMicros = Instruments.micros();
-        while (pages.get() > 0) {
+        while (connectedBrowsers.get() > 0) {
           poll(http);
           Thread.sleep(PAUSE);
         }
@@ -199,18 +199,19 @@ final class Collector {
       HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(TIMEOUT);
       config
           .password()
-          .ifPresent(own -> request.header("Authorization", WebServer.authorizationHeader(own)));
+          .ifPresent(
+              password -> request.header("Authorization", WebServer.authorizationHeader(password)));
       long asked = millis();
       var pending = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
       String failure;
       try {
-        HttpResponse<String> answer = pending.get(BODY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        if (answer.statusCode() == 200) {
-          take(answer.body().lines().toList());
+        HttpResponse<String> response = pending.get(BODY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        if (response.statusCode() == 200) {
+          processResponse(response.body().lines().toList());
           contact = new Contact("alive", asked, asked);
           return;
         }
-        failure = answer.statusCode() == 503 ? "starting" : "refuses";
+        failure = response.statusCode() == 503 ? "starting" : "refuses";
       } catch (TimeoutException _) {
         pending.cancel(true);
         failure = "silent";
@@ -240,12 +241,12 @@ final class Collector {
     }
 
     /** Processes a response, which consists of trace lines followed by one line of metrics. */
-    private void take(List<String> answer) {
-      answer.subList(0, answer.size() - 1).forEach(lines);
-      JsonNode last = Request.JSON.readTree(answer.getLast());
+    private void processResponse(List<String> response) {
+      response.subList(0, response.size() - 1).forEach(lines);
+      JsonNode last = Request.JSON.readTree(response.getLast());
       incarnation = last.path("run").asString();
       offset = last.path("next").asLong();
-      metrics = answer.getLast();
+      metrics = response.getLast();
       lastResponseMicros = last.path("t").asLong();
       recordHealth("alive", last.path("links").asString());
     }

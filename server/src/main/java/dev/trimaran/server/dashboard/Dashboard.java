@@ -64,28 +64,28 @@ public final class Dashboard implements AutoCloseable {
     if (given != null) {
       SequencedMap<String, HostPort> nodes = new LinkedHashMap<>(given.nodes());
       nodes.putIfAbsent(config.member().name(), given.listen());
-      var whole = new ServerConfig.Dashboard(given.listen(), nodes, given.password());
-      Map<String, Route> routes = routes(whole, systems);
+      var completeConfig = new ServerConfig.Dashboard(given.listen(), nodes, given.password());
+      Map<String, Route> routes = routes(completeConfig, systems);
       StartupProbes.release(given.listen());
-      server = new WebServer(whole, routes);
+      server = new WebServer(completeConfig, routes);
     }
   }
 
-  private Map<String, Route> routes(ServerConfig.Dashboard own, Systems systems) {
+  private Map<String, Route> routes(ServerConfig.Dashboard dashboardConfig, Systems systems) {
     Map<String, Route> routes = new HashMap<>();
-    boolean hasPassword = own.password().isPresent();
+    boolean hasPassword = dashboardConfig.password().isPresent();
     addKeys(routes, systems.store());
     var report =
         new NodeReport(
             systems,
             addCache(routes, systems.cache(), hasPassword),
             addEvents(routes, systems.events(), hasPassword));
-    var collector = new Collector(own);
+    var collector = new Collector(dashboardConfig);
     routes.put("GET /api/node", request -> node(request, report));
     routes.put(
         "GET /api/feed",
         request -> {
-          collector.feed(request.stream("text/event-stream"), hello(own));
+          collector.feed(request.stream("text/event-stream"), hello(dashboardConfig));
           return null;
         });
     routes.put(
@@ -159,13 +159,13 @@ public final class Dashboard implements AutoCloseable {
     more.forEach((path, route) -> routes.put(path, isOpen ? route : closed));
   }
 
-  private Map<String, Object> hello(ServerConfig.Dashboard own) {
+  private Map<String, Object> hello(ServerConfig.Dashboard dashboardConfig) {
     Map<String, String> urls = new LinkedHashMap<>();
-    own.nodes().forEach((name, address) -> urls.put(name, address.url()));
-    boolean takesFaults =
+    dashboardConfig.nodes().forEach((name, address) -> urls.put(name, address.url()));
+    boolean acceptsFaults =
         config.inspection().chaos() && config.inspection().chaosCluster().isPresent();
     return Map.of(
-        "kind", "hello", "node", config.member().name(), "nodes", urls, "chaos", takesFaults);
+        "kind", "hello", "node", config.member().name(), "nodes", urls, "chaos", acceptsFaults);
   }
 
   /** Sends the trace lines that the caller has not seen yet, followed by one line of metrics. */
@@ -175,7 +175,7 @@ public final class Dashboard implements AutoCloseable {
     OutputStream out = request.stream("application/x-ndjson");
     long next = recorder == null ? 0 : recorder.writeTo(out, after);
     StringJoiner links = new StringJoiner(",");
-    faults.activeFaults().forEach((peer, word) -> links.add(peer + "=" + word));
+    faults.activeFaults().forEach((peer, faultName) -> links.add(peer + "=" + faultName));
     Map<String, Object> metrics = new HashMap<>(report.metrics());
     metrics.putAll(Map.of("kind", "figures", "node", config.member().name(), "run", incarnation));
     metrics.putAll(Map.of("next", next, "links", links.toString(), "t", Instruments.micros()));

@@ -30,18 +30,19 @@ record FaultRoute(Path cluster) implements Route {
       throw new RejectedRequestException(
           400, "expected a fault that 'trimaran fault' supports, and a node name such as n1");
     }
-    List<String> words = new ArrayList<>();
-    words.addAll(List.of(System.getProperty("trimaran.launcher", "trimaran"), "fault", fault));
-    words.addAll(node.isEmpty() ? List.of() : List.of(node));
-    words.addAll(List.of("--dir", cluster.toString()));
-    Process command = new ProcessBuilder(words).redirectErrorStream(true).start();
-    String said;
+    List<String> commandLine = new ArrayList<>();
+    commandLine.addAll(
+        List.of(System.getProperty("trimaran.launcher", "trimaran"), "fault", fault));
+    commandLine.addAll(node.isEmpty() ? List.of() : List.of(node));
+    commandLine.addAll(List.of("--dir", cluster.toString()));
+    Process command = new ProcessBuilder(commandLine).redirectErrorStream(true).start();
+    String output;
     try (InputStream out = command.getInputStream()) {
-      said = new String(out.readAllBytes(), UTF_8).strip();
+      output = new String(out.readAllBytes(), UTF_8).strip();
     }
     if (command.waitFor() != 0) {
-      throw new RejectedRequestException(409, said);
+      throw new RejectedRequestException(409, output);
     }
-    return Map.of("said", said);
+    return Map.of("said", output);
   }
 }

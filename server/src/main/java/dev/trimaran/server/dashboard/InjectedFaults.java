@@ -24,13 +24,13 @@ final class InjectedFaults implements LinkFaults {
   @Override
   public long delayMs(String peer) {
     Fault fault = faults.get(peer);
-    if (fault == null || isOver(fault)) {
+    if (fault == null || hasExpired(fault)) {
       return 0;
     }
     return ThreadLocalRandom.current().nextInt(100) < fault.lossPercent() ? LOST : fault.delayMs();
   }
 
-  private static boolean isOver(Fault fault) {
+  private static boolean hasExpired(Fault fault) {
     return System.nanoTime() - fault.endNanos() >= 0;
   }
 
@@ -55,7 +55,7 @@ final class InjectedFaults implements LinkFaults {
 
   /** Returns the active fault for each peer name: cut, lossy or slow. */
   SortedMap<String, String> activeFaults() {
-    faults.values().removeIf(InjectedFaults::isOver);
+    faults.values().removeIf(InjectedFaults::hasExpired);
     SortedMap<String, String> activeFaults = new TreeMap<>();
     faults.forEach((peer, fault) -> {
       if (!peer.contains(":")) {

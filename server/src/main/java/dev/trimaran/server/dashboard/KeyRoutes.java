@@ -38,19 +38,21 @@ record KeyRoutes(HttpPostHandler gateway) {
 
   Object put(Request request) throws RejectedRequestException, InterruptedException {
     byte[] key = request.text("key").getBytes(UTF_8);
-    JsonNode done = call("put", Map.of("key", key, "value", request.text("value").getBytes(UTF_8)));
-    return Map.of("said", "written at revision " + done.path("header").path("revision").asLong(0));
+    JsonNode result =
+        call("put", Map.of("key", key, "value", request.text("value").getBytes(UTF_8)));
+    return Map.of(
+        "said", "written at revision " + result.path("header").path("revision").asLong(0));
   }
 
   private static String text(JsonNode base64) {
-    return Request.shown(Base64.getDecoder().decode(base64.asString("")));
+    return Request.toDisplayText(Base64.getDecoder().decode(base64.asString("")));
   }
 
   private JsonNode call(String method, Map<String, Object> fields)
       throws RejectedRequestException, InterruptedException {
-    var answer = new WholeAnswer(new CompletableFuture<>());
-    gateway.post("/v3/kv/" + method, Request.JSON.writeValueAsBytes(fields), answer);
-    HttpReply reply = Request.await(answer.reply());
+    var response = new UnaryResponse(new CompletableFuture<>());
+    gateway.post("/v3/kv/" + method, Request.JSON.writeValueAsBytes(fields), response);
+    HttpReply reply = Request.await(response.reply());
     JsonNode body = Request.JSON.readTree(reply.body());
     if (reply.status() != 200) {
       throw new RejectedRequestException(reply.status(), body.path("message").asString("refused"));
@@ -59,12 +61,12 @@ record KeyRoutes(HttpPostHandler gateway) {
   }
 
   /** Receives the response of a unary call. */
-  private record WholeAnswer(CompletableFuture<HttpReply> reply)
+  private record UnaryResponse(CompletableFuture<HttpReply> reply)
       implements HttpPostHandler.ResponseStream {
 
     @Override
-    public void sendWhole(HttpReply whole) {
-      reply.complete(whole);
+    public void sendWhole(HttpReply fullReply) {
+      reply.complete(fullReply);
     }
 
     @Override
@@ -84,8 +86,8 @@ record KeyRoutes(HttpPostHandler gateway) {
     public void onReady(Runnable ready) {}
 
     @Override
-    public void onDone(Runnable over) {
-      reply.thenRun(over);
+    public void onDone(Runnable callback) {
+      reply.thenRun(callback);
     }
   }
 }

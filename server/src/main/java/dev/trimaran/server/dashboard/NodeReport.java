@@ -59,11 +59,11 @@ final class NodeReport {
 
   private void gather() {
     try {
-      long began = System.nanoTime();
+      long startNanos = System.nanoTime();
       Map<String, Object> next = new HashMap<>();
       addCache(next);
       addEvents(next);
-      latest = new Sample(next, began);
+      latest = new Sample(next, startNanos);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
@@ -89,7 +89,7 @@ final class NodeReport {
       return;
     }
     next.put("events", server.parts().reader().nextPosition());
-    next.put("streams", server.parts().heads().streams());
+    next.put("streams", server.parts().heads().streamCount());
     if (streams != null) {
       streams.groups().ifPresent(groups -> next.put("groups", groups));
       next.put("projections", server.parts().projections().all());

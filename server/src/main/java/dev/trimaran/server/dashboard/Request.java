@@ -67,9 +67,9 @@ final class Request {
     return fields.getOrDefault(name, "");
   }
 
-  long number(String name, long otherwise) throws RejectedRequestException {
+  long number(String name, long defaultValue) throws RejectedRequestException {
     try {
-      long number = text(name).isEmpty() ? otherwise : Long.parseLong(text(name));
+      long number = text(name).isEmpty() ? defaultValue : Long.parseLong(text(name));
       if (number >= 0) {
         return number;
       }
@@ -87,7 +87,7 @@ final class Request {
     return exchange.getResponseBody();
   }
 
-  static void answer(HttpExchange exchange, int status, String contentType, byte[] body)
+  static void respond(HttpExchange exchange, int status, String contentType, byte[] body)
       throws IOException {
     exchange.getResponseHeaders().set("Content-Type", contentType);
     exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
@@ -98,7 +98,7 @@ final class Request {
    * Returns the beginning of a value as text. A byte that is not valid UTF-8 is shown as {@code
    * \xNN}.
    */
-  static String shown(byte[] bytes) {
+  static String toDisplayText(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, SHOWN_BYTES));
     CharBuffer out = CharBuffer.allocate(in.remaining() * "\\xNN".length());
     CharsetDecoder decoder = UTF_8.newDecoder();

@@ -85,16 +85,16 @@ record StreamRoutes(EventServer.Parts store) {
     if (chain.isEmpty()) {
       throw new RejectedRequestException(404, "there is no event at position " + position);
     }
-    String wanted = causeOf(chain.getLast());
-    while (!wanted.isEmpty()
+    String causeId = causeOf(chain.getLast());
+    while (!causeId.isEmpty()
         && !page.end()
         && position - page.next() < SEARCHED_EVENTS
         && chain.size() <= MAX_CAUSES) {
       page = reader().readAll(page.next(), Direction.BACKWARDS, 1_000, PAGE_BYTES);
       for (RecordedEvent event : page.events()) {
-        if (idOf(event).equalsIgnoreCase(wanted) && chain.size() <= MAX_CAUSES) {
+        if (idOf(event).equalsIgnoreCase(causeId) && chain.size() <= MAX_CAUSES) {
           chain.add(event);
-          wanted = causeOf(event);
+          causeId = causeOf(event);
         }
       }
     }
@@ -113,7 +113,7 @@ record StreamRoutes(EventServer.Parts store) {
   }
 
   private static String idOf(RecordedEvent event) {
-    return new UUID(event.event().id().max(), event.event().id().min()).toString();
+    return new UUID(event.event().id().high(), event.event().id().low()).toString();
   }
 
   private static String causeOf(RecordedEvent event) {
@@ -132,8 +132,8 @@ record StreamRoutes(EventServer.Parts store) {
         "type", event.type(),
         "id", idOf(event),
         "cause", causeOf(event),
-        "data", Request.shown(event.event().data()),
-        "metadata", Request.shown(event.event().metadata()));
+        "data", Request.toDisplayText(event.event().data()),
+        "metadata", Request.toDisplayText(event.event().metadata()));
   }
 
   Object append(Request request) throws RejectedRequestException, InterruptedException {

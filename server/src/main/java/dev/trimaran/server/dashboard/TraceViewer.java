@@ -41,14 +41,14 @@ public final class TraceViewer {
   private TraceViewer() {}
 
   /** Starts the viewer and returns 0, or prints an error and returns a nonzero exit code. */
-  public static int run(List<String> words, PrintStream out, PrintStream err) {
-    if (words.contains("--help") || words.contains("-h")) {
+  public static int run(List<String> arguments, PrintStream out, PrintStream err) {
+    if (arguments.contains("--help") || arguments.contains("-h")) {
       out.print(USAGE);
       return 0;
     }
-    List<String> rest = new ArrayList<>(words);
-    long at = take(rest, "--at");
-    long port = take(rest, "--port");
+    List<String> rest = new ArrayList<>(arguments);
+    long at = removeOption(rest, "--at");
+    long port = removeOption(rest, "--port");
     if (rest.size() < 2
         || !rest.getFirst().equals("open")
         || port > 65_535
@@ -75,13 +75,13 @@ public final class TraceViewer {
   }
 
   /** Removes a numeric option from the arguments and returns its value, or -1 if it is absent. */
-  private static long take(List<String> words, String option) {
-    int at = words.indexOf(option);
-    if (at < 0 || at + 1 == words.size() || !words.get(at + 1).matches("\\d{1,18}")) {
+  private static long removeOption(List<String> arguments, String option) {
+    int at = arguments.indexOf(option);
+    if (at < 0 || at + 1 == arguments.size() || !arguments.get(at + 1).matches("\\d{1,18}")) {
       return -1;
     }
-    words.remove(at);
-    return Long.parseLong(words.remove(at));
+    arguments.remove(at);
+    return Long.parseLong(arguments.remove(at));
   }
 
   private static void read(Path path, List<String> lines) throws IOException {
@@ -95,15 +95,15 @@ public final class TraceViewer {
       }
       return;
     }
-    List<String> own = TextInput.lines(path);
-    for (int i = 0; i < own.size(); i++) {
-      long version = version(own.get(i));
+    List<String> fileLines = TextInput.lines(path);
+    for (int i = 0; i < fileLines.size(); i++) {
+      long version = version(fileLines.get(i));
       if (version == Trace.VERSION) {
-        lines.add(own.get(i).strip());
+        lines.add(fileLines.get(i).strip());
       } else if (version > Trace.VERSION) {
         throw new IOException(
             path + " was written by a newer release of Trimaran; open it with that release");
-      } else if (!own.get(i).isBlank() && !own.get(i).startsWith("{\"v\":")) {
+      } else if (!fileLines.get(i).isBlank() && !fileLines.get(i).startsWith("{\"v\":")) {
         // An unparsable line that starts like a trace line was truncated by a crash, and is
         // skipped. Any other line is an error.
         throw new IOException(path + ", line " + (i + 1) + ": not a trace line");

@@ -90,7 +90,7 @@ final class WebServer implements AutoCloseable {
       headers.set("X-Content-Type-Options", "nosniff");
       headers.set("Cache-Control", "no-store");
       try {
-        answer(exchange);
+        respond(exchange);
       } catch (RejectedRequestException e) {
         json(exchange, e.status(), Map.of("error", String.valueOf(e.getMessage())));
       } catch (RuntimeException e) {
@@ -102,7 +102,7 @@ final class WebServer implements AutoCloseable {
     }
   }
 
-  private void answer(HttpExchange exchange)
+  private void respond(HttpExchange exchange)
       throws IOException, InterruptedException, RejectedRequestException {
     checkSite(exchange);
     String method = exchange.getRequestMethod();
@@ -164,12 +164,12 @@ final class WebServer implements AutoCloseable {
         throw new RejectedRequestException(404, "not found on this node");
       }
       String type = TYPES.get(name.group(1)) + "; charset=utf-8";
-      Request.answer(exchange, 200, type, in.readAllBytes());
+      Request.respond(exchange, 200, type, in.readAllBytes());
     }
   }
 
   private static void json(HttpExchange exchange, int status, Object body) throws IOException {
-    Request.answer(exchange, status, "application/json", Request.JSON.writeValueAsBytes(body));
+    Request.respond(exchange, status, "application/json", Request.JSON.writeValueAsBytes(body));
   }
 
   @Override

@@ -23,7 +23,7 @@ final class ConnectionLimit {
   static final int RESERVED_FILES = 150;
 
   /** A generous estimate of the heap used by an idle connection. */
-  private static final long BYTES = 64 << 10;
+  private static final long BYTES_PER_CONNECTION = 64 << 10;
 
   /** Connections may use at most 1/N of the heap. */
   private static final int HEAP_SHARE = 2;
@@ -40,9 +40,9 @@ final class ConnectionLimit {
   private final LongSupplier openFiles;
   private final LongSupplier nanoTime;
   private long connections;
-  private long room;
+  private long acceptsUntilRecheck;
   private long nextCheck;
-  private long warned;
+  private long lastWarningNanos;
   private long rejected;
 
   /**
@@ -59,11 +59,11 @@ final class ConnectionLimit {
     this.openFiles = openFiles;
     this.nanoTime = nanoTime;
     this.nextCheck = nanoTime.getAsLong() - RECHECK_NANOS;
-    this.warned = nanoTime.getAsLong() - WARN_AGAIN_NANOS;
+    this.lastWarningNanos = nanoTime.getAsLong() - WARN_AGAIN_NANOS;
   }
 
   private static ConnectionLimit ofProcess() {
-    long byMemory = Runtime.getRuntime().maxMemory() / HEAP_SHARE / BYTES;
+    long byMemory = Runtime.getRuntime().maxMemory() / HEAP_SHARE / BYTES_PER_CONNECTION;
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
         ? new ConnectionLimit(
             system.getMaxFileDescriptorCount(),
@@ -75,7 +75,7 @@ final class ConnectionLimit {
 
   /** Accepts a connection, or closes it and returns false. */
   boolean admit(Channel channel) {
-    if (!take()) {
+    if (!tryAcquire()) {
       channel.close();
       return false;
     }
@@ -83,12 +83,12 @@ final class ConnectionLimit {
     return true;
   }
 
-  synchronized boolean take() {
+  synchronized boolean tryAcquire() {
     if (connections >= maxConnections || !hasFiles()) {
       reject();
       return false;
     }
-    room--;
+    acceptsUntilRecheck--;
     connections++;
     return true;
   }
@@ -99,19 +99,19 @@ final class ConnectionLimit {
 
   private boolean hasFiles() {
     long now = nanoTime.getAsLong();
-    if (room <= 0 && now - nextCheck >= 0) {
-      long left = maxFiles - RESERVED_FILES - openFiles.getAsLong();
-      room = Math.ceilDiv(left, 8);
-      nextCheck = left > 0 ? now : now + RECHECK_NANOS;
+    if (acceptsUntilRecheck <= 0 && now - nextCheck >= 0) {
+      long remaining = maxFiles - RESERVED_FILES - openFiles.getAsLong();
+      acceptsUntilRecheck = Math.ceilDiv(remaining, 8);
+      nextCheck = remaining > 0 ? now : now + RECHECK_NANOS;
     }
-    return room > 0;
+    return acceptsUntilRecheck > 0;
   }
 
   private void reject() {
     rejected++;
     long now = nanoTime.getAsLong();
-    if (now - warned >= WARN_AGAIN_NANOS) {
-      warned = now;
+    if (now - lastWarningNanos >= WARN_AGAIN_NANOS) {
+      lastWarningNanos = now;
       LOG.warn(
           "rejected {} client connections so far: {} are open, the limit of open files is {} ({}"
               + " reserved for the node), and the heap has room for {} connections; raise the limit"

@@ -40,7 +40,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
   public void onHeadersRead(
       ChannelHandlerContext ctx, int stream, Http2Headers headers, int padding, boolean end)
       throws Http2Exception {
-    if (!answers(ctx, stream, headers)) {
+    if (!tryServe(ctx, stream, headers)) {
       super.onHeadersRead(ctx, stream, headers, padding, end);
     }
   }
@@ -56,12 +56,12 @@ final class Http2Requests extends Http2FrameListenerDecorator {
       int padding,
       boolean end)
       throws Http2Exception {
-    if (!answers(ctx, stream, headers)) {
+    if (!tryServe(ctx, stream, headers)) {
       super.onHeadersRead(ctx, stream, headers, dependency, weight, exclusive, padding, end);
     }
   }
 
-  private boolean answers(ChannelHandlerContext ctx, int stream, Http2Headers headers) {
+  private boolean tryServe(ChannelHandlerContext ctx, int stream, Http2Headers headers) {
     CharSequence method = headers.method();
     CharSequence path = headers.path();
     if (method == null || path == null || HttpMethod.POST.asciiName().contentEquals(method)) {

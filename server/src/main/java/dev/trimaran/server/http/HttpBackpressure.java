@@ -17,24 +17,24 @@ import io.netty.util.ReferenceCountUtil;
 final class HttpBackpressure extends ChannelDuplexHandler {
 
   /** The number of requests that have no response yet. */
-  private int open;
+  private int pendingRequests;
 
-  private boolean newestMayLast;
+  private boolean newestIsLongLived;
   private boolean discarding;
 
   /**
    * Records the start of a request.
    *
-   * @param mayLast whether the request may stay open for as long as its client is connected
+   * @param isLongLived whether the request may stay open for as long as its client is connected
    */
-  void begun(ChannelHandlerContext ctx, boolean mayLast) {
-    open++;
-    newestMayLast = mayLast;
+  void requestStarted(ChannelHandlerContext ctx, boolean isLongLived) {
+    pendingRequests++;
+    newestIsLongLived = isLongLived;
     update(ctx);
   }
 
-  void answered(ChannelHandlerContext ctx) {
-    open--;
+  void requestFinished(ChannelHandlerContext ctx) {
+    pendingRequests--;
     update(ctx);
   }
 
@@ -47,17 +47,17 @@ final class HttpBackpressure extends ChannelDuplexHandler {
     update(ctx);
   }
 
-  private boolean reading() {
-    return discarding || open == 0 || (open == 1 && newestMayLast);
+  private boolean shouldRead() {
+    return discarding || pendingRequests == 0 || (pendingRequests == 1 && newestIsLongLived);
   }
 
   private void update(ChannelHandlerContext ctx) {
-    ctx.channel().config().setAutoRead(reading());
+    ctx.channel().config().setAutoRead(shouldRead());
   }
 
   @Override
   public void read(ChannelHandlerContext ctx) {
-    if (reading()) {
+    if (shouldRead()) {
       ctx.read();
     }
   }

@@ -39,13 +39,13 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static final Logger LOG = LoggerFactory.getLogger(HttpHandler.class);
 
   private final HttpRoutes routes;
-  private final HttpBackpressure reads;
+  private final HttpBackpressure backpressure;
   private CompletionStage<?> last = CompletableFuture.completedFuture(null);
   private @Nullable HttpResponseStream answer;
 
-  HttpHandler(HttpRoutes routes, HttpBackpressure reads) {
+  HttpHandler(HttpRoutes routes, HttpBackpressure backpressure) {
     this.routes = routes;
-    this.reads = reads;
+    this.backpressure = backpressure;
   }
 
   @Override
@@ -62,7 +62,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION, "");
     String path = RequestTarget.parse(uri).path();
     boolean post = request.method().equals(HttpMethod.POST) && routes.posts().serves(path);
-    reads.begun(ctx, post);
+    backpressure.requestStarted(ctx, post);
     if (post) {
       post(ctx, request, path);
       return;
@@ -73,7 +73,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
               var written = new CompletableFuture<Void>();
               write(ctx, reply, head, keepAlive)
                   .addListener(_ -> {
-                    reads.answered(ctx);
+                    backpressure.requestFinished(ctx);
                     written.complete(null);
                   });
               return written;
@@ -90,7 +90,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     for (Map.Entry<String, String> header : request.headers()) {
       headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue());
     }
-    var next = new HttpResponseStream(ctx, request, reads);
+    var next = new HttpResponseStream(ctx, request, backpressure);
     last =
         last.thenCompose(
                 _ -> {
@@ -109,7 +109,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                   }
                   return next.done();
                 })
-            .thenRun(() -> reads.answered(ctx));
+            .thenRun(() -> backpressure.requestFinished(ctx));
   }
 
   /**

@@ -17,7 +17,7 @@ public interface HttpPostHandler {
         }
 
         @Override
-        public void post(String path, byte[] body, ResponseStream answer) {
+        public void post(String path, byte[] body, ResponseStream response) {
           throw new IllegalArgumentException("no handler for path " + path);
         }
       };
@@ -25,15 +25,16 @@ public interface HttpPostHandler {
   boolean serves(String path);
 
   /** Starts handling a request to a path that this handler serves. This method must not block. */
-  void post(String path, byte[] body, ResponseStream answer);
+  void post(String path, byte[] body, ResponseStream response);
 
   /**
    * Starts handling a request with headers.
    *
    * @param headers the request headers, keyed by lowercase name
    */
-  default void post(String path, Map<String, String> headers, byte[] body, ResponseStream answer) {
-    post(path, body, answer);
+  default void post(
+      String path, Map<String, String> headers, byte[] body, ResponseStream response) {
+    post(path, body, response);
   }
 
   /** The destination of a response. Any thread may call its methods, but not concurrently. */
@@ -58,6 +59,6 @@ public interface HttpPostHandler {
      * Registers a callback that runs once, when the response is fully written or the connection is
      * closed.
      */
-    void onDone(Runnable over);
+    void onDone(Runnable callback);
   }
 }

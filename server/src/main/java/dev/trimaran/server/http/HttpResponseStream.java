@@ -21,7 +21,7 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
 
   private final ChannelHandlerContext ctx;
   private final boolean keepAlive;
-  private final HttpBackpressure reads;
+  private final HttpBackpressure backpressure;
 
   /**
    * Whether to use chunked encoding. HTTP/1.0 does not support it, so for HTTP/1.0 the end of the
@@ -31,14 +31,15 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
 
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile Runnable ready = () -> {};
-  private boolean begun;
+  private boolean started;
   private volatile boolean complete;
 
-  HttpResponseStream(ChannelHandlerContext ctx, HttpRequest request, HttpBackpressure reads) {
+  HttpResponseStream(
+      ChannelHandlerContext ctx, HttpRequest request, HttpBackpressure backpressure) {
     this.ctx = ctx;
     this.keepAlive = HttpUtil.isKeepAlive(request);
     this.chunked = !request.protocolVersion().equals(HttpVersion.HTTP_1_0);
-    this.reads = reads;
+    this.backpressure = backpressure;
   }
 
   /**
@@ -74,14 +75,14 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   }
 
   private void beginOnce() {
-    if (!begun) {
-      begun = true;
+    if (!started) {
+      started = true;
       ctx.executor().execute(this::begin);
     }
   }
 
   private void begin() {
-    reads.discardInput(ctx);
+    backpressure.discardInput(ctx);
     HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
     head.headers()
         .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
@@ -116,7 +117,7 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   }
 
   @Override
-  public void onDone(Runnable over) {
+  public void onDone(Runnable callback) {
     ChannelFuture end = ctx.channel().closeFuture();
     ChannelFutureListener ended = _ -> done.complete(null);
     end.addListener(ended);
@@ -125,7 +126,7 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
           // Remove the listener, because listeners would otherwise accumulate on a long-lived
           // connection.
           end.removeListener(ended);
-          over.run();
+          callback.run();
         });
   }
 }

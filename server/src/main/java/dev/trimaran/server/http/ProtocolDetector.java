@@ -86,7 +86,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     int seen = Math.min(in.readableBytes(), PREFACE.length);
     for (int i = 0; i < seen; i++) {
       if (in.getByte(in.readerIndex() + i) != PREFACE[i]) {
-        other(ctx, in);
+        handleNonHttp2(ctx, in);
         return;
       }
     }
@@ -101,7 +101,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     }
   }
 
-  private void other(ChannelHandlerContext ctx, ByteBuf in) {
+  private void handleNonHttp2(ChannelHandlerContext ctx, ByteBuf in) {
     decided = true;
     byte first = in.getByte(in.readerIndex());
     if (first < 'A' || first > 'Z') {

@@ -34,23 +34,23 @@ public final class StartupPort implements AutoCloseable {
 
   /** The handler for requests during startup. */
   @FunctionalInterface
-  public interface Answers {
+  public interface Responder {
 
     /** Returns the reply to a request, or null to close the connection without a reply. */
-    @Nullable HttpReply to(String method, String uri);
+    @Nullable HttpReply respond(String method, String uri);
   }
 
   private final ServerSocket listener;
   private final HttpLimits limits;
-  private final Answers answers;
+  private final Responder responder;
   private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
   private final Thread acceptor =
       Thread.ofPlatform().daemon().name("startup-probes").unstarted(this::accept);
 
-  private StartupPort(ServerSocket listener, HttpLimits limits, Answers answers) {
+  private StartupPort(ServerSocket listener, HttpLimits limits, Responder responder) {
     this.listener = listener;
     this.limits = limits;
-    this.answers = answers;
+    this.responder = responder;
   }
 
   /**
@@ -63,7 +63,7 @@ public final class StartupPort implements AutoCloseable {
       InetSocketAddress address,
       PemFile.@Nullable Identity identity,
       HttpLimits limits,
-      Answers answers)
+      Responder responder)
       throws IOException {
     ServerSocket listener = identity == null ? new ServerSocket() : encrypted(identity);
     try {
@@ -72,7 +72,7 @@ public final class StartupPort implements AutoCloseable {
       listener.close();
       throw e;
     }
-    var port = new StartupPort(listener, limits, answers);
+    var port = new StartupPort(listener, limits, responder);
     port.acceptor.start();
     return port;
   }
@@ -121,7 +121,7 @@ public final class StartupPort implements AutoCloseable {
       String head = head(in);
       String[] request = head.lines().findFirst().orElse("").split(" ", 3);
       boolean isHttp1 = request.length == 3 && request[2].startsWith("HTTP/1.");
-      HttpReply reply = isHttp1 ? answers.to(request[0], request[1]) : null;
+      HttpReply reply = isHttp1 ? responder.respond(request[0], request[1]) : null;
       if (reply == null) {
         return;
       }

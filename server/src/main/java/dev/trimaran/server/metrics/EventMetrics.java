@@ -57,7 +57,7 @@ public final class EventMetrics {
         registry,
         "streams",
         "Number of streams, including deleted streams.",
-        n -> n.heads().streams());
+        n -> n.heads().streamCount());
     counter(
         registry,
         "commands",
@@ -97,16 +97,16 @@ public final class EventMetrics {
   private MetricSnapshots projections() {
     Samples samples = new Samples("trimaran_events_projection_");
     for (ProjectionReports.Report report : kurrent.projections()) {
-      String[] of = {"projection", report.name()};
+      String[] labels = {"projection", report.name()};
       samples.gauge(
           "quarantined_streams",
           "Streams that the projection has quarantined.",
           report.quarantined(),
-          of);
+          labels);
       if (report.position() >= 0) {
         long behind = Math.max(0, node.reader().nextPosition() - report.position());
         samples.gauge(
-            "lag_events", "Events after the projection's last reported position.", behind, of);
+            "lag_events", "Events after the projection's last reported position.", behind, labels);
       }
     }
     return samples.all();

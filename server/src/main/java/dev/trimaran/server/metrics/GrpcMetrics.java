@@ -133,10 +133,11 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
             methods
                 .values()
                 .forEach(method -> {
-                  String[] of = method.labels;
+                  String[] labelValues = method.labels;
                   for (Status.Code code : Status.Code.values()) {
                     long count = method.handled[code.value()].sum();
-                    callback.call(count, goName(code), of[0], of[1], of[2]);
+                    callback.call(
+                        count, goName(code), labelValues[0], labelValues[1], labelValues[2]);
                   }
                 }))
         .register(registry);

@@ -35,9 +35,9 @@ final class KurrentCalls extends ServerStreamTracer.Factory {
 
   void addTo(Samples samples) {
     // Read this counter first, so that the number of calls in progress is never negative.
-    long over = ended.sum();
+    long finished = ended.sum();
     long all = started.sum();
-    samples.gauge("current_incoming_grpc_calls", "Calls in progress.", all - over);
+    samples.gauge("current_incoming_grpc_calls", "Calls in progress.", all - finished);
     String help = "Incoming gRPC calls: total, failed and unimplemented.";
     samples.counter("incoming_grpc_calls", help, all, "kind", "total");
     samples.counter("incoming_grpc_calls", help, failed.sum(), "kind", "failed");

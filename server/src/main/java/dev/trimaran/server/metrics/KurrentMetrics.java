@@ -89,36 +89,40 @@ public final class KurrentMetrics implements MultiCollector {
   }
 
   private static void group(Samples samples, GroupMetrics group) {
-    String[] of = {"event_stream_id", group.key().stream(), "group_name", group.key().name()};
+    String[] labels = {"event_stream_id", group.key().stream(), "group_name", group.key().name()};
     String name = "persistent_sub_";
-    samples.gauge(name + "connections", "Consumers connected to the group.", group.consumers(), of);
+    samples.gauge(
+        name + "connections", "Consumers connected to the group.", group.consumers(), labels);
     samples.gauge(
         name + "in_flight_messages",
         "Messages delivered but not yet acknowledged.",
         group.inFlight(),
-        of);
-    samples.gauge(name + "parked_messages", "Parked messages.", group.parked(), of);
-    samples.counter(name + "items_processed", "Messages delivered.", group.delivered(), of);
+        labels);
+    samples.gauge(name + "parked_messages", "Parked messages.", group.parked(), labels);
+    samples.counter(name + "items_processed", "Messages delivered.", group.delivered(), labels);
     // A group on $all reports positions, which clients see as one higher than the internal values.
     // Other groups report stream revisions, which need no adjustment.
     int shift = group.key().all() ? 1 : 0;
-    String place = group.key().all() ? "_event_commit_position" : "_event_number";
+    String suffix = group.key().all() ? "_event_commit_position" : "_event_number";
     samples.gauge(
-        name + "last_known" + place, "Last event known to the group.", group.last() + shift, of);
+        name + "last_known" + suffix,
+        "Last event known to the group.",
+        group.last() + shift,
+        labels);
     samples.gauge(
-        name + "checkpointed" + place,
+        name + "checkpointed" + suffix,
         "Last checkpoint of the group.",
         group.checkpoint() + shift,
-        of);
+        labels);
   }
 
   private static void projection(Samples samples, ProjectionReports.Report report, long events) {
     String name = report.name();
     STATUSES.forEach((state, status) -> {
-      int has = report.state().equals(state) ? 1 : 0;
-      String[] of = {"projection", name, "status", status};
+      int matches = report.state().equals(state) ? 1 : 0;
+      String[] labels = {"projection", name, "status", status};
       samples.gauge(
-          "projection_status", "Whether the projection has this status, 1 or 0.", has, of);
+          "projection_status", "Whether the projection has this status, 1 or 0.", matches, labels);
     });
     int running = report.state().equals("running") ? 1 : 0;
     samples.gauge(

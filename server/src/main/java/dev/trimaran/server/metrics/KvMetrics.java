@@ -21,7 +21,7 @@ import java.util.function.ToDoubleFunction;
 public final class KvMetrics {
 
   private PrometheusRegistry registry = new PrometheusRegistry();
-  private final Sources from;
+  private final Sources sources;
   private final String version;
 
   /**
@@ -31,14 +31,14 @@ public final class KvMetrics {
    */
   public record Sources(RaftNode node, KvReader reader, KvApi api, long quotaBytes) {}
 
-  public KvMetrics(Sources from, String version) {
-    this.from = from;
+  public KvMetrics(Sources sources, String version) {
+    this.sources = sources;
     this.version = version;
   }
 
   /** Registers all metrics. */
-  public void register(PrometheusRegistry into) {
-    registry = into;
+  public void register(PrometheusRegistry target) {
+    registry = target;
     register();
   }
 
@@ -58,7 +58,7 @@ public final class KvMetrics {
         "Major and minor version of etcd that the cluster is compatible with",
         "cluster_version",
         cluster);
-    String id = Long.toHexString(from.node().view().self().value());
+    String id = Long.toHexString(sources.node().view().self().value());
     label("etcd_server_id", "Member ID of this node", "server_id", id);
   }
 
@@ -202,7 +202,7 @@ public final class KvMetrics {
     GaugeWithCallback.builder()
         .name(name)
         .help(help)
-        .callback(callback -> callback.call(value.applyAsDouble(from)))
+        .callback(callback -> callback.call(value.applyAsDouble(sources)))
         .register(registry);
   }
 
@@ -210,13 +210,13 @@ public final class KvMetrics {
     CounterWithCallback.builder()
         .name(name)
         .help(help)
-        .callback(callback -> callback.call(value.applyAsDouble(from)))
+        .callback(callback -> callback.call(value.applyAsDouble(sources)))
         .register(registry);
   }
 
   /** Exports the node's histogram of sync durations with its buckets unchanged. */
   private MetricSnapshot syncs() {
-    NodeMetrics metrics = from.node().metrics();
+    NodeMetrics metrics = sources.node().metrics();
     ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();
     long[] counts = metrics.syncCounts();
     long[] bounds = metrics.syncMicrosBounds();

@@ -63,14 +63,14 @@ public final class PeerMetrics implements Network, MultiCollector {
     return count(to, frame.remaining(), network.sendLater(to, frame));
   }
 
-  private boolean count(NodeId to, long bytes, boolean taken) {
+  private boolean count(NodeId to, long bytes, boolean accepted) {
     Counts counts = peers.get(to);
-    if (counts != null && taken) {
+    if (counts != null && accepted) {
       counts.sent().add(bytes);
     } else if (counts != null) {
       counts.failures().increment();
     }
-    return taken;
+    return accepted;
   }
 
   @Override

@@ -86,23 +86,27 @@ final class RedisMetrics implements MultiCollector {
   }
 
   private static void command(Samples samples, ServerFigures.OfCommand command) {
-    String[] of = {"cmd", command.name()};
-    samples.counter("commands", "Calls of a command.", command.calls(), of);
+    String[] labels = {"cmd", command.name()};
+    samples.counter("commands", "Calls of a command.", command.calls(), labels);
     samples.counter(
         "commands_duration_seconds",
         "Total time spent in a command, in seconds.",
         command.micros() / MICROS,
-        of);
+        labels);
     samples.counter(
-        "commands_rejected_calls", "Calls rejected before execution.", command.rejected(), of);
-    samples.counter("commands_failed_calls", "Calls that returned an error.", command.failed(), of);
+        "commands_rejected_calls", "Calls rejected before execution.", command.rejected(), labels);
+    samples.counter(
+        "commands_failed_calls", "Calls that returned an error.", command.failed(), labels);
   }
 
   private static void database(Samples samples, ServerFigures.OfDatabase database) {
-    String[] of = {"db", "db" + database.number()};
-    samples.gauge("db_keys", "Number of keys in a database.", database.keys(), of);
+    String[] labels = {"db", "db" + database.number()};
+    samples.gauge("db_keys", "Number of keys in a database.", database.keys(), labels);
     samples.gauge(
-        "db_keys_expiring", "Number of keys with a TTL in a database.", database.expiring(), of);
+        "db_keys_expiring",
+        "Number of keys with a TTL in a database.",
+        database.expiring(),
+        labels);
   }
 
   private static void memory(Samples samples) {

@@ -62,11 +62,12 @@ public final class CacheServer implements AutoCloseable {
   private @Nullable Thread closing;
   private volatile boolean isLeaving;
 
-  private CacheServer(FileDisk disk, CacheNode node, @Nullable RaftTable table, boolean alone) {
+  private CacheServer(
+      FileDisk disk, CacheNode node, @Nullable RaftTable table, boolean isOnlyRole) {
     this.disk = disk;
     this.node = node;
     this.table = table;
-    var unusedNode = node.stopped().whenComplete((_, fault) -> ended(fault, alone));
+    var unusedNode = node.stopped().whenComplete((_, fault) -> onNodeStopped(fault, isOnlyRole));
     if (table != null) {
       var unusedTable =
           table
@@ -79,10 +80,10 @@ public final class CacheServer implements AutoCloseable {
     }
   }
 
-  private void ended(@Nullable Throwable fault, boolean alone) {
+  private void onNodeStopped(@Nullable Throwable fault, boolean isOnlyRole) {
     if (fault == null) {
       stopped.complete(null);
-    } else if (alone || fault instanceof RefusedByClusterException) {
+    } else if (isOnlyRole || fault instanceof RefusedByClusterException) {
       stopped.completeExceptionally(fault);
     } else {
       LOG.error(
@@ -108,19 +109,19 @@ public final class CacheServer implements AutoCloseable {
    */
   public static CacheServer start(ServerConfig config, @Nullable RaftHost host, LinkFaults faults)
       throws IOException {
-    boolean alone = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
-    if (alone) {
+    boolean isOnlyRole = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
+    if (isOnlyRole) {
       CacheHeap.tune();
     }
     long heap = Runtime.getRuntime().maxMemory();
-    long share = alone ? heap : heap / PARTS * 2;
+    long share = isOnlyRole ? heap : heap / PARTS * 2;
     ServerConfig.Ring ring = config.cache().ring().orElse(null);
     FileDisk disk = FileDisk.open(config.cache().directory(), "cache");
     try {
       var outside = new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk);
       if (ring == null) {
         return new CacheServer(
-            disk, CacheNode.start(config.cache().config(), outside, share), null, alone);
+            disk, CacheNode.start(config.cache().config(), outside, share), null, isOnlyRole);
       }
       RaftTable table = host == null ? null : new RaftTable(host, ring.node().rules());
       ClusterSetup setup =
@@ -132,7 +133,7 @@ public final class CacheServer implements AutoCloseable {
               table,
               faults);
       return new CacheServer(
-          disk, CacheNode.start(config.cache().config(), outside, share, setup), table, alone);
+          disk, CacheNode.start(config.cache().config(), outside, share, setup), table, isOnlyRole);
     } catch (IOException | RuntimeException e) {
       disk.close();
       throw e;
@@ -140,7 +141,7 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /** Opens a TCP port for health probes and metrics, for a server whose only role is the cache. */
-  public void probes(HostPort address) throws IOException {
+  public void openProbePort(HostPort address) throws IOException {
     EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     probeLoop = loop;
     Exposition metrics = new Exposition(metrics()::register);

@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event loops that serve client connections.
  *
- * @param own the threads of the event loops
+ * @param loopThreads the threads of the event loops
  * @param type the type of the listening sockets
  */
-record ClientLoops(EventLoopGroup group, EventLoopThreads own, Class<? extends ServerChannel> type)
+record ClientLoops(
+    EventLoopGroup group, EventLoopThreads loopThreads, Class<? extends ServerChannel> type)
     implements CallThreads, AutoCloseable {
 
   static ClientLoops start() {
@@ -36,11 +37,11 @@ record ClientLoops(EventLoopGroup group, EventLoopThreads own, Class<? extends S
         epoll ? EpollIoHandler.newFactory(0, BusyPolling.factory()) : NioIoHandler.newFactory();
     // Use half of the processors, and leave the rest for replicating and applying the log.
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    var own = new EventLoopThreads("clients");
-    var group = new MultiThreadIoEventLoopGroup(threads, own, handlers);
-    own.serve(group);
+    var loopThreads = new EventLoopThreads("clients");
+    var group = new MultiThreadIoEventLoopGroup(threads, loopThreads, handlers);
+    loopThreads.setGroup(group);
     return new ClientLoops(
-        group, own, epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
+        group, loopThreads, epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
   }
 
   /**
@@ -70,7 +71,7 @@ record ClientLoops(EventLoopGroup group, EventLoopThreads own, Class<? extends S
    */
   @Override
   public @Nullable Executor current() {
-    return own.current();
+    return loopThreads.current();
   }
 
   @Override

@@ -23,15 +23,15 @@ final class CustomConsensus {
    *     remedy
    */
   static ConsensusFactory load(ServerConfig.Consensus config) throws IOException {
-    List<URL> places = new ArrayList<>();
-    for (Path place : config.path()) {
-      if (!Files.exists(place)) {
-        throw new IOException("--consensus-path contains " + place + ", which does not exist");
+    List<URL> urls = new ArrayList<>();
+    for (Path entry : config.path()) {
+      if (!Files.exists(entry)) {
+        throw new IOException("--consensus-path contains " + entry + ", which does not exist");
       }
-      places.add(place.toUri().toURL());
+      urls.add(entry.toUri().toURL());
     }
     // The loader is never closed, because it may load classes for the lifetime of the process.
-    var loader = new URLClassLoader(places.toArray(URL[]::new), RaftNode.class.getClassLoader());
+    var loader = new URLClassLoader(urls.toArray(URL[]::new), RaftNode.class.getClassLoader());
     try {
       return Class.forName(config.className(), true, loader)
           .asSubclass(ConsensusFactory.class)

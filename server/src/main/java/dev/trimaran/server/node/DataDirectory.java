@@ -34,10 +34,10 @@ final class DataDirectory {
    * Returns whether the directory is empty apart from the cache's files. Those files may be left
    * from an earlier start with only the cache role.
    */
-  static boolean isEmptyBut(Path cache, Path directory) throws IOException {
-    Path apart = cache.toAbsolutePath().normalize();
+  static boolean isEmptyExcept(Path cache, Path directory) throws IOException {
+    Path excluded = cache.toAbsolutePath().normalize();
     return content(directory).stream()
-        .allMatch(file -> apart.startsWith(file.toAbsolutePath().normalize()));
+        .allMatch(file -> excluded.startsWith(file.toAbsolutePath().normalize()));
   }
 
   /** Rejects a directory that an interrupted restore has left incomplete. */

@@ -62,9 +62,9 @@ final class EventPages {
         continue;
       }
       Map<String, Object> member = new LinkedHashMap<>();
-      member.put("instanceId", new UUID(each.instance().max(), each.instance().min()).toString());
+      member.put("instanceId", new UUID(each.instance().high(), each.instance().low()).toString());
       member.put("timeStamp", Instant.now().toString());
-      member.put("state", word(each.role()));
+      member.put("state", stateName(each.role()));
       member.put("isAlive", each.role() != ClusterView.Role.UNKNOWN);
       member.put("httpEndPointIp", each.host());
       member.put("httpEndPointPort", each.port());
@@ -85,7 +85,7 @@ final class EventPages {
     return json(gossip);
   }
 
-  private static String word(ClusterView.Role role) {
+  private static String stateName(ClusterView.Role role) {
     return switch (role) {
       case LEADER -> "Leader";
       case FOLLOWER -> "Follower";
@@ -123,7 +123,7 @@ final class EventPages {
     events.put("state", state());
     events.put("term", view.term());
     events.put("events", node.reader().nextPosition());
-    events.put("streams", node.heads().streams());
+    events.put("streams", node.heads().streamCount());
     events.put("committedIndex", metrics.committed());
     events.put("appliedIndex", metrics.applied());
     events.put("proposals", metrics.proposals());

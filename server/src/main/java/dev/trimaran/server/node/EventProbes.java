@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  */
 final class EventProbes {
 
-  private static final int YES = 204;
-  private static final int NO = 503;
+  private static final int SUCCESS_STATUS = 204;
+  private static final int FAILURE_STATUS = 503;
   private static final long READ_MS = 1_000;
   private static final Pattern CODE = Pattern.compile("(?:^|&)liveCode=(2\\d\\d)(?:&|$)");
 
@@ -42,21 +42,22 @@ final class EventProbes {
   CompletionStage<HttpReply> live(String query) {
     boolean running = !node.raft().stopped().isDone();
     return CompletableFuture.completedFuture(
-        running ? yes(query) : HttpReply.text(NO, "the event store has stopped\n"));
+        running ? success(query) : HttpReply.text(FAILURE_STATUS, "the event store has stopped\n"));
   }
 
   /** Reports whether the node can currently serve linearizable reads. */
   CompletionStage<HttpReply> ready(String query) {
     if (draining) {
-      return CompletableFuture.completedFuture(HttpReply.text(NO, "the node is shutting down\n"));
+      return CompletableFuture.completedFuture(
+          HttpReply.text(FAILURE_STATUS, "the node is shutting down\n"));
     }
     return node.raft()
         .readIndex()
         .orTimeout(READ_MS, TimeUnit.MILLISECONDS)
         .handle((_, failure) ->
             failure == null
-                ? yes(query)
-                : HttpReply.text(NO, "cannot reach a majority of the nodes\n"));
+                ? success(query)
+                : HttpReply.text(FAILURE_STATUS, "cannot reach a majority of the nodes\n"));
   }
 
   /** Same as {@link #ready}, but also requires the other roles to be ready. */
@@ -64,14 +65,14 @@ final class EventProbes {
     for (Supplier<String> other : others) {
       String reason = other.get();
       if (!reason.isEmpty()) {
-        return CompletableFuture.completedFuture(HttpReply.text(NO, reason + "\n"));
+        return CompletableFuture.completedFuture(HttpReply.text(FAILURE_STATUS, reason + "\n"));
       }
     }
     return ready(query);
   }
 
-  static HttpReply yes(String query) {
+  static HttpReply success(String query) {
     Matcher code = CODE.matcher(query);
-    return HttpReply.text(code.find() ? Integer.parseInt(code.group(1)) : YES, "");
+    return HttpReply.text(code.find() ? Integer.parseInt(code.group(1)) : SUCCESS_STATUS, "");
   }
 }

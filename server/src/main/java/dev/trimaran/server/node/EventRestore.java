@@ -35,7 +35,7 @@ public final class EventRestore {
     try (RestoreSource from = RestoreSource.open(source)) {
       DataDirectory.beginRestore(directory);
       long position = load(config, from);
-      if (!from.fits(position)) {
+      if (!from.endsAt(position)) {
         throw new IOException(
             String.format(
                 Locale.ROOT,

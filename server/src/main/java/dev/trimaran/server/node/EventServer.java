@@ -148,14 +148,14 @@ public final class EventServer implements AutoCloseable {
     this.writer = services.writer();
     Access access = access(host);
     try {
-      boolean alone = !config.roles().contains(ServerConfig.Role.KV);
+      boolean ownsMetricsPort = !config.roles().contains(ServerConfig.Role.KV);
       this.ports =
           Ports.open(
               loops,
               new Ports.PortOptions(
                   "--events-listen",
                   List.of(config.events().listen()),
-                  alone ? config.client().metricsListen() : Optional.empty(),
+                  ownsMetricsPort ? config.client().metricsListen() : Optional.empty(),
                   config.events().tls(),
                   config.events().authentication() || vault != null,
                   config.events().limits().appendBytes() + MESSAGE_MARGIN,
@@ -191,7 +191,7 @@ public final class EventServer implements AutoCloseable {
   private @Nullable Vault vault(RaftHost host, ServerConfig.Events events) throws IOException {
     MasterKeys masters = events.masterKeys().orElse(null);
     try {
-      if (masters == null && Vault.isIn(host.world().disk())) {
+      if (masters == null && Vault.existsOn(host.world().disk())) {
         throw new IOException(
             "this node stores encryption keys for data subjects, but no master key is configured;"
                 + " start it with the same --events-master-key-file as before");
@@ -237,8 +237,8 @@ public final class EventServer implements AutoCloseable {
 
   private EventWriter writer(RaftHost host) {
     var truncation = new Truncation(node.reader(), host.world().randomness());
-    var known = new IdempotentWriter(node.writer(), node.reader());
-    return new EncryptingWriter(new UndeletingWriter(known, node.reader(), truncation), vault);
+    var idempotent = new IdempotentWriter(node.writer(), node.reader());
+    return new EncryptingWriter(new UndeletingWriter(idempotent, node.reader(), truncation), vault);
   }
 
   private GroupContext ports(RaftHost host) {
@@ -321,10 +321,10 @@ public final class EventServer implements AutoCloseable {
     routes.put("/health/ready", probes::ready);
     routes.put("/livez", probes::live);
     routes.put("/readyz", probes::allReady);
-    routes.put("/gossip", _ -> now(pages.gossip()));
-    routes.put("/info", _ -> now(pages.info()));
-    routes.put("/stats", _ -> now(pages.stats()));
-    routes.put("/metrics", _ -> now(exposition.scrape()));
+    routes.put("/gossip", _ -> completed(pages.gossip()));
+    routes.put("/info", _ -> completed(pages.info()));
+    routes.put("/stats", _ -> completed(pages.stats()));
+    routes.put("/metrics", _ -> completed(exposition.scrape()));
     return new HttpRoutes(routes, guard(access));
   }
 
@@ -340,7 +340,7 @@ public final class EventServer implements AutoCloseable {
             : CompletableFuture.completedFuture(true);
   }
 
-  private static CompletableFuture<HttpReply> now(HttpReply reply) {
+  private static CompletableFuture<HttpReply> completed(HttpReply reply) {
     return CompletableFuture.completedFuture(reply);
   }
 

@@ -32,12 +32,12 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   private static final ObjectMapper ERRORS = new ObjectMapper();
 
   private final MethodDescriptor<Q, R> method;
-  private final HttpPostHandler.ResponseStream answer;
+  private final HttpPostHandler.ResponseStream response;
   private final ServerStreamTracer tracer;
   private final Status finalStatus;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private @Nullable String single;
-  private boolean streams;
+  private @Nullable String unaryResponse;
+  private boolean isStreaming;
   private boolean closed;
 
   /**
@@ -51,11 +51,11 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
    */
   GatewayCall(
       MethodDescriptor<Q, R> method,
-      HttpPostHandler.ResponseStream answer,
+      HttpPostHandler.ResponseStream response,
       ServerStreamTracer tracer,
       Status finalStatus) {
     this.method = method;
-    this.answer = answer;
+    this.response = response;
     this.tracer = tracer;
     this.finalStatus = finalStatus;
   }
@@ -64,7 +64,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
    * Notifies the service that the response has been written or the client has disconnected, so that
    * the service can release the call's resources.
    */
-  void over(Listener<Q> listener) {
+  void notifyFinished(Listener<Q> listener) {
     synchronized (this) {
       if (!closed) {
         closed = true;
@@ -115,10 +115,10 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     tracer.outboundWireSize(((Message) message).getSerializedSize());
     String json = json((Message) message);
     if (method.getType().serverSendsOneMessage()) {
-      single = json;
+      unaryResponse = json;
     } else {
-      streams = true;
-      answer.sendChunk(("{\"result\":" + json + "}\n").getBytes(StandardCharsets.UTF_8));
+      isStreaming = true;
+      response.sendChunk(("{\"result\":" + json + "}\n").getBytes(StandardCharsets.UTF_8));
     }
   }
 
@@ -131,22 +131,22 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   }
 
   @Override
-  public synchronized void close(Status ofService, Metadata trailers) {
+  public synchronized void close(Status serviceStatus, Metadata trailers) {
     if (closed) {
       return;
     }
     closed = true;
-    Status status = ofService.isOk() ? finalStatus : ofService;
+    Status status = serviceStatus.isOk() ? finalStatus : serviceStatus;
     tracer.streamClosed(status);
-    if (!status.isOk() && !streams) {
-      answer.sendWhole(errorReply(status));
+    if (!status.isOk() && !isStreaming) {
+      response.sendWhole(errorReply(status));
     } else if (!status.isOk()) {
-      answer.sendChunk(streamError(status).getBytes(StandardCharsets.UTF_8));
-      answer.end();
-    } else if (single != null) {
-      answer.sendWhole(HttpReply.json(200, single));
+      response.sendChunk(streamError(status).getBytes(StandardCharsets.UTF_8));
+      response.end();
+    } else if (unaryResponse != null) {
+      response.sendWhole(HttpReply.json(200, unaryResponse));
     } else {
-      answer.end();
+      response.end();
     }
   }
 
@@ -198,7 +198,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
 
   @Override
   public boolean isReady() {
-    return answer.isReady();
+    return response.isReady();
   }
 
   @Override

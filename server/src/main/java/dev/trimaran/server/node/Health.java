@@ -69,16 +69,16 @@ final class Health {
       Map<String, HttpRoute> routes,
       String path,
       Map<String, Supplier<CompletionStage<String>>> checks) {
-    routes.put(path, query -> answer(checks, query));
+    routes.put(path, query -> runChecks(checks, query));
     checks.forEach((name, check) ->
-        routes.put(path + "/" + name, query -> answer(Map.of(name, check), query)));
+        routes.put(path + "/" + name, query -> runChecks(Map.of(name, check), query)));
   }
 
   /**
    * Runs the checks. The parameter {@code exclude=NAME} skips a check, and {@code verbose} lists
    * every result.
    */
-  private static CompletionStage<HttpReply> answer(
+  private static CompletionStage<HttpReply> runChecks(
       Map<String, Supplier<CompletionStage<String>>> checks, String query) {
     Map<String, List<String>> parameters = parameters(query);
     List<String> excluded = parameters.getOrDefault("exclude", List.of());
@@ -125,11 +125,12 @@ final class Health {
     if (node.isDiskFull()) {
       return CompletableFuture.completedFuture(unhealthy("DISK FULL"));
     }
-    boolean alone = parameters.getOrDefault("serializable", List.of("")).getFirst().equals("true");
-    if (!alone && node.view().leader() == null) {
+    boolean localOnly =
+        parameters.getOrDefault("serializable", List.of("")).getFirst().equals("true");
+    if (!localOnly && node.view().leader() == null) {
       return CompletableFuture.completedFuture(unhealthy("RAFT NO LEADER"));
     }
-    return (alone ? serializableRead() : linearizableRead())
+    return (localOnly ? serializableRead() : linearizableRead())
         .thenApply(failure ->
             failure.equals(OK)
                 ? HttpReply.json(200, "{\"health\":\"true\"}")

@@ -91,16 +91,16 @@ final class JsonGateway implements HttpPostHandler {
   }
 
   @Override
-  public void post(String path, byte[] body, ResponseStream answer) {
-    post(path, Map.of(), body, answer);
+  public void post(String path, byte[] body, ResponseStream response) {
+    post(path, Map.of(), body, response);
   }
 
   @Override
-  public void post(String path, Map<String, String> headers, byte[] body, ResponseStream answer) {
+  public void post(String path, Map<String, String> headers, byte[] body, ResponseStream response) {
     try {
-      call(Objects.requireNonNull(methods.get(path)), headers, body, answer);
+      call(Objects.requireNonNull(methods.get(path)), headers, body, response);
     } catch (StatusException e) {
-      answer.sendWhole(GatewayCall.errorReply(e.getStatus()));
+      response.sendWhole(GatewayCall.errorReply(e.getStatus()));
     }
   }
 
@@ -109,25 +109,25 @@ final class JsonGateway implements HttpPostHandler {
       ServerMethodDefinition<Q, R> method,
       Map<String, String> headers,
       byte[] body,
-      ResponseStream answer)
+      ResponseStream response)
       throws StatusException {
     MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
     Duration timeout = timeout(headers);
     Requests requests = read(descriptor, body);
     Metadata metadata = metadata(headers);
     var tracer = tracers.newServerStreamTracer(descriptor.getFullMethodName(), metadata);
-    var call = new GatewayCall<>(descriptor, answer, tracer, requests.rest());
+    var call = new GatewayCall<>(descriptor, response, tracer, requests.trailingStatus());
     ServerCall.Listener<Q> listener = method.getServerCallHandler().startCall(call, metadata);
-    answer.onReady(listener::onReady);
+    response.onReady(listener::onReady);
     for (Message request : requests.valid()) {
       tracer.inboundMessage(0);
       tracer.inboundWireSize(request.getSerializedSize());
       listener.onMessage((Q) request);
     }
     listener.onHalfClose();
-    answer.onDone(() -> call.over(listener));
-    if (!requests.rest().isOk() && descriptor.equals(WatchGrpc.getWatchMethod())) {
-      call.abort(requests.rest()); // A watch stream would otherwise stay open.
+    response.onDone(() -> call.notifyFinished(listener));
+    if (!requests.trailingStatus().isOk() && descriptor.equals(WatchGrpc.getWatchMethod())) {
+      call.abort(requests.trailingStatus()); // A watch stream would otherwise stay open.
     }
     if (timeout != null) {
       call.abortAfter(timeout);
@@ -137,11 +137,11 @@ final class JsonGateway implements HttpPostHandler {
   /**
    * The requests in a body.
    *
-   * @param rest the error in the remainder of the body after the valid requests, or OK if the whole
-   *     body is valid. The stream is closed with this error, whereas etcd would leave the client
-   *     waiting.
+   * @param trailingStatus the error in the remainder of the body after the valid requests, or OK if
+   *     the whole body is valid. The stream is closed with this error, whereas etcd would leave the
+   *     client waiting.
    */
-  private record Requests(List<Message> valid, Status rest) {}
+  private record Requests(List<Message> valid, Status trailingStatus) {}
 
   /**
    * Parses a body. As in etcd, only the first JSON value is read if the method takes a single

@@ -219,7 +219,7 @@ public final class KvServer implements AutoCloseable {
             Member.newBuilder()
                 .setID(topology.self().value())
                 .setName(config.member().name())
-                .addAllPeerURLs(topology.own().peerUrls())
+                .addAllPeerURLs(topology.selfSpec().peerUrls())
                 .addAllClientURLs(config.client().advertisedUrls())
                 .build());
   }

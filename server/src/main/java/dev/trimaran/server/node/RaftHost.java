@@ -60,11 +60,12 @@ public final class RaftHost implements AutoCloseable {
     this.world = world;
     this.raft = config.raft();
     this.rejoin =
-        config.cluster().start() == ServerConfig.Start.REJOIN && !takesPart(topology, world);
-    ServerConfig.Consensus named = raft.consensus().orElse(null);
-    ConsensusFactory own = named == null ? null : CustomConsensus.load(named);
+        config.cluster().start() == ServerConfig.Start.REJOIN && !hasRaftState(topology, world);
+    ServerConfig.Consensus consensusConfig = raft.consensus().orElse(null);
+    ConsensusFactory custom =
+        consensusConfig == null ? null : CustomConsensus.load(consensusConfig);
     World real = world.world();
-    this.peers = new PeerMetrics(with(instruments.faults()), topology.peers().keySet());
+    this.peers = new PeerMetrics(networkWith(instruments.faults()), topology.peers().keySet());
     World counted = new World(real.clock(), real.randomness(), real.disk(), peers, real.loops());
     this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
     LOG.info(
@@ -73,13 +74,13 @@ public final class RaftHost implements AutoCloseable {
         topology.name(topology.self()),
         topology.self());
     groups.decorate((group, builtIn) -> {
-      ConsensusFactory chosen = group == 1 && own != null ? own : builtIn;
+      ConsensusFactory chosen = group == 1 && custom != null ? custom : builtIn;
       Consumer<String> lines = instruments.trace();
       return lines == null ? chosen : traced(chosen, GROUPS.get(group.intValue() - 1), lines);
     });
   }
 
-  private Network with(LinkFaults faults) {
+  private Network networkWith(LinkFaults faults) {
     Network real = world.world().network();
     return faults == LinkFaults.NONE ? real : new FaultyNetwork(real, faults, topology::name);
   }
@@ -133,7 +134,7 @@ public final class RaftHost implements AutoCloseable {
       throws IOException {
     Path directory = config.member().dataDir();
     if (config.cluster().start() == ServerConfig.Start.EXISTING
-        && DataDirectory.isEmptyBut(config.cache().directory(), directory)) {
+        && DataDirectory.isEmptyExcept(config.cache().directory(), directory)) {
       throw new IOException(
           "the data directory "
               + directory
@@ -169,7 +170,7 @@ public final class RaftHost implements AutoCloseable {
               + "; is another server running there? Free the port, or choose another address with"
               + " --listen-peer. A node that already has data must keep its advertised peer address"
               + " (--advertise-peer "
-              + topology.own().peers().getFirst()
+              + topology.selfSpec().peers().getFirst()
               + ")",
           e);
     }
@@ -179,7 +180,7 @@ public final class RaftHost implements AutoCloseable {
    * Returns whether the data directory contains this node's state for at least one group. If it
    * does, the node has not lost its data.
    */
-  private static boolean takesPart(Topology topology, RealWorld world) throws IOException {
+  private static boolean hasRaftState(Topology topology, RealWorld world) throws IOException {
     RaftNodeConfig any =
         RaftNodeConfig.of(topology.self(), topology.clusterId(), topology.voters());
     for (int group = 1; group <= GROUPS.size(); group++) {

@@ -73,17 +73,17 @@ final class RaftTable implements TableGroup, AutoCloseable {
     synchronized (lock) {
       if (next.version() != table.version()) {
         table = next;
-        notifyListener(to -> to.changed(next));
+        notifyListener(target -> target.changed(next));
       }
     }
   }
 
   private void roleChanged() {
     synchronized (lock) {
-      boolean is = raft.view().role() == Role.LEADER;
-      if (is != leads) {
-        leads = is;
-        notifyListener(to -> to.leads(is));
+      boolean isLeader = raft.view().role() == Role.LEADER;
+      if (isLeader != leads) {
+        leads = isLeader;
+        notifyListener(target -> target.leads(isLeader));
       }
     }
   }
@@ -102,8 +102,8 @@ final class RaftTable implements TableGroup, AutoCloseable {
   public void listen(Listener next) {
     synchronized (lock) {
       listener = next;
-      notifyListener(to -> to.changed(table));
-      notifyListener(to -> to.leads(leads));
+      notifyListener(target -> target.changed(table));
+      notifyListener(target -> target.leads(leads));
     }
   }
 

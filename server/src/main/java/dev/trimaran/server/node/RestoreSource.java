@@ -48,10 +48,11 @@ final class RestoreSource implements EntrySource, Closeable {
 
   private static RestoreSource embedded(Path source) throws IOException {
     NodeId self = new NodeId(1);
-    RaftNodeConfig alone = RaftNodeConfig.of(self, EventNodeConfig.EMBEDDED_CLUSTER, Set.of(self));
+    RaftNodeConfig singleNode =
+        RaftNodeConfig.of(self, EventNodeConfig.EMBEDDED_CLUSTER, Set.of(self));
     FileDisk disk = FileDisk.open(source, "restore");
     try {
-      EntrySource log = RaftGroups.exportLog(disk, EventNodeConfig.of(alone).raft());
+      EntrySource log = RaftGroups.exportLog(disk, EventNodeConfig.of(singleNode).raft());
       return new RestoreSource(log, disk, UNKNOWN);
     } catch (WrongDirectoryException e) {
       disk.close();
@@ -105,7 +106,7 @@ final class RestoreSource implements EntrySource, Closeable {
    * Returns whether the restored log ends at the position that the source recorded. Returns true if
    * the source did not record a position.
    */
-  boolean fits(long position) {
+  boolean endsAt(long position) {
     return nextPosition == UNKNOWN || nextPosition == position;
   }
 

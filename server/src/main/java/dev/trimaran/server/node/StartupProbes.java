@@ -36,9 +36,9 @@ public final class StartupProbes implements AutoCloseable {
    * The open startup ports, keyed by address. The map can be static because an address can be bound
    * only once.
    */
-  private static final Map<HostPort, StartupPort> HELD = new ConcurrentHashMap<>();
+  private static final Map<HostPort, StartupPort> OPEN_PORTS = new ConcurrentHashMap<>();
 
-  private final Map<HostPort, StartupPort> own = new HashMap<>();
+  private final Map<HostPort, StartupPort> openedPorts = new HashMap<>();
   private final HttpLimits limits;
 
   private StartupProbes(ServerConfig config) {
@@ -50,33 +50,35 @@ public final class StartupProbes implements AutoCloseable {
     var probes = new StartupProbes(config);
     boolean hasKv = config.roles().contains(Role.KV);
     boolean hasEvents = config.roles().contains(Role.EVENTS);
-    StartupPort.Answers onMetrics =
+    StartupPort.Responder onMetrics =
         hasEvents && !hasKv ? StartupProbes::asEventStore : StartupProbes::asEtcd;
-    config.client().metricsListen().ifPresent(address -> probes.hold(address, null, onMetrics));
+    config.client().metricsListen().ifPresent(address -> probes.listenOn(address, null, onMetrics));
     if (hasKv) {
-      config.client().listen().forEach(each -> probes.hold(each, null, StartupProbes::asEtcd));
+      config.client().listen().forEach(each -> probes.listenOn(each, null, StartupProbes::asEtcd));
     }
     if (hasEvents) {
       ServerConfig.Events events = config.events();
-      probes.hold(events.listen(), events.tls().orElse(null), StartupProbes::asEventStore);
+      probes.listenOn(events.listen(), events.tls().orElse(null), StartupProbes::asEventStore);
     }
     config
         .inspection()
         .dashboard()
-        .ifPresent(dashboard -> probes.hold(dashboard.listen(), null, StartupProbes::asDashboard));
+        .ifPresent(
+            dashboard -> probes.listenOn(dashboard.listen(), null, StartupProbes::asDashboard));
     return probes;
   }
 
-  private void hold(HostPort address, ServerConfig.@Nullable Tls tls, StartupPort.Answers answers) {
+  private void listenOn(
+      HostPort address, ServerConfig.@Nullable Tls tls, StartupPort.Responder responder) {
     if (address.port() == 0) {
       return; // Port 0 selects a random port later, so no probe can be addressed to it yet.
     }
     try {
       PemFile.Identity identity =
           tls == null ? null : PemFile.identity(tls.certificate(), tls.key());
-      StartupPort port = StartupPort.open(address.resolve(), identity, limits, answers);
-      own.put(address, port);
-      HELD.put(address, port);
+      StartupPort port = StartupPort.open(address.resolve(), identity, limits, responder);
+      openedPorts.put(address, port);
+      OPEN_PORTS.put(address, port);
     } catch (IOException _) {
       // Ignored. The role will fail for the same reason, and its error message names the setting to
       // change.
@@ -103,7 +105,7 @@ public final class StartupProbes implements AutoCloseable {
   private static HttpReply asEventStore(String method, String uri) {
     String[] parts = uri.split("\\?", 2);
     return parts[0].equals("/livez")
-        ? EventProbes.yes(parts.length == 2 ? parts[1] : "")
+        ? EventProbes.success(parts.length == 2 ? parts[1] : "")
         : HttpReply.text(503, STARTING + "\n");
   }
 
@@ -121,7 +123,7 @@ public final class StartupProbes implements AutoCloseable {
    * in use for probes. Call this method immediately before binding the address.
    */
   public static void release(HostPort address) {
-    StartupPort port = HELD.remove(address);
+    StartupPort port = OPEN_PORTS.remove(address);
     if (port != null) {
       port.close();
     }
@@ -130,8 +132,8 @@ public final class StartupProbes implements AutoCloseable {
   /** Frees the addresses that no role has taken over. */
   @Override
   public void close() {
-    own.forEach((address, port) -> {
-      HELD.remove(address, port);
+    openedPorts.forEach((address, port) -> {
+      OPEN_PORTS.remove(address, port);
       port.close();
     });
   }

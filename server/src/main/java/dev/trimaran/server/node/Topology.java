@@ -38,7 +38,7 @@ record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
   }
 
   /** Returns this node's entry in the configuration. */
-  MemberSpec own() {
+  MemberSpec selfSpec() {
     return Objects.requireNonNull(specs.get(self));
   }
 

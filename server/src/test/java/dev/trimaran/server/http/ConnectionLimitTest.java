@@ -20,7 +20,7 @@ class ConnectionLimitTest {
   /** Each connection that is taken opens a file. */
   private int takeAll(ConnectionLimit connections) {
     int taken = 0;
-    while (taken < 10 * FILES && connections.take()) {
+    while (taken < 10 * FILES && connections.tryAcquire()) {
       taken++;
       open.incrementAndGet();
     }
@@ -50,7 +50,7 @@ class ConnectionLimitTest {
   @Test
   void filesOfOthersCount() {
     ConnectionLimit connections = connections(Long.MAX_VALUE);
-    assertThat(connections.take()).isTrue();
+    assertThat(connections.tryAcquire()).isTrue();
     open.addAndGet(700); // clients of the cache, say
     takeAll(connections);
     assertThat(open.get()).isLessThan(FILES - ConnectionLimit.RESERVED_FILES + 100);

@@ -35,11 +35,11 @@ public abstract class DiskConformance {
   /** Waits until {@code condition} is true, and fails the test on a timeout. */
   protected abstract void await(BooleanSupplier condition);
 
-  private Completion as(String label) {
-    return failure -> note(failure == null ? label : label + " failed");
+  private Completion recordAs(String label) {
+    return failure -> recordOutcome(failure == null ? label : label + " failed");
   }
 
-  private synchronized void note(String outcome) {
+  private synchronized void recordOutcome(String outcome) {
     done.add(outcome);
   }
 
@@ -62,18 +62,18 @@ public abstract class DiskConformance {
     return UTF_8.decode(into.flip()).toString();
   }
 
-  private DiskFile written(String path, String text) throws IOException {
+  private DiskFile writeAndSync(String path, String text) throws IOException {
     DiskFile file = disk().open(path, IoQueue.LOG);
     int before = outcomes().size();
-    file.write(0, bytes(text), as("write"));
-    file.sync(as("sync"));
+    file.write(0, bytes(text), recordAs("write"));
+    file.sync(recordAs("sync"));
     awaitDone(before + 2);
     return file;
   }
 
   @Test
   void readsWhatWasWritten() throws IOException {
-    DiskFile file = written("a/b/file", "hello");
+    DiskFile file = writeAndSync("a/b/file", "hello");
     assertThat(content(file)).isEqualTo("hello");
     assertThat(file.size()).isEqualTo(5);
     assertThat(file.path()).isEqualTo("a/b/file");
@@ -82,7 +82,7 @@ public abstract class DiskConformance {
 
   @Test
   void readsNothingAtOrPastTheEnd() throws IOException {
-    DiskFile file = written("file", "hello");
+    DiskFile file = writeAndSync("file", "hello");
     assertThat(file.read(5, ByteBuffer.allocate(4))).isZero();
     assertThat(file.read(500, ByteBuffer.allocate(4))).isZero();
     assertThat(file.read(3, ByteBuffer.allocate(4))).isEqualTo(2);
@@ -95,10 +95,10 @@ public abstract class DiskConformance {
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 50; i++) {
       DiskFile file = i % 7 == 0 ? two : one;
-      file.write(i * 2L, bytes(String.format(Locale.ROOT, "%02d", i)), as("write " + i));
+      file.write(i * 2L, bytes(String.format(Locale.ROOT, "%02d", i)), recordAs("write " + i));
       expected.add("write " + i);
       if (i % 3 == 0) {
-        file.sync(as("sync " + i));
+        file.sync(recordAs("sync " + i));
         expected.add("sync " + i);
       }
     }
@@ -111,7 +111,7 @@ public abstract class DiskConformance {
   void leavesTheBufferOfTheCallerAlone() throws IOException {
     DiskFile file = disk().open("file", IoQueue.LOG);
     ByteBuffer data = bytes("xhellox").position(1).limit(6);
-    file.write(0, data, as("write"));
+    file.write(0, data, recordAs("write"));
     awaitDone(1);
     assertThat(data.position()).isEqualTo(1);
     assertThat(content(file)).isEqualTo("hello");
@@ -120,7 +120,7 @@ public abstract class DiskConformance {
   @Test
   void writesPastTheEndLeaveZeros() throws IOException {
     DiskFile file = disk().open("file", IoQueue.LOG);
-    file.write(3, bytes("x"), as("write"));
+    file.write(3, bytes("x"), recordAs("write"));
     awaitDone(1);
     assertThat(content(file)).isEqualTo("\0\0\0x");
   }
@@ -128,9 +128,9 @@ public abstract class DiskConformance {
   @Test
   void zerosReplaceWhatWasThereAndMakeRoom() throws IOException {
     DiskFile file = disk().open("file", IoQueue.LOG);
-    file.write(0, bytes("abcd"), as("write"));
-    file.writeZeros(1, 20_000, as("zeros"));
-    file.write(2, bytes("x"), as("write"));
+    file.write(0, bytes("abcd"), recordAs("write"));
+    file.writeZeros(1, 20_000, recordAs("zeros"));
+    file.write(2, bytes("x"), recordAs("write"));
     awaitDone(3);
     assertThat(outcomes()).containsExactly("write", "zeros", "write");
     assertThat(content(file)).isEqualTo("a\0x" + "\0".repeat(19_998));
@@ -143,10 +143,10 @@ public abstract class DiskConformance {
       large[i] = (byte) (i * 31 + i / 1000);
     }
     DiskFile file = disk().open("file", IoQueue.LOG);
-    file.write(0, ByteBuffer.wrap(large), as("write"));
+    file.write(0, ByteBuffer.wrap(large), recordAs("write"));
     awaitDone(1);
-    file.writeAgain(3, large.length - 3, as("again"));
-    file.writeAgain(5, 0, as("nothing"));
+    file.writeAgain(3, large.length - 3, recordAs("again"));
+    file.writeAgain(5, 0, recordAs("nothing"));
     file.close();
     awaitDone(3);
     assertThat(outcomes()).containsExactly("write", "again", "nothing");
@@ -158,10 +158,10 @@ public abstract class DiskConformance {
   @Test
   void laterWritesReplaceEarlierOnes() throws IOException {
     DiskFile file = disk().open("file", IoQueue.LOG);
-    file.write(0, bytes("aaaa"), as("1"));
-    file.write(1, bytes("bb"), as("2"));
-    file.write(4, bytes("c"), as("3"));
-    file.write(0, bytes("d"), as("4"));
+    file.write(0, bytes("aaaa"), recordAs("1"));
+    file.write(1, bytes("bb"), recordAs("2"));
+    file.write(4, bytes("c"), recordAs("3"));
+    file.write(0, bytes("d"), recordAs("4"));
     awaitDone(4);
     assertThat(content(file)).isEqualTo("dbbac");
   }
@@ -173,8 +173,8 @@ public abstract class DiskConformance {
       large[i] = (byte) (i * 31 + i / 1000);
     }
     DiskFile file = disk().open("file", IoQueue.BULK);
-    file.write(0, ByteBuffer.wrap(large), as("write"));
-    file.write(large.length, ByteBuffer.wrap(large), as("write"));
+    file.write(0, ByteBuffer.wrap(large), recordAs("write"));
+    file.write(large.length, ByteBuffer.wrap(large), recordAs("write"));
     awaitDone(2);
     ByteBuffer into = ByteBuffer.allocate(large.length);
     assertThat(file.read(large.length, into)).isEqualTo(large.length);
@@ -183,19 +183,19 @@ public abstract class DiskConformance {
 
   @Test
   void truncatesAndGrowsWithZeros() throws IOException {
-    DiskFile file = written("file", "hello world");
-    file.truncate(5, as("truncate"));
-    file.truncate(7, as("grow"));
+    DiskFile file = writeAndSync("file", "hello world");
+    file.truncate(5, recordAs("truncate"));
+    file.truncate(7, recordAs("grow"));
     awaitDone(4);
     assertThat(content(file)).isEqualTo("hello\0\0");
   }
 
   @Test
   void listsFilesOfOneDirectorySorted() throws IOException {
-    written("log/2", "x");
-    written("log/10", "x");
-    written("log/deeper/3", "x");
-    written("top", "x");
+    writeAndSync("log/2", "x");
+    writeAndSync("log/10", "x");
+    writeAndSync("log/deeper/3", "x");
+    writeAndSync("top", "x");
     assertThat(disk().list("log")).containsExactly("10", "2");
     assertThat(disk().list("")).containsExactly("top");
     assertThat(disk().list("absent")).isEmpty();
@@ -203,10 +203,10 @@ public abstract class DiskConformance {
 
   @Test
   void renamesOverAnExistingFile() throws IOException {
-    written("new", "new");
-    written("old", "old");
-    disk().rename("new", "old", IoQueue.LOG, as("rename"));
-    disk().syncDirectory("", IoQueue.LOG, as("directory"));
+    writeAndSync("new", "new");
+    writeAndSync("old", "old");
+    disk().rename("new", "old", IoQueue.LOG, recordAs("rename"));
+    disk().syncDirectory("", IoQueue.LOG, recordAs("directory"));
     awaitDone(6);
     assertThat(outcomes()).endsWith("rename", "directory");
     assertThat(disk().exists("new")).isFalse();
@@ -215,17 +215,17 @@ public abstract class DiskConformance {
 
   @Test
   void renamingAnAbsentFileFails() {
-    disk().rename("absent", "other", IoQueue.LOG, as("rename"));
+    disk().rename("absent", "other", IoQueue.LOG, recordAs("rename"));
     awaitDone(1);
     assertThat(outcomes()).containsExactly("rename failed");
   }
 
   @Test
   void deletesAndDeletesAgain() throws IOException {
-    written("file", "x");
+    writeAndSync("file", "x");
     assertThat(disk().exists("file")).isTrue();
-    disk().delete("file", IoQueue.BULK, as("delete"));
-    disk().delete("file", IoQueue.BULK, as("again"));
+    disk().delete("file", IoQueue.BULK, recordAs("delete"));
+    disk().delete("file", IoQueue.BULK, recordAs("again"));
     awaitDone(4);
     assertThat(outcomes()).endsWith("delete", "again");
     assertThat(disk().exists("file")).isFalse();
@@ -234,10 +234,10 @@ public abstract class DiskConformance {
   @Test
   void aClosedFileRejectsOperations() throws IOException {
     DiskFile file = disk().open("file", IoQueue.LOG);
-    file.write(0, bytes("before"), as("before"));
+    file.write(0, bytes("before"), recordAs("before"));
     file.close();
-    file.write(0, bytes("after"), as("after"));
-    file.sync(as("sync"));
+    file.write(0, bytes("after"), recordAs("after"));
+    file.sync(recordAs("sync"));
     awaitDone(3);
     assertThat(outcomes()).containsExactlyInAnyOrder("before", "after failed", "sync failed");
     assertThatThrownBy(() -> file.read(0, ByteBuffer.allocate(1))).isInstanceOf(IOException.class);
@@ -247,11 +247,13 @@ public abstract class DiskConformance {
   @Test
   void pathsStayInside() {
     for (String path : List.of("../x", "a/../../x", "/etc/passwd", "a/..", "")) {
-      assertThatThrownBy(() -> opened(path)).as(path).isInstanceOf(IllegalArgumentException.class);
+      assertThatThrownBy(() -> openFile(path))
+          .as(path)
+          .isInstanceOf(IllegalArgumentException.class);
     }
   }
 
-  private @Nullable DiskFile opened(String path) throws IOException {
+  private @Nullable DiskFile openFile(String path) throws IOException {
     return disk().open(path, IoQueue.LOG);
   }
 

@@ -17,18 +17,18 @@ public abstract class LoopsConformance {
   private static final long MILLI = 1_000_000;
 
   /** A poller that records its polls and computes its result from the current time. */
-  private static final class Counting implements Poller {
-    private final LongUnaryOperator answer;
+  private static final class CountingPoller implements Poller {
+    private final LongUnaryOperator nextPollTime;
     private final List<Long> times = new ArrayList<>();
 
-    Counting(LongUnaryOperator answer) {
-      this.answer = answer;
+    CountingPoller(LongUnaryOperator nextPollTime) {
+      this.nextPollTime = nextPollTime;
     }
 
     @Override
     public synchronized long poll(long nowNanos) {
       times.add(nowNanos);
-      return answer.applyAsLong(nowNanos);
+      return nextPollTime.applyAsLong(nowNanos);
     }
 
     synchronized int count() {
@@ -62,7 +62,7 @@ public abstract class LoopsConformance {
 
   @Test
   void pollsSoonAndThenWhenDue() {
-    Counting poller = new Counting(now -> now + 5 * MILLI);
+    CountingPoller poller = new CountingPoller(now -> now + 5 * MILLI);
     Loop loop = start(poller);
     await(() -> poller.count() == 4);
     loop.stop();
@@ -73,7 +73,7 @@ public abstract class LoopsConformance {
 
   @Test
   void anIdleLoopPollsWhenWoken() {
-    Counting poller = new Counting(now -> Poller.IDLE);
+    CountingPoller poller = new CountingPoller(now -> Poller.IDLE);
     Loop loop = start(poller);
     await(() -> poller.count() == 1);
     loop.wake();
@@ -84,7 +84,7 @@ public abstract class LoopsConformance {
 
   @Test
   void aPollerThatIsDueIsPolledAgainAtOnce() {
-    Counting poller = new Counting(now -> now);
+    CountingPoller poller = new CountingPoller(now -> now);
     Loop loop = start(poller);
     await(() -> poller.count() > 50);
     loop.stop();
@@ -93,8 +93,8 @@ public abstract class LoopsConformance {
   @Test
   void aWakeDuringAPollIsNotLost() {
     List<Loop> loop = new ArrayList<>();
-    Counting poller =
-        new Counting(now -> {
+    CountingPoller poller =
+        new CountingPoller(now -> {
           synchronized (loop) {
             loop.forEach(Loop::wake);
             loop.clear();
@@ -113,25 +113,25 @@ public abstract class LoopsConformance {
 
   @Test
   void aStoppedLoopIsNeverPolledAgain() {
-    Counting poller = new Counting(now -> now + MILLI);
+    CountingPoller poller = new CountingPoller(now -> now + MILLI);
     Loop loop = start(poller);
     await(() -> poller.count() > 1);
     loop.stop();
     int count = poller.count();
     loop.wake();
     loop.stop();
-    Counting other = new Counting(now -> now + 10 * MILLI);
-    Loop later = start(other);
+    CountingPoller other = new CountingPoller(now -> now + 10 * MILLI);
+    Loop otherLoop = start(other);
     await(() -> other.count() == 3);
-    later.stop();
+    otherLoop.stop();
     assertThat(poller.count()).isEqualTo(count);
   }
 
   @Test
   void aLoopMayStopItself() {
     List<Loop> self = new ArrayList<>();
-    Counting poller =
-        new Counting(now -> {
+    CountingPoller poller =
+        new CountingPoller(now -> {
           synchronized (self) {
             self.forEach(Loop::stop);
           }
@@ -150,8 +150,8 @@ public abstract class LoopsConformance {
   @Test
   void aPollerThatThrowsStopsItsLoop() {
     IllegalStateException cause = new IllegalStateException("on purpose");
-    Counting poller =
-        new Counting(now -> {
+    CountingPoller poller =
+        new CountingPoller(now -> {
           throw cause;
         });
     Loop loop = start(poller);

@@ -25,26 +25,26 @@ final class AssertingFile implements DiskFile {
 
   @Override
   public long size() throws IOException {
-    open();
+    checkOpen();
     return file.size();
   }
 
   @Override
   public int read(long position, ByteBuffer into) throws IOException {
-    open();
+    checkOpen();
     Checks.that(position >= 0, "a position must not be negative");
     return file.read(position, into);
   }
 
   @Override
   public void write(long position, ByteBuffer data, Completion completion) {
-    open();
-    ByteBuffer before = ByteBuffer.allocate(data.remaining()).put(data.duplicate()).flip();
+    checkOpen();
+    ByteBuffer original = ByteBuffer.allocate(data.remaining()).put(data.duplicate()).flip();
     ByteBuffer view = data.duplicate();
     disk.wrote(path());
     Completion checked =
         failure -> {
-          Checks.that(before.equals(view), "a buffer must not change while it is written");
+          Checks.that(original.equals(view), "a buffer must not change while it is written");
           completion.done(failure);
         };
     file.write(position, data, AssertingDisk.once(checked));
@@ -52,14 +52,14 @@ final class AssertingFile implements DiskFile {
 
   @Override
   public void sync(Completion completion) {
-    open();
+    checkOpen();
     disk.synced(path());
     file.sync(AssertingDisk.once(completion));
   }
 
   @Override
   public void truncate(long size, Completion completion) {
-    open();
+    checkOpen();
     Checks.that(size >= 0, "a size must not be negative");
     disk.wrote(path());
     file.truncate(size, AssertingDisk.once(completion));
@@ -71,7 +71,7 @@ final class AssertingFile implements DiskFile {
     file.close();
   }
 
-  private void open() {
+  private void checkOpen() {
     Checks.that(!closed, "a closed file must not be used");
   }
 }

@@ -30,35 +30,35 @@ public final class CrankyDisk implements Disk {
 
   @Override
   public List<String> list(String directory) throws IOException {
-    perhapsThrow("list " + directory);
+    maybeThrow("list " + directory);
     return disk.list(directory);
   }
 
   @Override
   public boolean exists(String path) throws IOException {
-    perhapsThrow("look for " + path);
+    maybeThrow("look for " + path);
     return disk.exists(path);
   }
 
   @Override
   public DiskFile open(String path, IoQueue queue) throws IOException {
-    perhapsThrow("open " + path);
+    maybeThrow("open " + path);
     return new CrankyFile(disk.open(path, queue), this);
   }
 
   @Override
   public void rename(String from, String to, IoQueue queue, Completion completion) {
-    disk.rename(from, to, queue, perhapsFailing("rename " + from, completion));
+    disk.rename(from, to, queue, maybeFailing("rename " + from, completion));
   }
 
   @Override
   public void delete(String path, IoQueue queue, Completion completion) {
-    disk.delete(path, queue, perhapsFailing("delete " + path, completion));
+    disk.delete(path, queue, maybeFailing("delete " + path, completion));
   }
 
   @Override
   public void syncDirectory(String directory, IoQueue queue, Completion completion) {
-    disk.syncDirectory(directory, queue, perhapsFailing("sync directory " + directory, completion));
+    disk.syncDirectory(directory, queue, maybeFailing("sync directory " + directory, completion));
   }
 
   @Override
@@ -66,13 +66,13 @@ public final class CrankyDisk implements Disk {
     return disk.usableBytes();
   }
 
-  boolean perhaps() {
+  boolean shouldFail() {
     return random.nextDouble() < probability;
   }
 
-  void perhapsThrow(String what) throws IOException {
-    if (perhaps()) {
-      throw new IOException("cranky: cannot " + what);
+  void maybeThrow(String operation) throws IOException {
+    if (shouldFail()) {
+      throw new IOException("cranky: cannot " + operation);
     }
   }
 
@@ -80,10 +80,11 @@ public final class CrankyDisk implements Disk {
    * Wraps a completion so that a success is randomly reported as a failure. Completions keep their
    * order.
    */
-  Completion perhapsFailing(String what, Completion completion) {
-    return perhaps()
+  Completion maybeFailing(String operation, Completion completion) {
+    return shouldFail()
         ? failure ->
-            completion.done(failure != null ? failure : new IOException("cranky: cannot " + what))
+            completion.done(
+                failure != null ? failure : new IOException("cranky: cannot " + operation))
         : completion;
   }
 }

@@ -29,23 +29,23 @@ final class CrankyFile implements DiskFile {
 
   @Override
   public int read(long position, ByteBuffer into) throws IOException {
-    disk.perhapsThrow("read " + path());
+    disk.maybeThrow("read " + path());
     return file.read(position, into);
   }
 
   @Override
   public void write(long position, ByteBuffer data, Completion completion) {
-    file.write(position, data, perhapsFailing("write", completion));
+    file.write(position, data, maybeFailing("write", completion));
   }
 
   @Override
   public void sync(Completion completion) {
-    file.sync(perhapsFailing("sync", completion));
+    file.sync(maybeFailing("sync", completion));
   }
 
   @Override
   public void truncate(long size, Completion completion) {
-    file.truncate(size, perhapsFailing("truncate", completion));
+    file.truncate(size, maybeFailing("truncate", completion));
   }
 
   @Override
@@ -53,14 +53,14 @@ final class CrankyFile implements DiskFile {
     file.close();
   }
 
-  private Completion perhapsFailing(String what, Completion completion) {
-    failed |= disk.perhaps();
+  private Completion maybeFailing(String operation, Completion completion) {
+    failed |= disk.shouldFail();
     return failed
         ? failure ->
             completion.done(
                 failure != null
                     ? failure
-                    : new IOException("cranky: cannot " + what + " " + path()))
+                    : new IOException("cranky: cannot " + operation + " " + path()))
         : completion;
   }
 }

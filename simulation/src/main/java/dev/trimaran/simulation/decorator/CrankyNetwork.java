@@ -30,13 +30,13 @@ public final class CrankyNetwork implements Network {
 
   @Override
   public boolean send(NodeId to, ByteBuffer... parts) {
-    if (perhaps()) {
+    if (shouldFail()) {
       return false;
     }
-    if (perhaps()) {
+    if (shouldFail()) {
       return true;
     }
-    if (perhaps()) {
+    if (shouldFail()) {
       network.send(to, parts);
     }
     return network.send(to, parts);
@@ -47,7 +47,7 @@ public final class CrankyNetwork implements Network {
     network.close();
   }
 
-  private boolean perhaps() {
+  private boolean shouldFail() {
     return random.nextDouble() < probability;
   }
 }

@@ -61,7 +61,7 @@ final class WindowsProvider extends FileSystemProvider {
    * Completes pending deletions of files that have been closed, then checks access and returns the
    * real path.
    */
-  private synchronized Path reachable(Path path) throws IOException {
+  private synchronized Path checkReachable(Path path) throws IOException {
     List<Path> open = openFiles();
     for (Path file : List.copyOf(deletePending)) {
       if (!open.contains(file)) {
@@ -98,7 +98,7 @@ final class WindowsProvider extends FileSystemProvider {
       Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
       throws IOException {
     requireNone(attributes);
-    Path file = reachable(path);
+    Path file = checkReachable(path);
     denyIf(Files.isDirectory(file) || denied.contains(file), file);
     FileChannel channel = FileChannel.open(file, options);
     channels.put(channel, file);
@@ -115,8 +115,8 @@ final class WindowsProvider extends FileSystemProvider {
   @Override
   public synchronized void move(Path source, Path target, CopyOption... options)
       throws IOException {
-    Path from = reachable(source);
-    Path to = reachable(target);
+    Path from = checkReachable(source);
+    Path to = checkReachable(target);
     requireNotHeld(from);
     requireNotHeld(to);
     denyIf(openFiles().contains(to), to);
@@ -126,7 +126,7 @@ final class WindowsProvider extends FileSystemProvider {
 
   @Override
   public synchronized void delete(Path path) throws IOException {
-    Path file = reachable(path);
+    Path file = checkReachable(path);
     requireNotHeld(file);
     if (openFiles().contains(file)) {
       deletePending.add(file);
@@ -138,13 +138,13 @@ final class WindowsProvider extends FileSystemProvider {
   @Override
   public void createDirectory(Path directory, FileAttribute<?>... attributes) throws IOException {
     requireNone(attributes);
-    Files.createDirectory(reachable(directory));
+    Files.createDirectory(checkReachable(directory));
   }
 
   @Override
   public synchronized DirectoryStream<Path> newDirectoryStream(
       Path path, DirectoryStream.Filter<? super Path> filter) throws IOException {
-    Path directory = reachable(path);
+    Path directory = checkReachable(path);
     denyIf(denied.contains(directory), directory);
     List<Path> found = new ArrayList<>();
     try (DirectoryStream<Path> entries =
@@ -164,7 +164,7 @@ final class WindowsProvider extends FileSystemProvider {
 
   @Override
   public synchronized void checkAccess(Path path, AccessMode... modes) throws IOException {
-    Path file = reachable(path);
+    Path file = checkReachable(path);
     denyIf(modes.length > 0 && denied.contains(file), file);
     file.getFileSystem().provider().checkAccess(file, modes);
   }
@@ -172,13 +172,13 @@ final class WindowsProvider extends FileSystemProvider {
   @Override
   public <A extends BasicFileAttributes> A readAttributes(
       Path path, Class<A> type, LinkOption... options) throws IOException {
-    return Files.readAttributes(reachable(path), type, options);
+    return Files.readAttributes(checkReachable(path), type, options);
   }
 
   @Override
   public Map<String, Object> readAttributes(Path path, String attributes, LinkOption... options)
       throws IOException {
-    return Files.readAttributes(reachable(path), attributes, options);
+    return Files.readAttributes(checkReachable(path), attributes, options);
   }
 
   @Override
@@ -190,12 +190,12 @@ final class WindowsProvider extends FileSystemProvider {
   @Override
   public void setAttribute(Path path, String attribute, Object value, LinkOption... options)
       throws IOException {
-    Files.setAttribute(reachable(path), attribute, value, options);
+    Files.setAttribute(checkReachable(path), attribute, value, options);
   }
 
   @Override
   public void copy(Path source, Path target, CopyOption... options) throws IOException {
-    Files.copy(reachable(source), reachable(target), options);
+    Files.copy(checkReachable(source), checkReachable(target), options);
   }
 
   @Override

@@ -52,13 +52,13 @@ class CacheManagerAutoConfiguration {
   TrimaranCaches cacheManager(
       CacheProperties properties, ObjectProvider<Codec<Object>> values, ApplicationContext context)
       throws IOException {
-    Map<String, Duration> times = new HashMap<>();
+    Map<String, Duration> ttls = new HashMap<>();
     properties
         .caches()
-        .forEach((name, one) -> {
-          Duration time = checked("caches." + name + ".time-to-live", one.timeToLive());
-          if (time != null) {
-            times.put(name, time);
+        .forEach((name, settings) -> {
+          Duration ttl = checked("caches." + name + ".time-to-live", settings.timeToLive());
+          if (ttl != null) {
+            ttls.put(name, ttl);
           }
         });
     var manager =
@@ -66,7 +66,7 @@ class CacheManagerAutoConfiguration {
             values.getIfAvailable(() -> new ValueCodec(context.getClassLoader())),
             maxBytes(properties.maxSize()),
             checked("time-to-live", properties.timeToLive()),
-            times);
+            ttls);
     try {
       properties.caches().keySet().forEach(manager::getCache);
       Binder.get(context.getEnvironment())
@@ -89,14 +89,14 @@ class CacheManagerAutoConfiguration {
     return configured.toBytes();
   }
 
-  private static @Nullable Duration checked(String property, @Nullable Duration time) {
-    if (time != null && !time.isPositive()) {
+  private static @Nullable Duration checked(String property, @Nullable Duration ttl) {
+    if (ttl != null && !ttl.isPositive()) {
       throw invalid(
           property,
-          time,
+          ttl,
           "the time to live must be positive; omit it for entries that never expire");
     }
-    return time;
+    return ttl;
   }
 
   private static RuntimeException invalid(String property, Object value, String reason) {

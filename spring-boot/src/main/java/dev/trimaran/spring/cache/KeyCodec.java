@@ -82,7 +82,7 @@ final class KeyCodec implements Codec<Object> {
         }
       };
 
-  private long numbers;
+  private long lastNumber;
 
   @Override
   public byte[] encode(Object key) {
@@ -140,6 +140,6 @@ final class KeyCodec implements Codec<Object> {
   }
 
   private synchronized long number(Object key) {
-    return numbered.computeIfAbsent(key, _ -> ++numbers);
+    return numbered.computeIfAbsent(key, _ -> ++lastNumber);
   }
 }

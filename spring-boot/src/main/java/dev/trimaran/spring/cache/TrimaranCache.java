@@ -86,10 +86,10 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
   @Override
   @SuppressWarnings("unchecked") // Spring's caches do not know the types of their values.
   public <T> @Nullable T get(Object key, Callable<T> loader) {
-    AtomicBoolean loads = new AtomicBoolean();
+    AtomicBoolean loaderCalled = new AtomicBoolean();
     Function<Object, Object> load =
         _ -> {
-          loads.set(true);
+          loaderCalled.set(true);
           try {
             return toStoreValue(loader.call());
           } catch (Exception e) {
@@ -101,14 +101,14 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
           timeToLive.isPresent()
               ? cache.getOrLoad(key, timeToLive.get(), load)
               : cache.getOrLoad(key, load);
-      if (loads.get()) {
+      if (loaderCalled.get()) {
         puts.increment();
       }
       return (T) fromStoreValue(value);
     } catch (LoadFailure e) {
       throw new ValueRetrievalException(key, loader, e.getCause());
     } finally {
-      (loads.get() ? misses : hits).increment();
+      (loaderCalled.get() ? misses : hits).increment();
     }
   }
 
@@ -139,7 +139,7 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
           time -> cache.put(key, stored, time), () -> cache.put(key, stored));
       puts.increment();
     } catch (CacheFullException e) {
-      notCached(e);
+      logNotCached(e);
       cache.remove(key); // The previous value is stale.
     }
   }
@@ -148,7 +148,7 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
    * Logs that a value could not be stored. The exception is not rethrown, because a full cache must
    * not make the {@code @Cacheable} method fail.
    */
-  private void notCached(CacheFullException cause) {
+  private void logNotCached(CacheFullException cause) {
     LOG.warn("cannot store a value in the cache '{}': {}", getName(), cause.getMessage());
   }
 
@@ -156,23 +156,23 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
   public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
     Object stored = toStoreValue(value);
     while (true) {
-      boolean done;
+      boolean inserted;
       try {
-        done =
+        inserted =
             timeToLive.isPresent()
                 ? cache.putIfAbsent(key, stored, timeToLive.get())
                 : cache.putIfAbsent(key, stored);
       } catch (CacheFullException e) {
-        notCached(e);
+        logNotCached(e);
         return toValueWrapper(cache.get(key).orElse(null));
       }
-      if (done) {
+      if (inserted) {
         puts.increment();
         return null;
       }
-      ValueWrapper known = toValueWrapper(cache.get(key).orElse(null));
-      if (known != null) { // otherwise the entry was just removed, so try again
-        return known;
+      ValueWrapper existing = toValueWrapper(cache.get(key).orElse(null));
+      if (existing != null) { // otherwise the entry was just removed, so try again
+        return existing;
       }
     }
   }
@@ -194,8 +194,8 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
 
   @Override
   public boolean invalidate() {
-    boolean held = cache.size() > 0;
+    boolean hadEntries = cache.size() > 0;
     cache.clear();
-    return held;
+    return hadEntries;
   }
 }

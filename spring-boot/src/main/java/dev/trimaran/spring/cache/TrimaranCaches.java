@@ -52,14 +52,14 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
 
   @Override
   public TrimaranCache getCache(String name) {
-    TrimaranCache known = caches.get(name);
-    return known == null ? open(name) : known;
+    TrimaranCache existing = caches.get(name);
+    return existing == null ? open(name) : existing;
   }
 
   private synchronized TrimaranCache open(String name) {
-    TrimaranCache known = caches.get(name);
-    if (known != null) {
-      return known;
+    TrimaranCache existing = caches.get(name);
+    if (existing != null) {
+      return existing;
     }
     int number = caches.size() + 1;
     if (number > MAX_CACHES) {
@@ -71,8 +71,8 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
               + " caches is reached: use fewer cache names, and distinguish entries by key"
               + " instead");
     }
-    Duration its = timesToLive.getOrDefault(name, timeToLive);
-    TrimaranCache opened = new TrimaranCache(name, node.database(number, keys, values), its);
+    Duration ttl = timesToLive.getOrDefault(name, timeToLive);
+    TrimaranCache opened = new TrimaranCache(name, node.database(number, keys, values), ttl);
     caches.put(name, opened);
     return opened;
   }

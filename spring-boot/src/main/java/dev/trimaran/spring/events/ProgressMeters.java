@@ -66,16 +66,16 @@ final class ProgressMeters {
   }
 
   private void progressed(String name, int events, long behind, int stuck) {
-    Meters its = of(name);
-    its.events.increment(events);
-    its.behind = behind;
-    its.stuck = stuck;
+    Meters entry = of(name);
+    entry.events.increment(events);
+    entry.behind = behind;
+    entry.stuck = stuck;
   }
 
   private void ended(String name) {
-    Meters its = of(name);
-    its.behind = Double.NaN;
-    its.stuck = Double.NaN;
+    Meters entry = of(name);
+    entry.behind = Double.NaN;
+    entry.stuck = Double.NaN;
   }
 
   static ProjectionListener ofProjections(MeterRegistry registry) {

@@ -54,23 +54,23 @@ public final class RunningProcesses implements SmartLifecycle {
             worker.name());
       }
     }
-    List<ProcessDefinition<?, ?>> wanted =
-        definitions.orderedStream().distinct().filter(this::isLeftToStarter).toList();
-    if (!wanted.isEmpty() && stores.getIfUnique() == null) {
+    List<ProcessDefinition<?, ?>> toStart =
+        definitions.orderedStream().distinct().filter(this::shouldStart).toList();
+    if (!toStart.isEmpty() && stores.getIfUnique() == null) {
       LOG.log(
           System.Logger.Level.WARNING,
           "The processes {0} are not started because there is no unique EventStore bean. Define a"
               + " JsonEvents bean and exactly one EventLog, or mark one EventLog as primary.",
-          wanted.stream().map(ProcessDefinition::name).toList());
-      wanted = List.of();
+          toStart.stream().map(ProcessDefinition::name).toList());
+      toStart = List.of();
     }
     runs.start(
-        wanted,
+        toStart,
         ProcessDefinition::name,
         definition -> stores.getObject().worker(definition).start());
   }
 
-  private boolean isLeftToStarter(ProcessDefinition<?, ?> definition) {
+  private boolean shouldStart(ProcessDefinition<?, ?> definition) {
     return workers.stream().noneMatch(worker -> worker.name().equals(definition.name()));
   }
 

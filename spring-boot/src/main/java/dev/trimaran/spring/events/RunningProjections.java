@@ -50,21 +50,21 @@ public final class RunningProjections implements SmartLifecycle {
 
   @Override
   public synchronized void start() {
-    List<Projection> wanted =
-        projections.orderedStream().distinct().filter(this::isLeftToStarter).toList();
-    if (!wanted.isEmpty() && projectors.getIfUnique() == null) {
+    List<Projection> toStart =
+        projections.orderedStream().distinct().filter(this::shouldStart).toList();
+    if (!toStart.isEmpty() && projectors.getIfUnique() == null) {
       LOG.log(
           System.Logger.Level.WARNING,
           "The projections {0} are not started because there is no unique Projector bean. Define a"
               + " JsonEvents bean and exactly one DataSource, or mark one DataSource as primary.",
-          wanted.stream().map(Projection::name).toList());
-      wanted = List.of();
+          toStart.stream().map(Projection::name).toList());
+      toStart = List.of();
     }
-    wanted.forEach(projection -> managed.add(projection.name()));
-    runs.start(wanted, Projection::name, projection -> projectors.getObject().async(projection));
+    toStart.forEach(projection -> managed.add(projection.name()));
+    runs.start(toStart, Projection::name, projection -> projectors.getObject().async(projection));
   }
 
-  private boolean isLeftToStarter(Projection projection) {
+  private boolean shouldStart(Projection projection) {
     return managed.contains(projection.name())
         || projectors.stream().noneMatch(projector -> projector.hasStarted(projection));
   }

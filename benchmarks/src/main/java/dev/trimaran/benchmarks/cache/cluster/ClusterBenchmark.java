@@ -50,7 +50,7 @@ public final class ClusterBenchmark {
     List<ThroughputCell> cells = new ArrayList<>();
     try (RunningCluster first = RunningCluster.start(ours, replicationFactor);
         RunningCluster second = RunningCluster.start(baseline, replicationFactor)) {
-      List<Side> sides = List.of(warm(first), warm(second));
+      List<Side> sides = List.of(warmUp(first), warmUp(second));
       for (int round = 1; round <= plan.rounds(); round++) {
         for (ThroughputCell.Shape shape : plan.shapes()) {
           for (Side side : round % 2 == 1 ? sides : sides.reversed()) {
@@ -63,10 +63,10 @@ public final class ClusterBenchmark {
     return cells;
   }
 
-  private Side warm(RunningCluster cluster) throws IOException {
+  private Side warmUp(RunningCluster cluster) throws IOException {
     try {
       List<String> keys = IntStream.range(0, plan.keys()).mapToObj(i -> "key:" + i).toList();
-      var side = new Side(cluster, cluster.sort(keys));
+      var side = new Side(cluster, cluster.groupByPrimary(keys));
       for (ThroughputCell.Shape shape : plan.shapes()) {
         prepared(side, shape).run(plan.connections(), plan.startSeconds() / plan.shapes().size());
       }

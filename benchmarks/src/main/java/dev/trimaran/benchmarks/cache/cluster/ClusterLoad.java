@@ -30,7 +30,7 @@ import org.HdrHistogram.Histogram;
 final class ClusterLoad {
 
   private static final byte[] WAIT = request("WAIT", "1", "0");
-  private static final int SILENCE_MILLIS = 30_000;
+  private static final int TIMEOUT_MILLIS = 30_000;
 
   /**
    * The result of a run.
@@ -62,7 +62,8 @@ final class ClusterLoad {
     String value = "v".repeat(shape.valueBytes());
     Function<String, byte[]> request =
         key -> writes ? request("SET", key, value) : request("GET", key);
-    keys.forEach((at, own) -> targets.add(new Target(at, own.stream().map(request).toList())));
+    keys.forEach((at, primaryKeys) ->
+        targets.add(new Target(at, primaryKeys.stream().map(request).toList())));
     this.pipeline = shape.pipeline();
     this.longestRequest =
         targets.stream()
@@ -110,12 +111,12 @@ final class ClusterLoad {
       }
       long began = System.nanoTime();
       long end = began + (long) (seconds * 1e9);
-      for (int busy = connections; busy > 0; selector.selectedKeys().clear()) {
-        if (selector.select(SILENCE_MILLIS) == 0) {
-          throw new IOException("no reply for " + SILENCE_MILLIS / 1_000 + " s");
+      for (int active = connections; active > 0; selector.selectedKeys().clear()) {
+        if (selector.select(TIMEOUT_MILLIS) == 0) {
+          throw new IOException("no reply for " + TIMEOUT_MILLIS / 1_000 + " s");
         }
         for (SelectionKey key : selector.selectedKeys()) {
-          busy -= ((Connection) key.attachment()).step(key, end, micros) ? 0 : 1;
+          active -= ((Connection) key.attachment()).step(key, end, micros) ? 0 : 1;
         }
       }
       long requests = micros.getTotalCount() * pipeline;
@@ -133,8 +134,8 @@ final class ClusterLoad {
     private final ByteBuffer out =
         ByteBuffer.allocateDirect(pipeline * longestRequest + WAIT.length);
     private final ByteBuffer in = ByteBuffer.allocate(replies.length);
-    private boolean asked;
-    private long askedNanos;
+    private boolean isInFlight;
+    private long sentNanos;
 
     Connection(SocketChannel channel, Target target) {
       this.channel = channel;
@@ -146,17 +147,17 @@ final class ClusterLoad {
      * the last pipeline has completed.
      */
     boolean step(SelectionKey key, long endNanos, Histogram micros) throws IOException {
-      if (asked && key.isReadable() && read()) {
+      if (isInFlight && key.isReadable() && read()) {
         long now = System.nanoTime();
-        micros.recordValue((now - askedNanos) / 1_000);
-        asked = false;
+        micros.recordValue((now - sentNanos) / 1_000);
+        isInFlight = false;
         if (now - endNanos >= 0) {
           key.cancel();
           return false;
         }
       }
-      if (!asked) {
-        ask();
+      if (!isInFlight) {
+        preparePipeline();
       }
       if (out.hasRemaining()) {
         channel.write(out);
@@ -165,7 +166,7 @@ final class ClusterLoad {
       return true;
     }
 
-    private void ask() {
+    private void preparePipeline() {
       out.clear();
       for (int i = 0; i < pipeline; i++) {
         out.put(target.requests().get(random.nextInt(target.requests().size())));
@@ -175,8 +176,8 @@ final class ClusterLoad {
       }
       out.flip();
       in.clear();
-      asked = true;
-      askedNanos = System.nanoTime();
+      isInFlight = true;
+      sentNanos = System.nanoTime();
     }
 
     /** Reads and verifies replies, and returns whether the pipeline is complete. */

@@ -29,7 +29,7 @@ final class RunningCluster implements AutoCloseable {
 
   static final int SLOTS = 16_384;
   private static final int PRIMARIES = 3;
-  private static final int PORTS_OF_A_NODE = 4;
+  private static final int PORTS_PER_NODE = 4;
   private static final Duration START_LIMIT = Duration.ofSeconds(120);
 
   /** The ports of a node. A Redis node uses only {@code port} and {@code bus}. */
@@ -50,7 +50,7 @@ final class RunningCluster implements AutoCloseable {
     this.replicationFactor = replicationFactor;
     this.scratch = Scratch.create("trimaran-bench-" + program.name() + "-");
     int count = program.isRedis() ? PRIMARIES * replicationFactor : PRIMARIES;
-    Iterator<Integer> ports = FreePorts.pick(count * PORTS_OF_A_NODE).iterator();
+    Iterator<Integer> ports = FreePorts.pick(count * PORTS_PER_NODE).iterator();
     for (int i = 1; i <= count; i++) {
       nodes.add(new Node("n" + i, ports.next(), ports.next(), ports.next(), ports.next()));
     }
@@ -83,7 +83,7 @@ final class RunningCluster implements AutoCloseable {
       processes.add(ServerProcess.start(line, scratch.directory().resolve(node.name() + ".log")));
     }
     if (program.isRedis()) {
-      introduce();
+      formRedisCluster();
       return;
     }
     for (Node node : nodes) {
@@ -109,7 +109,7 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Forms a Redis Cluster, as {@code redis-cli --cluster create} does. */
-  private void introduce() throws IOException, InterruptedException {
+  private void formRedisCluster() throws IOException, InterruptedException {
     Node first = nodes.getFirst();
     for (int i = 0; i < nodes.size(); i++) {
       Node node = nodes.get(i);
@@ -168,16 +168,16 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Groups the keys by the primary that serves them. */
-  Map<InetSocketAddress, List<String>> sort(List<String> keys) throws IOException {
+  Map<InetSocketAddress, List<String>> groupByPrimary(List<String> keys) throws IOException {
     Map<InetSocketAddress, List<String>> sorted = new LinkedHashMap<>();
     try (var client = new RespClient(nodes.getFirst().address())) {
       InetSocketAddress[] primaries = primaries(client);
       for (int first = 0; first < keys.size(); first += 1_000) {
-        List<String> some = keys.subList(first, Math.min(keys.size(), first + 1_000));
-        for (String key : some) {
+        List<String> batch = keys.subList(first, Math.min(keys.size(), first + 1_000));
+        for (String key : batch) {
           client.send("CLUSTER", "KEYSLOT", key);
         }
-        for (String key : some) {
+        for (String key : batch) {
           InetSocketAddress primary = primaries[Integer.parseInt(client.reply().getFirst())];
           sorted.computeIfAbsent(primary, _ -> new ArrayList<>()).add(key);
         }

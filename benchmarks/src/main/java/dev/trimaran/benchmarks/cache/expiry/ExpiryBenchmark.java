@@ -57,9 +57,9 @@ public final class ExpiryBenchmark {
       throws IOException, InterruptedException {
     try (RunningCache server = RunningCache.start(program)) {
       try (var client = new RespClient(server.address())) {
-        askForEvents(client);
+        enableNotifications(client);
         SetRequests filler =
-            SetRequests.redis("other:%09d", VALUE_BYTES, ExpiryPlan.OTHERS_TO_LIVE);
+            SetRequests.redis("other:%09d", VALUE_BYTES, ExpiryPlan.BACKGROUND_TTL_SECONDS);
         Loader.fill(server.address(), filler, others);
         try (var listener = new ExpiryListener(server.address(), plan.probes())) {
           return time(server, client, listener, new Place(others, round));
@@ -74,7 +74,7 @@ public final class ExpiryBenchmark {
    * Enables notifications and verifies the setting, because a server that ignored it would appear
    * infinitely slow.
    */
-  private static void askForEvents(RespClient client) throws IOException {
+  private static void enableNotifications(RespClient client) throws IOException {
     client.call("CONFIG", "SET", EVENTS, "Ex");
     String set = client.call("CONFIG", "GET", EVENTS);
     if (!set.contains("E") || !set.contains("x")) {
@@ -95,8 +95,8 @@ public final class ExpiryBenchmark {
       throws IOException, InterruptedException {
     Instant first = Instant.now().plus(LEAD);
     long[] deadlines = set(client, first);
-    long left = Duration.between(Instant.now(), first).toMillis();
-    if (left < 0) {
+    long remaining = Duration.between(Instant.now(), first).toMillis();
+    if (remaining < 0) {
       throw new IOException(
           "setting "
               + plan.probes()
@@ -104,7 +104,7 @@ public final class ExpiryBenchmark {
               + LEAD.toSeconds()
               + " s; reduce --probes");
     }
-    TimeUnit.MILLISECONDS.sleep(left);
+    TimeUnit.MILLISECONDS.sleep(remaining);
     var meter = new CpuMeter(List.of(server.pid()));
     meter.start();
     listener.await(first.plusMillis((long) (1e3 * (plan.spreadSeconds() + plan.windowSeconds()))));

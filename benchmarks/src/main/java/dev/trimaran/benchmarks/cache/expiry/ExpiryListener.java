@@ -56,8 +56,8 @@ final class ExpiryListener implements AutoCloseable {
    * arrived.
    */
   boolean await(Instant end) throws InterruptedException {
-    long left = Instant.now().until(end, ChronoUnit.MILLIS);
-    return missing.await(Math.max(0, left), TimeUnit.MILLISECONDS);
+    long remaining = Instant.now().until(end, ChronoUnit.MILLIS);
+    return missing.await(Math.max(0, remaining), TimeUnit.MILLISECONDS);
   }
 
   /**

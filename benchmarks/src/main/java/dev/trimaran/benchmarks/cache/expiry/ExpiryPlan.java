@@ -17,7 +17,7 @@ public record ExpiryPlan(
     int rounds, List<Long> others, int probes, double spreadSeconds, double windowSeconds) {
 
   /** The TTL of the background keys, in seconds. */
-  static final int OTHERS_TO_LIVE = 3_600;
+  static final int BACKGROUND_TTL_SECONDS = 3_600;
 
   public ExpiryPlan {
     others = List.copyOf(others);

@@ -26,7 +26,7 @@ public final class MemoryReport {
         "  %,11d %-4s %-10s round %d: %.1f B/entry  RSS %,d MiB, at rest %,d, empty %,d  load %,.0f/s"
             + "  foreign %.0f %%",
         one.shape().entries(),
-        deadline(one.shape()),
+        ttlLabel(one.shape()),
         one.server(),
         one.round(),
         one.bytesPerEntry(),
@@ -78,7 +78,7 @@ public final class MemoryReport {
             Locale.ROOT,
             "%,11d %-4s %-10s%9.1f%18s%,10.0f%,10.0f%,10.0f%,11.0f%9.2f%8.0f %%%n",
             shape.entries(),
-            deadline(shape),
+            ttlLabel(shape),
             server,
             each.median(),
             each.range("%.1f"),
@@ -97,7 +97,7 @@ public final class MemoryReport {
             Locale.ROOT,
             "%,11d %-4s ratio     %9.2f%18s%10.2f%10.2f%10.2f%11.2f%9.2f  to %s%n",
             shape.entries(),
-            deadline(shape),
+            ttlLabel(shape),
             each.median(),
             each.range("%.2f"),
             Spread.of(ratios(shape, server, baseline, MemoryCell::residentLoaded)).median(),
@@ -133,7 +133,7 @@ public final class MemoryReport {
         .toArray();
   }
 
-  private static String deadline(MemoryPlan.Shape shape) {
+  private static String ttlLabel(MemoryPlan.Shape shape) {
     return shape.timeToLive() ? "yes" : "no";
   }
 }

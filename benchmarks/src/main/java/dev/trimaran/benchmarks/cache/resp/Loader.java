@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionException;
 public final class Loader {
 
   private static final int BATCH_BYTES = 64 << 10;
-  private static final int SILENCE_MILLIS = 60_000;
+  private static final int TIMEOUT_MILLIS = 60_000;
 
   private Loader() {}
 
@@ -28,42 +28,42 @@ public final class Loader {
   public static void fill(InetSocketAddress server, SetRequests filler, long count)
       throws IOException {
     try (Socket socket = new Socket()) {
-      socket.connect(server, SILENCE_MILLIS);
-      socket.setSoTimeout(SILENCE_MILLIS);
+      socket.connect(server, TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       InputStream in = socket.getInputStream();
-      var answers = new CompletableFuture<Void>();
+      var replies = new CompletableFuture<Void>();
       Thread.ofPlatform()
           .name("loader-answers")
           .daemon()
           .start(() -> {
             try {
-              count(in, filler.good(), count);
-              answers.complete(null);
+              count(in, filler.successByte(), count);
+              replies.complete(null);
             } catch (IOException e) {
-              answers.completeExceptionally(e);
+              replies.completeExceptionally(e);
             }
           });
-      send(socket.getOutputStream(), filler.template(), count, answers);
-      answers.join();
+      send(socket.getOutputStream(), filler.template(), count, replies);
+      replies.join();
     } catch (CompletionException e) {
       throw new IOException(e.getCause() == null ? e.getMessage() : e.getCause().getMessage(), e);
     }
   }
 
   private static void send(
-      OutputStream out, SetRequests.Template one, long count, CompletableFuture<Void> answers)
+      OutputStream out, SetRequests.Template template, long count, CompletableFuture<Void> replies)
       throws IOException {
-    int size = one.bytes().length;
+    int size = template.bytes().length;
     int inBatch = Math.max(1, BATCH_BYTES / size);
     byte[] batch = new byte[inBatch * size];
     for (int i = 0; i < inBatch; i++) {
-      System.arraycopy(one.bytes(), 0, batch, i * size, size);
+      System.arraycopy(template.bytes(), 0, batch, i * size, size);
     }
-    int digits = one.keyDigits();
-    for (long next = 0; next < count && !answers.isDone(); next += inBatch) {
+    int digits = template.keyDigits();
+    for (long next = 0; next < count && !replies.isDone(); next += inBatch) {
       int used = (int) Math.min(inBatch, count - next);
       for (int i = 0; i < used; i++) {
-        one.number(batch, i * size, next + i, digits);
+        template.number(batch, i * size, next + i, digits);
       }
       out.write(batch, 0, used * size);
     }
@@ -72,19 +72,20 @@ public final class Loader {
   /** Reads {@code count} reply lines and checks that each starts with {@code good}. */
   private static void count(InputStream in, byte good, long count) throws IOException {
     byte[] buffer = new byte[BATCH_BYTES];
-    boolean starts = true;
-    for (long left = count; left > 0; ) {
+    boolean isLineStart = true;
+    for (long remaining = count; remaining > 0; ) {
       int read = in.read(buffer);
       if (read < 0) {
-        throw new IOException("the connection was closed with " + left + " replies outstanding");
+        throw new IOException(
+            "the connection was closed with " + remaining + " replies outstanding");
       }
       for (int i = 0; i < read; i++) {
-        if (starts && buffer[i] != good) {
+        if (isLineStart && buffer[i] != good) {
           throw new IOException(
               "rejected: " + new String(buffer, i, read - i, StandardCharsets.US_ASCII).strip());
         }
-        starts = buffer[i] == '\n';
-        left -= starts ? 1 : 0;
+        isLineStart = buffer[i] == '\n';
+        remaining -= isLineStart ? 1 : 0;
       }
     }
   }

@@ -41,7 +41,7 @@ public final class SetRequests {
   }
 
   /** Returns the first byte of a successful reply. */
-  byte good() {
+  byte successByte() {
     return (byte) (memcached ? 'S' : '+');
   }
 

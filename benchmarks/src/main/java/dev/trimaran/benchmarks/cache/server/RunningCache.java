@@ -58,7 +58,7 @@ public final class RunningCache implements AutoCloseable {
 
   private void awaitServing() throws IOException, InterruptedException {
     long deadline = System.nanoTime() + START_LIMIT.toNanos();
-    while (!answers()) {
+    while (!isResponding()) {
       if (!process.isAlive() || System.nanoTime() > deadline) {
         throw new IOException(
             program.name() + " did not start; its output is in " + process.log() + process.tail());
@@ -67,7 +67,7 @@ public final class RunningCache implements AutoCloseable {
     }
   }
 
-  private boolean answers() {
+  private boolean isResponding() {
     try (Socket socket = new Socket()) {
       socket.connect(address(), CONNECT_MILLIS);
       socket.setSoTimeout(CONNECT_MILLIS);
@@ -106,11 +106,11 @@ public final class RunningCache implements AutoCloseable {
   }
 
   /** Preserves the server's log file and returns an exception whose message gives its location. */
-  public IOException failed(String doing, Exception cause) {
+  public IOException failed(String activity, Exception cause) {
     return new IOException(
         program.name()
             + ": "
-            + doing
+            + activity
             + ": "
             + cause.getMessage()
             + (process.isAlive() ? "" : " (the process has exited)")

@@ -63,17 +63,19 @@ public final class ThroughputBenchmark {
     for (ThroughputRow row : rows) {
       int size = row.sized() ? plan.sizes().getFirst() : 0;
       var shape = new ThroughputCell.Shape(row, size, START_PIPELINE);
-      empty(server, shape);
-      sized(server, shape, plan.startSeconds() / rows.size(), FIRST_GUESS_PER_SECOND);
+      reset(server, shape);
+      runForDuration(server, shape, plan.startSeconds() / rows.size(), FIRST_GUESS_PER_SECOND);
     }
   }
 
   private void measure(RunningCache server, ThroughputCell.Shape shape, int round)
       throws IOException, InterruptedException {
-    empty(server, shape);
-    ThroughputCell.Run warm = sized(server, shape, plan.warmUpSeconds(), FIRST_GUESS_PER_SECOND);
-    empty(server, shape);
-    ThroughputCell.Run run = sized(server, shape, plan.seconds(), warm.result().perSecond());
+    reset(server, shape);
+    ThroughputCell.Run warmUp =
+        runForDuration(server, shape, plan.warmUpSeconds(), FIRST_GUESS_PER_SECOND);
+    reset(server, shape);
+    ThroughputCell.Run run =
+        runForDuration(server, shape, plan.seconds(), warmUp.result().perSecond());
     ThroughputCell cell =
         ThroughputCell.of(shape, server.program().name(), round, run, server.resident());
     cells.add(cell);
@@ -85,22 +87,22 @@ public final class ThroughputBenchmark {
    * attempts. redis-benchmark takes a request count rather than a duration, so the count is
    * estimated from the throughput of the previous attempt.
    */
-  private ThroughputCell.Run sized(
+  private ThroughputCell.Run runForDuration(
       RunningCache server, ThroughputCell.Shape shape, double seconds, double guess)
       throws IOException, InterruptedException {
     double rate = guess;
     for (int attempt = 1; ; attempt++) {
       long requests = Math.max(MIN_REQUESTS, (long) (1.2 * seconds * rate));
-      ThroughputCell.Run run = once(server, shape, requests);
+      ThroughputCell.Run run = runOnce(server, shape, requests);
       rate = run.result().perSecond();
       if (requests >= seconds * rate || attempt == TRIES) {
         return run;
       }
-      empty(server, shape);
+      reset(server, shape);
     }
   }
 
-  private ThroughputCell.Run once(RunningCache server, ThroughputCell.Shape shape, long requests)
+  private ThroughputCell.Run runOnce(RunningCache server, ThroughputCell.Shape shape, long requests)
       throws IOException, InterruptedException {
     long limitSeconds = 30 + requests / 1_000;
     var meter = new CpuMeter(List.of(server.pid()));
@@ -115,7 +117,7 @@ public final class ThroughputBenchmark {
   }
 
   /** Deletes all keys from the server and then loads the data that the workload needs. */
-  private void empty(RunningCache server, ThroughputCell.Shape shape) throws IOException {
+  private void reset(RunningCache server, ThroughputCell.Shape shape) throws IOException {
     try (var client = new RespClient(server.address())) {
       client.call("FLUSHALL");
       if (shape.row() == ThroughputRow.SCRIPT) {

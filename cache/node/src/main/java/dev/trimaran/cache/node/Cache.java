@@ -69,7 +69,7 @@ public final class Cache<K, V> implements AutoCloseable {
   private final CacheSettings<K, V> settings;
   private final CacheNode node;
   private final int database;
-  private final Inside inside;
+  private final Inside sharedClient;
   private final SingleFlight<V> singleFlight;
   private final EventDelivery<K, V> delivery;
 
@@ -87,9 +87,9 @@ public final class Cache<K, V> implements AutoCloseable {
     this.node = node;
     this.database = database;
     this.deliveries = deliveries;
-    inside = node.inside(database);
+    sharedClient = node.inside(database);
     singleFlight =
-        new SingleFlight<>(() -> node.inside(database), inside, values, settings.loading());
+        new SingleFlight<>(() -> node.inside(database), sharedClient, values, settings.loading());
     delivery = new EventDelivery<>(keys, values, settings.eventQueue(), database);
     deliveries.add(delivery);
   }
@@ -176,16 +176,17 @@ public final class Cache<K, V> implements AutoCloseable {
   /**
    * Works like {@link #getOrLoad(Object, Duration, Function)}, but refreshes the value in the
    * background before it expires (stale-while-revalidate). Once the value is older than {@code
-   * fresh}, calls return the stale value immediately, and one call starts a reload on another
+   * softTtl}, calls return the stale value immediately, and one call starts a reload on another
    * thread. If the reload fails, the failure is logged and the next call starts another reload.
    *
-   * @param fresh the soft TTL, which must be shorter than {@code ttl}
+   * @param softTtl the soft TTL, which must be shorter than {@code ttl}
    */
   public V getOrRefresh(
-      K key, Duration fresh, Duration ttl, Function<? super K, ? extends V> loader) {
-    Checks.argument(fresh.compareTo(ttl) < 0, "fresh must be shorter than ttl, but is " + fresh);
-    return singleFlight.refreshing(
-        keys.encode(key), Lifetime.of(fresh, ttl), () -> loader.apply(key));
+      K key, Duration softTtl, Duration ttl, Function<? super K, ? extends V> loader) {
+    Checks.argument(
+        softTtl.compareTo(ttl) < 0, "fresh must be shorter than ttl, but is " + softTtl);
+    return singleFlight.getOrRefresh(
+        keys.encode(key), Lifetime.of(softTtl, ttl), () -> loader.apply(key));
   }
 
   private V load(K key, Optional<Duration> ttl, Function<? super K, ? extends V> loader) {
@@ -216,12 +217,12 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   private Arguments set(K key, V value, Optional<Duration> ttl, boolean ifAbsent) {
-    List<byte[]> words = new ArrayList<>(List.of(SET, keys.encode(key), values.encode(value)));
-    ttl.ifPresent(time -> words.addAll(List.of(PX, TtlArgument.ms(time))));
+    List<byte[]> arguments = new ArrayList<>(List.of(SET, keys.encode(key), values.encode(value)));
+    ttl.ifPresent(time -> arguments.addAll(List.of(PX, TtlArgument.ms(time))));
     if (ifAbsent) {
-      words.add(NX);
+      arguments.add(NX);
     }
-    return Arguments.of(words.toArray(byte[][]::new));
+    return Arguments.of(arguments.toArray(byte[][]::new));
   }
 
   /**
@@ -248,13 +249,13 @@ public final class Cache<K, V> implements AutoCloseable {
       while (true) {
         Arguments watch = Arguments.of(ascii("WATCH"), name);
         Optional<V> next =
-            change.apply(value(Futures.joined(client.ask(watch, Arguments.of(GET, name)))));
+            change.apply(value(Futures.join(client.ask(watch, Arguments.of(GET, name)))));
         Arguments write =
             next.map(value -> set(key, value, ttl, false)).orElseGet(() -> Arguments.of(DEL, name));
-        byte[] done =
-            Futures.joined(
+        byte[] execReply =
+            Futures.join(
                 client.ask(Arguments.of(ascii("MULTI")), write, Arguments.of(ascii("EXEC"))));
-        if (!ReplyReader.isNull(done)) {
+        if (!ReplyReader.isNull(execReply)) {
           return next;
         }
       }
@@ -297,12 +298,12 @@ public final class Cache<K, V> implements AutoCloseable {
     if (all.isEmpty()) {
       return found;
     }
-    List<byte[]> words = new ArrayList<>(List.of(ascii("MGET")));
-    all.forEach(key -> words.add(keys.encode(key)));
-    int at = 0;
-    List<Optional<byte[]>> replies = ReplyReader.bulks(execute(words.toArray(byte[][]::new)));
+    List<byte[]> arguments = new ArrayList<>(List.of(ascii("MGET")));
+    all.forEach(key -> arguments.add(keys.encode(key)));
+    int index = 0;
+    List<Optional<byte[]>> replies = ReplyReader.bulks(execute(arguments.toArray(byte[][]::new)));
     for (K key : all) {
-      replies.get(at++).ifPresent(bytes -> found.put(key, values.decode(bytes)));
+      replies.get(index++).ifPresent(bytes -> found.put(key, values.decode(bytes)));
     }
     return found;
   }
@@ -312,12 +313,12 @@ public final class Cache<K, V> implements AutoCloseable {
     if (all.isEmpty()) {
       return;
     }
-    List<byte[]> words = new ArrayList<>(List.of(ascii("MSET")));
+    List<byte[]> arguments = new ArrayList<>(List.of(ascii("MSET")));
     all.forEach((key, value) -> {
-      words.add(keys.encode(key));
-      words.add(values.encode(value));
+      arguments.add(keys.encode(key));
+      arguments.add(values.encode(value));
     });
-    ReplyReader.simple(execute(words.toArray(byte[][]::new)));
+    ReplyReader.simple(execute(arguments.toArray(byte[][]::new)));
   }
 
   /** Atomically stores all entries with the given TTL. */
@@ -326,7 +327,7 @@ public final class Cache<K, V> implements AutoCloseable {
     all.forEach((key, value) -> requests.add(set(key, value, Optional.of(ttl), false)));
     requests.add(Arguments.of(ascii("EXEC")));
     try (Inside client = node.inside(database)) {
-      ReplyReader.isNull(Futures.joined(client.ask(requests.toArray(Arguments[]::new))));
+      ReplyReader.isNull(Futures.join(client.ask(requests.toArray(Arguments[]::new))));
     }
   }
 
@@ -382,12 +383,12 @@ public final class Cache<K, V> implements AutoCloseable {
     return node.addresses().stream().findFirst();
   }
 
-  private byte[] execute(byte[]... words) {
-    return execute(Arguments.of(words));
+  private byte[] execute(byte[]... arguments) {
+    return execute(Arguments.of(arguments));
   }
 
   private byte[] execute(Arguments request) {
-    return Futures.joined(inside.ask(request));
+    return Futures.join(sharedClient.ask(request));
   }
 
   private Optional<V> value(byte[] reply) {

@@ -86,7 +86,7 @@ public final class CacheNode implements AutoCloseable {
         cluster.listen();
       }
       onLoop(() -> execution.start(outside.disk(), listener));
-      awaitLog();
+      awaitBaseSnapshot();
       for (InetSocketAddress address : config.listeners().addresses()) {
         addresses.add(open(address, tls));
       }
@@ -96,8 +96,8 @@ public final class CacheNode implements AutoCloseable {
     } catch (IOException | RuntimeException | Error e) {
       try {
         shutDown(false); // Release ports, files and the thread before the caller retries.
-      } catch (RuntimeException second) {
-        e.addSuppressed(second);
+      } catch (RuntimeException closeFailure) {
+        e.addSuppressed(closeFailure);
       }
       throw e;
     }
@@ -182,11 +182,11 @@ public final class CacheNode implements AutoCloseable {
    * Waits until a new append-only log has its base snapshot, which holds the data that existed
    * before the log was started. No client is served until that snapshot is written.
    */
-  private void awaitLog() throws IOException {
-    AtomicBoolean begins = new AtomicBoolean(true);
-    while (begins.get()) {
-      onLoop(() -> begins.set(execution.isLogStarting()));
-      if (begins.get()) {
+  private void awaitBaseSnapshot() throws IOException {
+    AtomicBoolean isStarting = new AtomicBoolean(true);
+    while (isStarting.get()) {
+      onLoop(() -> isStarting.set(execution.isLogStarting()));
+      if (isStarting.get()) {
         LockSupport.parkNanos(5_000_000);
       }
     }

@@ -79,7 +79,7 @@ final class EventDelivery<K, V> implements KeyListener {
       if (closed) {
         throw new IllegalStateException("the cache is closed");
       }
-      queueLoss(); // Changes dropped so far affect only the existing listeners.
+      enqueueLostCount(); // Changes dropped so far affect only the existing listeners.
       Subscriber<K, V> subscriber = new Subscriber<>(subscriptions++, listener);
       listeners.add(subscriber);
       if (thread == null) {
@@ -90,8 +90,8 @@ final class EventDelivery<K, V> implements KeyListener {
   }
 
   @Override
-  public void changed(int in, KeyChange change, byte[] key, byte @Nullable [] value) {
-    if (in != database || listeners.isEmpty()) {
+  public void changed(int changedDatabase, KeyChange change, byte[] key, byte @Nullable [] value) {
+    if (changedDatabase != database || listeners.isEmpty()) {
       return;
     }
     synchronized (lock) {
@@ -99,7 +99,7 @@ final class EventDelivery<K, V> implements KeyListener {
         lost++;
         return;
       }
-      queueLoss();
+      enqueueLostCount();
       Raw raw = new Raw(change, key, value);
       queue.add(new Queued(subscriptions, raw, 0));
       queuedBytes += raw.bytes();
@@ -107,7 +107,7 @@ final class EventDelivery<K, V> implements KeyListener {
     }
   }
 
-  private void queueLoss() {
+  private void enqueueLostCount() {
     if (lost > 0) {
       queue.add(new Queued(subscriptions, null, lost));
       lost = 0;
@@ -132,7 +132,7 @@ final class EventDelivery<K, V> implements KeyListener {
   private @Nullable Queued take() {
     synchronized (lock) {
       if (queue.isEmpty()) {
-        queueLoss(); // Report losses now, because no further change may arrive.
+        enqueueLostCount(); // Report losses now, because no further change may arrive.
       }
       while (queue.isEmpty() && !closed) {
         try {

@@ -9,7 +9,7 @@ final class Futures {
   private Futures() {}
 
   /** Returns the result of a future, or rethrows its exception unwrapped. */
-  static <T> T joined(CompletableFuture<T> future) {
+  static <T> T join(CompletableFuture<T> future) {
     try {
       return future.join();
     } catch (CompletionException e) {

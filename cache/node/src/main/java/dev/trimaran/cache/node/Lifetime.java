@@ -11,26 +11,27 @@ import java.util.Optional;
  * The expiry settings for a loaded value.
  *
  * @param ttl the time until the value expires, if any
- * @param fresh the soft TTL, if any. Once it has elapsed, reads still return the value, but one
+ * @param softTtl the soft TTL, if any. Once it has elapsed, reads still return the value, but one
  *     read starts a reload
  */
-record Lifetime(Optional<Duration> ttl, Optional<Duration> fresh) {
+record Lifetime(Optional<Duration> ttl, Optional<Duration> softTtl) {
 
   /** Rejects a bad duration before the loader runs. */
   Lifetime {
     ttl.ifPresent(TtlArgument::check);
-    fresh.ifPresent(TtlArgument::check);
+    softTtl.ifPresent(TtlArgument::check);
   }
 
-  static Lifetime of(Duration fresh, Duration ttl) {
-    return new Lifetime(Optional.of(ttl), Optional.of(fresh));
+  static Lifetime of(Duration softTtl, Duration ttl) {
+    return new Lifetime(Optional.of(ttl), Optional.of(softTtl));
   }
 
   /** Returns these settings as options for {@code SETLEASE}. */
   List<byte[]> options() {
-    List<byte[]> words = new ArrayList<>();
-    ttl.ifPresent(time -> words.addAll(List.of("PX".getBytes(US_ASCII), TtlArgument.ms(time))));
-    fresh.ifPresent(time -> words.addAll(List.of("SOFT".getBytes(US_ASCII), TtlArgument.ms(time))));
-    return words;
+    List<byte[]> arguments = new ArrayList<>();
+    ttl.ifPresent(time -> arguments.addAll(List.of("PX".getBytes(US_ASCII), TtlArgument.ms(time))));
+    softTtl.ifPresent(
+        time -> arguments.addAll(List.of("SOFT".getBytes(US_ASCII), TtlArgument.ms(time))));
+    return arguments;
   }
 }

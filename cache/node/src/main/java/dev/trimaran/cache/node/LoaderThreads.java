@@ -38,23 +38,23 @@ final class LoaderThreads {
    *
    * @throws IllegalStateException if waiting would deadlock
    */
-  <T> T await(byte[] key, Supplier<T> end) {
-    Thread me = Thread.currentThread();
+  <T> T await(byte[] key, Supplier<T> waitAction) {
+    Thread currentThread = Thread.currentThread();
     ByteBuffer name = ByteBuffer.wrap(key);
     synchronized (this) {
-      if (leadsTo(name, me)) {
+      if (wouldDeadlock(name, currentThread)) {
         throw new IllegalStateException(
             "deadlock while loading the key '%s': its loader requests the same key from the cache,"
                     .formatted(new String(key, UTF_8))
                 + " directly or through another loader; load that value without the cache");
       }
-      waiting.put(me, name);
+      waiting.put(currentThread, name);
     }
     try {
-      return end.get();
+      return waitAction.get();
     } finally {
       synchronized (this) {
-        waiting.remove(me);
+        waiting.remove(currentThread);
       }
     }
   }
@@ -64,11 +64,11 @@ final class LoaderThreads {
    * the key, or if the key's loader waits, directly or transitively, for a key that this thread is
    * loading.
    */
-  private boolean leadsTo(ByteBuffer key, Thread me) {
+  private boolean wouldDeadlock(ByteBuffer key, Thread currentThread) {
     ByteBuffer next = key;
     while (next != null) {
       Thread loader = loaders.get(next);
-      if (loader == me) {
+      if (loader == currentThread) {
         return true;
       }
       next = loader == null ? null : waiting.get(loader);

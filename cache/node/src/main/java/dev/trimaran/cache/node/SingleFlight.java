@@ -40,7 +40,7 @@ final class SingleFlight<V> {
    * The reply to {@code GETLEASE}. A non-null token means that the caller has been granted the
    * lease and must load the value.
    */
-  private record Ticket(byte @Nullable [] value, byte @Nullable [] token) {}
+  private record LeaseReply(byte @Nullable [] value, byte @Nullable [] token) {}
 
   /** A loaded value, and whether the cache has stored it. */
   private record Loaded<V>(V value, boolean stored) {}
@@ -50,7 +50,7 @@ final class SingleFlight<V> {
   private final Codec<V> codec;
   private final byte[] leaseMs;
   private final LoaderThreads loading = new LoaderThreads();
-  private final ConcurrentHashMap<ByteBuffer, CompletableFuture<Optional<V>>> singleFlight =
+  private final ConcurrentHashMap<ByteBuffer, CompletableFuture<Optional<V>>> inFlight =
       new ConcurrentHashMap<>();
 
   /**
@@ -74,12 +74,11 @@ final class SingleFlight<V> {
         return cached.get();
       }
       CompletableFuture<Optional<V>> flight = new CompletableFuture<>();
-      CompletableFuture<Optional<V>> running =
-          singleFlight.putIfAbsent(ByteBuffer.wrap(key), flight);
+      CompletableFuture<Optional<V>> running = inFlight.putIfAbsent(ByteBuffer.wrap(key), flight);
       if (running == null) {
-        return lead(key, lifetime, loader, flight);
+        return loadAsLeader(key, lifetime, loader, flight);
       }
-      Optional<V> joined = loading.await(key, () -> Futures.joined(running));
+      Optional<V> joined = loading.await(key, () -> Futures.join(running));
       if (joined.isPresent()) {
         return joined.get();
       }
@@ -87,8 +86,8 @@ final class SingleFlight<V> {
   }
 
   /** Works like {@link #load}, but returns a stale value and reloads it in the background. */
-  V refreshing(byte[] key, Lifetime lifetime, Supplier<V> loader) {
-    Ticket ticket = ticket(Arguments.of(GETLEASE, key, leaseMs), shared);
+  V getOrRefresh(byte[] key, Lifetime lifetime, Supplier<V> loader) {
+    LeaseReply ticket = ticket(Arguments.of(GETLEASE, key, leaseMs), shared);
     byte[] token = ticket.token();
     byte[] value = ticket.value();
     if (value != null) {
@@ -111,15 +110,15 @@ final class SingleFlight<V> {
   }
 
   private Optional<V> get(byte[] key) {
-    Arguments ask = Arguments.of("GET".getBytes(US_ASCII), key);
-    return ReplyReader.bulk(Futures.joined(shared.ask(ask))).map(codec::decode);
+    Arguments command = Arguments.of("GET".getBytes(US_ASCII), key);
+    return ReplyReader.bulk(Futures.join(shared.ask(command))).map(codec::decode);
   }
 
-  private V lead(
+  private V loadAsLeader(
       byte[] key, Lifetime lifetime, Supplier<V> loader, CompletableFuture<Optional<V>> flight) {
     try (Inside client = clients.get()) {
-      Arguments ask = Arguments.of(GETLEASE, key, leaseMs, WAIT, NO_TIMEOUT);
-      Ticket ticket = loading.await(key, () -> ticket(ask, client));
+      Arguments command = Arguments.of(GETLEASE, key, leaseMs, WAIT, NO_TIMEOUT);
+      LeaseReply ticket = loading.await(key, () -> ticket(command, client));
       if (ticket.token() == null) {
         // Another client has stored a value. The value may have changed before the waiting threads
         // started, so they look it up again.
@@ -142,35 +141,35 @@ final class SingleFlight<V> {
   }
 
   private void endFlight(byte[] key, CompletableFuture<Optional<V>> flight) {
-    singleFlight.remove(ByteBuffer.wrap(key), flight);
+    inFlight.remove(ByteBuffer.wrap(key), flight);
   }
 
-  private static Ticket ticket(Arguments ask, Inside by) {
-    List<Optional<byte[]>> reply = ReplyReader.bulks(Futures.joined(by.ask(ask)));
-    return new Ticket(reply.get(1).orElse(null), reply.get(2).orElse(null));
+  private static LeaseReply ticket(Arguments command, Inside client) {
+    List<Optional<byte[]>> reply = ReplyReader.bulks(Futures.join(client.ask(command)));
+    return new LeaseReply(reply.get(1).orElse(null), reply.get(2).orElse(null));
   }
 
   /** Loads under a lease, and releases the lease if the load fails. */
   private Loaded<V> loadUnderLease(
       byte[] key, byte[] token, Lifetime lifetime, Supplier<V> loader, Runnable onLoaded) {
-    boolean isLeaseOver = false;
+    boolean leaseReleased = false;
     try {
       V value =
           Objects.requireNonNull(loading.load(key, loader), "the loader must not return null");
       onLoaded.run();
-      List<byte[]> words = new ArrayList<>(List.of(SETLEASE, key, token, codec.encode(value)));
-      words.addAll(lifetime.options());
-      Arguments request = Arguments.of(words.toArray(byte[][]::new));
+      List<byte[]> arguments = new ArrayList<>(List.of(SETLEASE, key, token, codec.encode(value)));
+      arguments.addAll(lifetime.options());
+      Arguments request = Arguments.of(arguments.toArray(byte[][]::new));
       try {
-        boolean stored = ReplyReader.integer(Futures.joined(shared.ask(request))) == 1;
-        isLeaseOver = true;
+        boolean stored = ReplyReader.integer(Futures.join(shared.ask(request))) == 1;
+        leaseReleased = true;
         return new Loaded<>(value, stored);
       } catch (CacheFullException e) {
         LOG.warn("a loaded value is returned, but not cached: {}", e.getMessage());
         return new Loaded<>(value, false);
       }
     } finally {
-      if (!isLeaseOver) {
+      if (!leaseReleased) {
         shared.ask(Arguments.of(DELLEASE, key, token));
       }
     }

@@ -31,7 +31,7 @@ import java.util.function.ToIntFunction;
 final class CacheCluster implements AutoCloseable {
 
   static final int VOTERS = 3;
-  static final Duration LIMIT = Duration.ofSeconds(90);
+  static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private static final int NODES = 5;
   private static final long POLL_MILLIS = 50;
@@ -172,7 +172,7 @@ final class CacheCluster implements AutoCloseable {
   }
 
   /** Injects a fault and returns once it is in effect. */
-  void begin(Fault fault, Node node) {
+  void injectFault(Fault fault, Node node) {
     switch (fault) {
       case KILL -> {
         wires.refuse(node.number());
@@ -184,7 +184,7 @@ final class CacheCluster implements AutoCloseable {
     }
   }
 
-  void end(Fault fault, Node node) throws IOException {
+  void endFault(Fault fault, Node node) throws IOException {
     switch (fault) {
       case KILL -> start(node);
       case HANG -> process(node).resume();
@@ -226,7 +226,7 @@ final class CacheCluster implements AutoCloseable {
    * exited.
    */
   void awaitSettled() throws InterruptedException {
-    await(this::unsettled);
+    await(this::unsettledReason);
   }
 
   /** Waits until all virtual nodes are fully replicated, even if data is still moving. */
@@ -239,7 +239,7 @@ final class CacheCluster implements AutoCloseable {
             .orElse(""));
   }
 
-  private String unsettled() {
+  private String unsettledReason() {
     Set<String> versions = new HashSet<>();
     for (Node node : members) {
       Map<String, String> info = info(node);
@@ -266,15 +266,15 @@ final class CacheCluster implements AutoCloseable {
    * Waits until {@code obstacle}, which describes the reason for waiting, returns an empty string.
    */
   private void await(Supplier<String> obstacle) throws InterruptedException {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    for (String why = obstacle.get(); !why.isEmpty(); why = obstacle.get()) {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    for (String reason = obstacle.get(); !reason.isEmpty(); reason = obstacle.get()) {
       for (Node node : members) {
         if (!process(node).isAlive()) {
           throw new NoService(node.name() + " exited unexpectedly:\n" + process(node).tail());
         }
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new NoService("timed out after " + LIMIT.toSeconds() + " s: " + why);
+        throw new NoService("timed out after " + TIMEOUT.toSeconds() + " s: " + reason);
       }
       Thread.sleep(POLL_MILLIS);
     }

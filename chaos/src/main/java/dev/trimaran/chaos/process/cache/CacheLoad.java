@@ -101,11 +101,11 @@ final class CacheLoad implements AutoCloseable {
     lists.forEach(list -> list.meter().faultInjected(signalledNanos, now));
     List<Duration> outages = new ArrayList<>();
     for (ListWriter.Target list : lists) {
-      if (!list.meter().awaitService(CacheCluster.LIMIT)) {
+      if (!list.meter().awaitService(CacheCluster.TIMEOUT)) {
         throw new NoService(
             list.ledger().key()
                 + " has accepted no write for "
-                + CacheCluster.LIMIT.toSeconds()
+                + CacheCluster.TIMEOUT.toSeconds()
                 + " s");
       }
       outages.add(list.meter().outages().getLast());

@@ -19,34 +19,35 @@ import org.jspecify.annotations.Nullable;
  * @param errors the number of client errors of each kind
  * @param slotAnswers the number of {@code CLUSTER SLOTS} replies that were checked
  * @param violations descriptions of the failed checks; empty if the run passed
- * @param kept the directory with the logs and data, or null if the logs and data were deleted
+ * @param keptDirectory the directory with the logs and data, or null if the logs and data were
+ *     deleted
  */
 public record CacheReport(
     CachePlan plan,
     List<InjectedFault> faults,
     Writes writes,
     SortedMap<String, Integer> errors,
-    int slotAnswers,
+    int slotReplies,
     List<String> violations,
-    @Nullable Path kept) {
+    @Nullable Path keptDirectory) {
 
   /**
    * One injected fault and its effect on writes.
    *
-   * @param what a description of the target node, its roles and the state of the cluster
+   * @param description a description of the target node, its roles and the state of the cluster
    * @param outage the time from the injection of the fault until a new write had succeeded on each
    *     of the test's Redis lists
    * @param stall the longest interval in which one of those lists accepted no write, measured from
    *     the end of the outage until the cluster had fully recovered
    */
-  public record InjectedFault(Fault fault, String what, Duration outage, Duration stall) {
+  public record InjectedFault(Fault fault, String description, Duration outage, Duration stall) {
 
     public String line() {
       return String.format(
           Locale.ROOT,
           "%-5s%-55s write outage %5d ms, longest stall during recovery %5d ms",
           name(fault),
-          what,
+          description,
           outage.toMillis(),
           stall.toMillis());
     }
@@ -89,30 +90,30 @@ public record CacheReport(
             .map(kind -> kind.getValue() + " " + kind.getKey())
             .collect(joining(", "));
     lines.add("errors         " + (kinds.isEmpty() ? "none" : kinds));
-    lines.add("CLUSTER SLOTS  " + slotAnswers + " replies checked");
+    lines.add("CLUSTER SLOTS  " + slotReplies + " replies checked");
     for (Fault fault : Fault.values()) {
-      times(
+      addDurations(
           lines,
           "after a " + name(fault),
           faults.stream().filter(injected -> injected.fault() == fault).toList(),
           InjectedFault::outage);
     }
-    times(lines, "in recovery", faults, InjectedFault::stall);
+    addDurations(lines, "in recovery", faults, InjectedFault::stall);
     violations.forEach(
         text -> lines.add("VIOLATION      " + text.replace("\n", "\n               ")));
     lines.add("verdict        " + (ok() ? "OK" : "VIOLATED"));
-    if (kept != null) {
-      lines.add("kept           " + kept + " (logs, data, traces)");
+    if (keptDirectory != null) {
+      lines.add("kept           " + keptDirectory + " (logs, data, traces)");
     }
     return lines;
   }
 
-  private static void times(
+  private static void addDurations(
       List<String> lines,
       String label,
-      List<InjectedFault> some,
+      List<InjectedFault> faults,
       Function<InjectedFault, Duration> time) {
-    List<Duration> sorted = some.stream().map(time).sorted().toList();
+    List<Duration> sorted = faults.stream().map(time).sorted().toList();
     if (!sorted.isEmpty()) {
       lines.add(
           String.format(

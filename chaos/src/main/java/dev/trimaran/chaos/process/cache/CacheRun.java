@@ -61,8 +61,8 @@ public final class CacheRun {
       violations.addAll(load.errors().violations());
       load.close();
       group.close();
-      boolean keeps = plan.keep() || !violations.isEmpty();
-      if (!keeps) {
+      boolean shouldKeep = plan.keep() || !violations.isEmpty();
+      if (!shouldKeep) {
         group.deleteFiles();
       }
       return new CacheReport(
@@ -72,7 +72,7 @@ public final class CacheRun {
           load.errors().counts(),
           load.slots().answers(),
           violations,
-          keeps ? group.directory() : null);
+          shouldKeep ? group.directory() : null);
     }
   }
 
@@ -81,16 +81,16 @@ public final class CacheRun {
     cluster.awaitSettled();
     load.start();
     Thread.sleep(WARM_UP);
-    stage();
+    runStage();
     cluster.growTo(cluster.all().size());
     injectVoterFault();
-    stage();
+    runStage();
     cluster.shrink();
     injectVoterFault();
-    stage();
+    runStage();
   }
 
-  private <T> T any(List<T> choices) {
+  private <T> T pick(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
   }
 
@@ -99,12 +99,12 @@ public final class CacheRun {
    * one of the Redis lists to which the clients write. The first round always targets the list's
    * primary, and later rounds may also target a replica.
    */
-  private void stage() throws IOException, InterruptedException {
+  private void runStage() throws IOException, InterruptedException {
     long end = System.nanoTime() + plan.duration().toNanos() / STAGES;
     for (int round = 0; round == 0 || System.nanoTime() - end < 0; round++) {
       for (Fault fault : plan.faults()) {
-        List<CacheCluster.Node> replicas = cluster.replicas(any(load.keys()));
-        CacheCluster.Node victim = round == 0 ? replicas.getFirst() : any(replicas);
+        List<CacheCluster.Node> replicas = cluster.replicas(pick(load.keys()));
+        CacheCluster.Node victim = round == 0 ? replicas.getFirst() : pick(replicas);
         injectFault(fault, victim, victim.equals(replicas.getFirst()) ? "a primary" : "a replica");
       }
     }
@@ -115,14 +115,14 @@ public final class CacheRun {
    * nodes. In an unsharded cluster, there may be no data to move.
    */
   private void injectVoterFault() throws IOException, InterruptedException {
-    CacheCluster.Node victim = any(cluster.all().subList(0, CacheCluster.VOTERS));
-    injectFault(any(plan.faults()), victim, "while moving " + cluster.moving() + " shards");
+    CacheCluster.Node victim = pick(cluster.all().subList(0, CacheCluster.VOTERS));
+    injectFault(pick(plan.faults()), victim, "while moving " + cluster.moving() + " shards");
   }
 
   private void injectFault(Fault fault, CacheCluster.Node victim, String role)
       throws IOException, InterruptedException {
     cluster.awaitFullReplication();
-    String what =
+    String description =
         "%s (%s nodes), %s%s"
             .formatted(
                 victim.name(),
@@ -130,14 +130,14 @@ public final class CacheRun {
                 role,
                 cluster.isController(victim) ? ", the controller" : "");
     long signalled = System.nanoTime();
-    cluster.begin(fault, victim);
+    cluster.injectFault(fault, victim);
     Duration outage = load.awaitService(signalled);
     load.takeStall();
     Thread.sleep(plan.every().minusNanos(System.nanoTime() - signalled));
-    cluster.end(fault, victim);
+    cluster.endFault(fault, victim);
     cluster.awaitSettled();
     load.awaitService(System.nanoTime());
-    injectedFaults.add(new CacheReport.InjectedFault(fault, what, outage, load.takeStall()));
+    injectedFaults.add(new CacheReport.InjectedFault(fault, description, outage, load.takeStall()));
     progress.accept(injectedFaults.getLast());
   }
 }

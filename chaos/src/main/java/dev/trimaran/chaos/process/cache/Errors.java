@@ -26,7 +26,7 @@ final class Errors {
    *
    * @return whether the request has certainly not been executed
    */
-  synchronized boolean note(IOException failure, boolean onClusterPort) {
+  synchronized boolean recordFailure(IOException failure, boolean onClusterPort) {
     String kind = "closed";
     boolean rejected = false;
     if (failure instanceof ErrorReply reply) {

@@ -100,26 +100,26 @@ final class KeyLedger {
       }
     });
     List<String> found = new ArrayList<>();
-    note(found, "acknowledged writes are lost", lost);
-    note(found, "acknowledged writes are not at their acknowledged positions", moved);
-    note(found, "writes were applied twice", twice);
-    note(
+    addViolation(found, "acknowledged writes are lost", lost);
+    addViolation(found, "acknowledged writes are not at their acknowledged positions", moved);
+    addViolation(found, "writes were applied twice", twice);
+    addViolation(
         found,
         "rejected writes were applied",
         list.stream()
             .filter(word -> !acknowledged.containsKey(word) && !unknown.contains(word))
             .toList());
-    note(found, "quorum reads returned a stale length", staleReads);
+    addViolation(found, "quorum reads returned a stale length", staleReads);
     if (acknowledged.isEmpty()) {
       found.add(key + ": nothing was written, so the run proves nothing");
     }
     return found;
   }
 
-  private void note(List<String> found, String what, List<String> cases) {
+  private void addViolation(List<String> found, String description, List<String> cases) {
     if (!cases.isEmpty()) {
-      String some = String.join(", ", cases.subList(0, Math.min(SHOWN, cases.size())));
-      found.add(key + ": " + cases.size() + " " + what + ", such as " + some);
+      String examples = String.join(", ", cases.subList(0, Math.min(SHOWN, cases.size())));
+      found.add(key + ": " + cases.size() + " " + description + ", such as " + examples);
     }
   }
 }

@@ -48,29 +48,29 @@ final class ListWriter {
 
   /** Sends one request and records its outcome. */
   void step() throws IOException {
-    RespClient to;
+    RespClient connection;
     try {
-      to = connection();
+      connection = connection();
     } catch (IOException _) {
       failed();
       return;
     }
     if (++steps % STEPS_TO_READ == 0) {
-      read(to);
+      read(connection);
     } else {
-      write(to, name + "-" + steps);
+      write(connection, name + "-" + steps);
     }
   }
 
-  private void write(RespClient to, String word) throws IOException {
+  private void write(RespClient connection, String word) throws IOException {
     KeyLedger ledger = target.ledger();
     long began = System.nanoTime();
     try {
-      int length = Integer.parseInt(to.call("RPUSH", ledger.key(), word));
+      int length = Integer.parseInt(connection.call("RPUSH", ledger.key(), word));
       ledger.acknowledged(word, length);
       target.meter().acknowledged(began, System.nanoTime());
     } catch (IOException e) {
-      if (note(e)) {
+      if (recordFailure(e)) {
         ledger.rejected();
       } else {
         ledger.unknown(word);
@@ -78,24 +78,24 @@ final class ListWriter {
     }
   }
 
-  private void read(RespClient to) throws IOException {
+  private void read(RespClient connection) throws IOException {
     KeyLedger ledger = target.ledger();
     int before = ledger.longest();
     try {
-      ledger.read(before, Integer.parseInt(to.call("LLEN", ledger.key())));
+      ledger.read(before, Integer.parseInt(connection.call("LLEN", ledger.key())));
     } catch (IOException e) {
-      note(e);
+      recordFailure(e);
     }
   }
 
-  private boolean note(IOException failure) throws IOException {
+  private boolean recordFailure(IOException failure) throws IOException {
     if (!(failure instanceof ErrorReply reply)) {
       failed();
     } else if (onClusterPort && reply.text().startsWith("MOVED ")) {
       String port = reply.text().substring(reply.text().lastIndexOf(':') + 1);
       movedTo = new InetSocketAddress("127.0.0.1", Integer.parseInt(port));
     }
-    return target.errors().note(failure, onClusterPort);
+    return target.errors().recordFailure(failure, onClusterPort);
   }
 
   private RespClient connection() throws IOException {

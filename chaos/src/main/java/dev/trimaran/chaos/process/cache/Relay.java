@@ -18,14 +18,14 @@ final class Relay implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 32 << 10;
 
-  private final InetSocketAddress at;
+  private final InetSocketAddress address;
   private final InetSocketAddress target;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private @Nullable ServerSocket listener;
   private boolean isCut;
 
-  Relay(InetSocketAddress at, InetSocketAddress target) {
-    this.at = at;
+  Relay(InetSocketAddress address, InetSocketAddress target) {
+    this.address = address;
     this.target = target;
   }
 
@@ -34,11 +34,11 @@ final class Relay implements AutoCloseable {
     listener = server;
     server.setReuseAddress(true);
     try {
-      server.bind(at);
+      server.bind(address);
     } catch (IOException e) {
       throw new IOException(
           "cannot listen on %s (%s); the test needs all loopback addresses 127.x.x.x, as on Linux"
-              .formatted(at, e.getMessage()),
+              .formatted(address, e.getMessage()),
           e);
     }
     Thread.startVirtualThread(() -> accept(server));
@@ -53,8 +53,8 @@ final class Relay implements AutoCloseable {
     }
   }
 
-  synchronized void cut(boolean is) {
-    isCut = is;
+  synchronized void cut(boolean isPartitioned) {
+    isCut = isPartitioned;
     notifyAll();
   }
 
@@ -67,8 +67,8 @@ final class Relay implements AutoCloseable {
   private void accept(ServerSocket server) {
     try {
       while (true) {
-        Socket near = server.accept();
-        Thread.startVirtualThread(() -> connect(near));
+        Socket client = server.accept();
+        Thread.startVirtualThread(() -> connect(client));
       }
     } catch (IOException e) {
       if (!server.isClosed()) {
@@ -77,20 +77,20 @@ final class Relay implements AutoCloseable {
     }
   }
 
-  private void connect(Socket near) {
-    Socket far = new Socket();
-    sockets.addAll(Set.of(near, far));
+  private void connect(Socket client) {
+    Socket upstream = new Socket();
+    sockets.addAll(Set.of(client, upstream));
     try {
       awaitHealed();
-      far.connect(target);
-      Thread.startVirtualThread(() -> pass(far, near));
-      pass(near, far);
+      upstream.connect(target);
+      Thread.startVirtualThread(() -> forward(upstream, client));
+      forward(client, upstream);
     } catch (IOException | InterruptedException _) {
-      end(near, far);
+      end(client, upstream);
     }
   }
 
-  private void pass(Socket from, Socket to) {
+  private void forward(Socket from, Socket to) {
     byte[] buffer = new byte[BUFFER_BYTES];
     try {
       to.setTcpNoDelay(true);

@@ -30,7 +30,7 @@ final class SlotWatch {
       client.send("CLUSTER", "SLOTS");
       check(name, (List<?>) client.tree());
     } catch (ErrorReply e) {
-      errors.note(e, true);
+      errors.recordFailure(e, true);
     } catch (IOException _) {
       // The node is down, so there is no reply to check.
     }

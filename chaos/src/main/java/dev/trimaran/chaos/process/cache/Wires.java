@@ -43,8 +43,9 @@ final class Wires implements AutoCloseable {
    * until {@link #listen} is called.
    */
   void add(int from, int to, int port) {
-    var at = new InetSocketAddress(addressFor(from), port);
-    wires.add(new Wire(from, to, new Relay(at, new InetSocketAddress(getLoopbackAddress(), port))));
+    var address = new InetSocketAddress(addressFor(from), port);
+    wires.add(
+        new Wire(from, to, new Relay(address, new InetSocketAddress(getLoopbackAddress(), port))));
   }
 
   private Stream<Relay> to(int node) {
@@ -62,10 +63,10 @@ final class Wires implements AutoCloseable {
   }
 
   /** Partitions a node from all other nodes, or heals that partition. */
-  void cut(int node, boolean is) {
+  void cut(int node, boolean isPartitioned) {
     wires.stream()
         .filter(wire -> wire.from() == node || wire.to() == node)
-        .forEach(wire -> wire.relay().cut(is));
+        .forEach(wire -> wire.relay().cut(isPartitioned));
   }
 
   @Override

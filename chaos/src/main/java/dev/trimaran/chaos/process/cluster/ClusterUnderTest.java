@@ -38,7 +38,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     Checks.argument(nodes >= 1, "a cluster must have at least one node");
     ServerGroup group = ServerGroup.in(directory, program.name());
     ClusterUnderTest cluster = new ClusterUnderTest(program, group);
-    List<Member> members = freePlaces(nodes);
+    List<Member> members = createMembers(nodes);
     for (Member member : members) {
       cluster.servers.add(
           group.add(
@@ -51,7 +51,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     return cluster;
   }
 
-  private static List<Member> freePlaces(int nodes) throws IOException {
+  private static List<Member> createMembers(int nodes) throws IOException {
     List<Integer> ports = FreePorts.pick(3 * nodes);
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {

@@ -65,10 +65,10 @@ final class Appender implements Runnable {
     try {
       do {
         List<String> ids = new ArrayList<>();
-        for (int left = random.nextInt(MAX_EVENTS_PER_APPEND); left >= 0; left--) {
+        for (int remaining = random.nextInt(MAX_EVENTS_PER_APPEND); remaining >= 0; remaining--) {
           ids.add(new java.util.UUID(random.nextLong(), random.nextLong()).toString());
         }
-        ledger.trying(ids);
+        ledger.recordAttempt(ids);
         while (!tryAppend(ids)) {
           connection.disconnect();
         }
@@ -87,16 +87,16 @@ final class Appender implements Runnable {
       return true;
     }
     long began = System.nanoTime();
-    AppendResp answer;
+    AppendResp response;
     try {
-      answer = append(channel, ids).join();
+      response = append(channel, ids).join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof StatusRuntimeException) {
         return false;
       }
       throw e;
     }
-    AppendResp.Success success = answer.getSuccess();
+    AppendResp.Success success = response.getSuccess();
     ledger.acknowledged(
         ids,
         new Ledger.Place(
@@ -106,20 +106,20 @@ final class Appender implements Runnable {
   }
 
   private CompletableFuture<AppendResp> append(Channel channel, List<String> ids) {
-    CompletableFuture<AppendResp> answered = new CompletableFuture<>();
+    CompletableFuture<AppendResp> future = new CompletableFuture<>();
     StreamObserver<AppendReq> call =
         StreamsGrpc.newStub(channel)
             .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
             .append(
                 new StreamObserver<>() {
                   @Override
-                  public void onNext(AppendResp answer) {
-                    answered.complete(answer);
+                  public void onNext(AppendResp response) {
+                    future.complete(response);
                   }
 
                   @Override
                   public void onError(Throwable failure) {
-                    answered.completeExceptionally(failure);
+                    future.completeExceptionally(failure);
                   }
 
                   @Override
@@ -144,7 +144,7 @@ final class Appender implements Runnable {
               .build());
     }
     call.onCompleted();
-    return answered;
+    return future;
   }
 
   static StreamIdentifier name(String stream) {

@@ -17,21 +17,23 @@ import java.util.concurrent.CountDownLatch;
 final class CompetingConsumer implements Runnable {
 
   private final Connection connection;
-  private final ConsumerReplies answers;
+  private final ConsumerReplies replies;
 
-  CompetingConsumer(Connection connection, ConsumerReplies answers) {
+  CompetingConsumer(Connection connection, ConsumerReplies replies) {
     this.connection = connection;
-    this.answers = answers;
+    this.replies = replies;
   }
 
   @Override
   public void run() {
     try {
-      for (Channel to = connection.channel(); to != null; to = connection.channel()) {
+      for (Channel channel = connection.channel();
+          channel != null;
+          channel = connection.channel()) {
         Call call = new Call();
-        var requests = PersistentSubscriptionsGrpc.newStub(to).read(call);
+        var requests = PersistentSubscriptionsGrpc.newStub(channel).read(call);
         requests.onNext(ConsumerGroup.connect());
-        call.over.await();
+        call.ended.await();
         connection.disconnectAndPause();
       }
     } catch (InterruptedException _) {
@@ -42,7 +44,7 @@ final class CompetingConsumer implements Runnable {
   /** One subscription call, which replies to each message on the thread that received it. */
   private final class Call implements ClientResponseObserver<ReadReq, ReadResp> {
 
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
     private @org.jspecify.annotations.Nullable ClientCallStreamObserver<ReadReq> requests;
 
     @Override
@@ -57,7 +59,7 @@ final class CompetingConsumer implements Runnable {
       }
       ReadResp.ReadEvent.RecordedEvent event = message.getEvent().getEvent();
       UUID id = event.getId();
-      switch (answers.to(event.getData().toStringUtf8())) {
+      switch (replies.replyTo(event.getData().toStringUtf8())) {
         case ACK ->
             requests.onNext(
                 ReadReq.newBuilder().setAck(ReadReq.Ack.newBuilder().addIds(id)).build());
@@ -75,12 +77,12 @@ final class CompetingConsumer implements Runnable {
 
     @Override
     public void onError(Throwable failure) {
-      over.countDown();
+      ended.countDown();
     }
 
     @Override
     public void onCompleted() {
-      over.countDown();
+      ended.countDown();
     }
   }
 }

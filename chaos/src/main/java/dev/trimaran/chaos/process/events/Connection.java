@@ -41,7 +41,7 @@ final class Connection implements AutoCloseable {
   private @Nullable ManagedChannel channel;
   private boolean closed;
   private final long began = System.nanoTime();
-  private long longest = Long.MAX_VALUE;
+  private long timeoutNanos = Long.MAX_VALUE;
 
   Connection(List<String> seeds, Preference preference) {
     this.seeds = List.copyOf(seeds);
@@ -51,7 +51,7 @@ final class Connection implements AutoCloseable {
 
   /** Makes {@link #channel()} return null after the timeout, whether or not a node was found. */
   synchronized void endAfter(Duration limit) {
-    longest = System.nanoTime() - began + limit.toNanos();
+    timeoutNanos = System.nanoTime() - began + limit.toNanos();
   }
 
   /**
@@ -61,7 +61,7 @@ final class Connection implements AutoCloseable {
   @Nullable Channel channel() throws InterruptedException {
     while (true) {
       synchronized (this) {
-        if (closed || System.nanoTime() - began > longest) {
+        if (closed || System.nanoTime() - began > timeoutNanos) {
           return null;
         }
         if (channel != null) {
@@ -136,16 +136,16 @@ final class Connection implements AutoCloseable {
   }
 
   private static List<MemberInfo> members(String seed) {
-    ManagedChannel asked = open(seed);
+    ManagedChannel seedChannel = open(seed);
     try {
-      return GossipGrpc.newBlockingStub(asked)
+      return GossipGrpc.newBlockingStub(seedChannel)
           .withDeadlineAfter(GOSSIP_MILLIS, TimeUnit.MILLISECONDS)
           .read(Empty.getDefaultInstance())
           .getMembersList();
     } catch (StatusRuntimeException _) {
       return List.of(); // This seed is down or still starting; try another.
     } finally {
-      asked.shutdownNow();
+      seedChannel.shutdownNow();
     }
   }
 

@@ -91,10 +91,10 @@ final class ConsumerGroup {
   private static void retryUntilDone(
       Connection connection, Consumer<PersistentSubscriptionsBlockingStub> call)
       throws InterruptedException {
-    for (Channel to = connection.channel(); to != null; to = connection.channel()) {
+    for (Channel channel = connection.channel(); channel != null; channel = connection.channel()) {
       try {
         call.accept(
-            PersistentSubscriptionsGrpc.newBlockingStub(to)
+            PersistentSubscriptionsGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         return;
       } catch (StatusRuntimeException _) {

@@ -43,14 +43,14 @@ final class ConsumerReplies {
   }
 
   /** Records the delivery of an event and chooses the reply. */
-  synchronized ConsumerReply to(String id) {
-    ConsumerReply answer = acknowledgesAll ? ConsumerReply.ACK : roll();
+  synchronized ConsumerReply replyTo(String id) {
+    ConsumerReply reply = acknowledgesAll ? ConsumerReply.ACK : roll();
     delivered.add(id);
-    if (answer == ConsumerReply.ACK) {
+    if (reply == ConsumerReply.ACK) {
       settled.add(id);
     }
-    counts.merge(answer, 1L, Long::sum);
-    return answer;
+    counts.merge(reply, 1L, Long::sum);
+    return reply;
   }
 
   private ConsumerReply roll() {
@@ -66,8 +66,8 @@ final class ConsumerReplies {
         : ConsumerReply.ACK;
   }
 
-  synchronized long count(ConsumerReply answer) {
-    return counts.getOrDefault(answer, 0L);
+  synchronized long count(ConsumerReply reply) {
+    return counts.getOrDefault(reply, 0L);
   }
 
   /** Returns how many of the given events were never delivered. */
@@ -76,7 +76,7 @@ final class ConsumerReplies {
   }
 
   /** Returns how many of the given events were delivered but never acknowledged. */
-  long open(Collection<String> ids) {
+  long unacknowledged(Collection<String> ids) {
     return ids.stream().filter(id -> delivered.contains(id) && !settled.contains(id)).count();
   }
 }

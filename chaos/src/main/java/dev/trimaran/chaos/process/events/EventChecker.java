@@ -28,9 +28,9 @@ final class EventChecker {
       if (lost > 0) {
         violations.add(node.node() + " has lost or moved " + lost + " acknowledged events");
       }
-      long strange = node.places().keySet().stream().filter(id -> !ledger.wasTried(id)).count();
-      if (strange > 0) {
-        violations.add(node.node() + " holds " + strange + " events that no client wrote");
+      long unknown = node.places().keySet().stream().filter(id -> !ledger.wasTried(id)).count();
+      if (unknown > 0) {
+        violations.add(node.node() + " holds " + unknown + " events that no client wrote");
       }
     }
     return violations;
@@ -43,10 +43,10 @@ final class EventChecker {
    * @param places the locations of all events, in the order of {@code $all}
    */
   static List<String> ofSubscriber(
-      ReadScope reading, List<String> received, Map<String, Ledger.Place> places) {
+      ReadScope scope, List<String> received, Map<String, Ledger.Place> places) {
     List<String> expected =
         places.entrySet().stream()
-            .filter(event -> reading.takes(event.getValue().stream()))
+            .filter(event -> scope.includes(event.getValue().stream()))
             .map(Map.Entry::getKey)
             .toList();
     int same = 0;
@@ -60,7 +60,7 @@ final class EventChecker {
             String.format(
                 Locale.ROOT,
                 "a subscriber of %s received %d events of %d; the first %d are correct",
-                reading.name(),
+                scope.name(),
                 received.size(),
                 expected.size(),
                 same));
@@ -70,13 +70,13 @@ final class EventChecker {
    * Checks that every event whose append was acknowledged was delivered to the group's consumers,
    * and that a consumer eventually acknowledged it.
    */
-  static List<String> ofGroup(ConsumerReplies answers, Ledger ledger) {
+  static List<String> ofGroup(ConsumerReplies replies, Ledger ledger) {
     List<String> violations = new ArrayList<>();
-    long undelivered = answers.undelivered(ledger.acknowledged().keySet());
+    long undelivered = replies.undelivered(ledger.acknowledged().keySet());
     if (undelivered > 0) {
       violations.add("the group's consumers never received " + undelivered + " events");
     }
-    long open = answers.open(ledger.acknowledged().keySet());
+    long open = replies.unacknowledged(ledger.acknowledged().keySet());
     if (open > 0) {
       violations.add("the group never redelivered " + open + " unacknowledged events");
     }

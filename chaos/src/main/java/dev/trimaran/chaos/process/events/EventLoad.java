@@ -25,7 +25,7 @@ final class EventLoad implements AutoCloseable {
 
   private final List<String> seeds;
   private final Ledger ledger = new Ledger();
-  private final ConsumerReplies answers;
+  private final ConsumerReplies replies;
   private final List<Connection> connections = new ArrayList<>();
   private final List<Appender> appenders = new ArrayList<>();
   private final List<Subscriber> subscribers = new ArrayList<>();
@@ -40,27 +40,27 @@ final class EventLoad implements AutoCloseable {
   EventLoad(List<String> seeds, OutageMeter meter, Duration pause, long seed) {
     this.seeds = List.copyOf(seeds);
     SplittableRandom random = new SplittableRandom(seed);
-    this.answers = new ConsumerReplies(random.split());
+    this.replies = new ConsumerReplies(random.split());
     for (int i = 0; i < WRITERS; i++) {
-      Connection to = connection(preference(i));
+      Connection connection = connection(preference(i));
       var pace = new Appender.Pace(pause, random.split());
-      appenders.add(new Appender(PREFIX + i, to, ledger, meter, pace));
+      appenders.add(new Appender(PREFIX + i, connection, ledger, meter, pace));
     }
     for (Connection.Preference preference : Connection.Preference.values()) {
-      for (ReadScope reading :
+      for (ReadScope scope :
           List.of(
               new ReadScope("$all", ReadScope.Kind.ALL, ""),
               new ReadScope("$all, filtered", ReadScope.Kind.PREFIX, PREFIX + "1"),
               new ReadScope("a stream", ReadScope.Kind.STREAM, PREFIX + "2"))) {
-        subscribers.add(new Subscriber(reading, connection(preference)));
+        subscribers.add(new Subscriber(scope, connection(preference)));
       }
     }
     for (int i = 0; i < CONSUMERS; i++) {
-      groupConsumers.add(new CompetingConsumer(connection(Connection.Preference.LEADER), answers));
+      groupConsumers.add(new CompetingConsumer(connection(Connection.Preference.LEADER), replies));
     }
   }
 
-  static boolean isOurs(String stream) {
+  static boolean isWorkloadStream(String stream) {
     return stream.startsWith(PREFIX);
   }
 
@@ -115,7 +115,7 @@ final class EventLoad implements AutoCloseable {
       throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     for (Subscriber one : subscribers) {
-      long all = events.stream().filter(at -> one.reading().takes(at.stream())).count();
+      long all = events.stream().filter(at -> one.scope().includes(at.stream())).count();
       while (one.count() < all && System.nanoTime() - deadline < 0) {
         Thread.sleep(POLL);
       }
@@ -127,11 +127,12 @@ final class EventLoad implements AutoCloseable {
    * of the given events.
    */
   void settle(Collection<String> ids, Duration limit) throws InterruptedException {
-    answers.acknowledgeAll();
+    replies.acknowledgeAll();
     Connection leader = connection(Connection.Preference.LEADER);
     leader.endAfter(limit);
     long deadline = System.nanoTime() + limit.toNanos();
-    while (answers.undelivered(ids) + answers.open(ids) > 0 && System.nanoTime() - deadline < 0) {
+    while (replies.undelivered(ids) + replies.unacknowledged(ids) > 0
+        && System.nanoTime() - deadline < 0) {
       ConsumerGroup.replayParked(leader);
       Thread.sleep(REPLAY);
     }
@@ -141,8 +142,8 @@ final class EventLoad implements AutoCloseable {
     return ledger;
   }
 
-  ConsumerReplies answers() {
-    return answers;
+  ConsumerReplies replies() {
+    return replies;
   }
 
   List<Subscriber> subscribers() {

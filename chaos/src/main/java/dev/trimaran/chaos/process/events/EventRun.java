@@ -18,8 +18,8 @@ import java.util.Map;
  */
 public final class EventRun {
 
-  private static final Duration CALM = Duration.ofSeconds(1);
-  private static final Duration SETTLED = Duration.ofSeconds(60);
+  private static final Duration QUIET_PERIOD = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final EventPlan plan;
   private final OutageMeter meter = new OutageMeter();
@@ -63,8 +63,8 @@ public final class EventRun {
   private void injectFaults(EventFaultInjector faults, EventLoad load)
       throws IOException, InterruptedException {
     faults.awaitReady();
-    load.start(SETTLED);
-    Thread.sleep(CALM);
+    load.start(TIMEOUT);
+    Thread.sleep(QUIET_PERIOD);
     long end = System.nanoTime() + plan.duration().toNanos();
     while (System.nanoTime() - end < 0) {
       long next = System.nanoTime() + plan.every().toNanos();
@@ -72,8 +72,8 @@ public final class EventRun {
       Thread.sleep(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
     }
     faults.killAll();
-    Thread.sleep(CALM);
-    load.stopWriting(SETTLED);
+    Thread.sleep(QUIET_PERIOD);
+    load.stopWriting(TIMEOUT);
   }
 
   private void check(ClusterUnderTest cluster, EventLoad load) throws InterruptedException {
@@ -82,21 +82,21 @@ public final class EventRun {
       nodes.add(ReplicaEvents.read(server.member().name(), server.member().events()));
     }
     Map<String, Ledger.Place> places = nodes.getFirst().places();
-    load.awaitSubscribers(places.values(), SETTLED);
-    load.settle(load.ledger().acknowledged().keySet(), SETTLED);
+    load.awaitSubscribers(places.values(), TIMEOUT);
+    load.settle(load.ledger().acknowledged().keySet(), TIMEOUT);
     violations.addAll(EventChecker.ofNodes(nodes, load.ledger()));
     for (Subscriber subscriber : load.subscribers()) {
       violations.addAll(
-          EventChecker.ofSubscriber(subscriber.reading(), subscriber.received(), places));
+          EventChecker.ofSubscriber(subscriber.scope(), subscriber.received(), places));
     }
-    violations.addAll(EventChecker.ofGroup(load.answers(), load.ledger()));
+    violations.addAll(EventChecker.ofGroup(load.replies(), load.ledger()));
     if (places.isEmpty()) {
       violations.add("nothing was written: the run proves nothing");
     }
   }
 
   private List<String> statistics(EventFaultInjector faults, EventLoad load) {
-    ConsumerReplies answers = load.answers();
+    ConsumerReplies replies = load.replies();
     int calls = load.subscribers().stream().mapToInt(Subscriber::calls).sum();
     return List.of(
         String.format(
@@ -125,9 +125,9 @@ public final class EventRun {
         String.format(
             Locale.ROOT,
             "group          %d acks, %d retries, %d parked, %d ignored",
-            answers.count(ConsumerReplies.ConsumerReply.ACK),
-            answers.count(ConsumerReplies.ConsumerReply.RETRY),
-            answers.count(ConsumerReplies.ConsumerReply.PARK),
-            answers.count(ConsumerReplies.ConsumerReply.SILENCE)));
+            replies.count(ConsumerReplies.ConsumerReply.ACK),
+            replies.count(ConsumerReplies.ConsumerReply.RETRY),
+            replies.count(ConsumerReplies.ConsumerReply.PARK),
+            replies.count(ConsumerReplies.ConsumerReply.SILENCE)));
   }
 }

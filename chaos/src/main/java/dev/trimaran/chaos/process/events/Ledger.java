@@ -15,7 +15,7 @@ final class Ledger {
   private final Map<String, Place> acknowledged = new ConcurrentHashMap<>();
 
   /** Records events that are about to be sent. */
-  void trying(List<String> ids) {
+  void recordAttempt(List<String> ids) {
     tried.addAll(ids);
   }
 

@@ -9,9 +9,9 @@ import dev.trimaran.events.client.streams.ReadResp;
  *
  * @param name the name used in reports
  * @param kind how {@code subject} is interpreted
- * @param subject a stream name or prefix
+ * @param nameOrPrefix a stream name or prefix
  */
-record ReadScope(String name, Kind kind, String subject) {
+record ReadScope(String name, Kind kind, String nameOrPrefix) {
 
   /** The kinds of scope. */
   enum Kind {
@@ -24,11 +24,11 @@ record ReadScope(String name, Kind kind, String subject) {
   private static final int WINDOW = 32;
 
   /** Returns whether the events of {@code stream} are in this scope. */
-  boolean takes(String stream) {
+  boolean includes(String stream) {
     return switch (kind) {
       case ALL -> true;
-      case PREFIX -> stream.startsWith(subject);
-      case STREAM -> stream.equals(subject);
+      case PREFIX -> stream.startsWith(nameOrPrefix);
+      case STREAM -> stream.equals(nameOrPrefix);
     };
   }
 
@@ -58,7 +58,7 @@ record ReadScope(String name, Kind kind, String subject) {
       options.setFilter(
           ReadReq.Options.FilterOptions.newBuilder()
               .setStreamIdentifier(
-                  ReadReq.Options.FilterOptions.Expression.newBuilder().addPrefix(subject))
+                  ReadReq.Options.FilterOptions.Expression.newBuilder().addPrefix(nameOrPrefix))
               .setMax(WINDOW)
               .setCheckpointIntervalMultiplier(1));
     } else {
@@ -66,7 +66,8 @@ record ReadScope(String name, Kind kind, String subject) {
     }
     if (kind == Kind.STREAM) {
       var from =
-          ReadReq.Options.StreamOptions.newBuilder().setStreamIdentifier(Appender.name(subject));
+          ReadReq.Options.StreamOptions.newBuilder()
+              .setStreamIdentifier(Appender.name(nameOrPrefix));
       return options.setStream(after < 0 ? from.setStart(EMPTY) : from.setRevision(after));
     }
     var from = ReadReq.Options.AllOptions.newBuilder();

@@ -34,7 +34,7 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
         }
       }
     } catch (StatusRuntimeException e) {
-      scan.wrong("could not be read: " + e.getMessage());
+      scan.addViolation("could not be read: " + e.getMessage());
     } finally {
       channel.shutdownNow();
     }
@@ -60,13 +60,13 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
       ReadResp.ReadEvent.RecordedEvent event = read.getEvent();
       long position = read.getCommitPosition();
       if (next >= 0 && position != next) {
-        wrong(String.format(Locale.ROOT, "has position %d after %d", position, next - 1));
+        addViolation(String.format(Locale.ROOT, "has position %d after %d", position, next - 1));
       }
       next = position + 1;
       String stream = event.getStreamIdentifier().getStreamName().toStringUtf8();
       long revision = revisions.merge(stream, 1L, Long::sum) - 1;
       if (event.getStreamRevision() != revision) {
-        wrong(
+        addViolation(
             String.format(
                 Locale.ROOT,
                 "has revision %d of %s where %d was expected",
@@ -74,17 +74,17 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
                 stream,
                 revision));
       }
-      if (EventLoad.isOurs(stream)) {
+      if (EventLoad.isWorkloadStream(stream)) {
         String id = event.getData().toStringUtf8();
         if (places.put(id, new Ledger.Place(stream, revision, position)) != null) {
-          wrong("has the event " + id + " twice");
+          addViolation("has the event " + id + " twice");
         }
       }
     }
 
-    private void wrong(String what) {
+    private void addViolation(String description) {
       if (violations.size() < MAX_REPORTED) {
-        violations.add(node + " " + what);
+        violations.add(node + " " + description);
       }
     }
   }

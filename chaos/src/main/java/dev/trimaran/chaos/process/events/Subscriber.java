@@ -14,18 +14,18 @@ import java.util.List;
  */
 final class Subscriber implements Runnable {
 
-  private final ReadScope reading;
+  private final ReadScope scope;
   private final Connection connection;
   private final List<String> received = new ArrayList<>();
   private int calls;
 
-  Subscriber(ReadScope reading, Connection connection) {
-    this.reading = reading;
+  Subscriber(ReadScope scope, Connection connection) {
+    this.scope = scope;
     this.connection = connection;
   }
 
-  ReadScope reading() {
-    return reading;
+  ReadScope scope() {
+    return scope;
   }
 
   /** Returns the IDs of the workload's events in the order in which they were received. */
@@ -46,8 +46,10 @@ final class Subscriber implements Runnable {
   public void run() {
     long last = -1;
     try {
-      for (Channel to = connection.channel(); to != null; to = connection.channel()) {
-        last = follow(to, last);
+      for (Channel channel = connection.channel();
+          channel != null;
+          channel = connection.channel()) {
+        last = follow(channel, last);
         connection.disconnect();
       }
     } catch (InterruptedException _) {
@@ -62,10 +64,10 @@ final class Subscriber implements Runnable {
     }
     try {
       Iterator<ReadResp> messages =
-          StreamsGrpc.newBlockingStub(channel).read(reading.subscription(after));
+          StreamsGrpc.newBlockingStub(channel).read(scope.subscription(after));
       while (messages.hasNext()) {
         ReadResp message = messages.next();
-        last = reading.after(message, last);
+        last = scope.after(message, last);
         if (message.hasEvent()) {
           take(message.getEvent().getEvent());
         }
@@ -77,7 +79,7 @@ final class Subscriber implements Runnable {
   }
 
   private synchronized void take(ReadResp.ReadEvent.RecordedEvent event) {
-    if (EventLoad.isOurs(event.getStreamIdentifier().getStreamName().toStringUtf8())) {
+    if (EventLoad.isWorkloadStream(event.getStreamIdentifier().getStreamName().toStringUtf8())) {
       received.add(event.getData().toStringUtf8());
     }
   }

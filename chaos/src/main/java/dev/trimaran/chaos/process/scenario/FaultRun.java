@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class FaultRun {
 
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
-  private static final Duration CALM = Duration.ofSeconds(1);
-  private static final int SHARERS = 6;
+  private static final Duration QUIET_PERIOD = Duration.ofSeconds(1);
+  private static final int SHARED_KEY_CLIENTS = 6;
 
   private final RunPlan plan;
   private final OutageMeter meter = new OutageMeter();
@@ -48,14 +48,14 @@ public final class FaultRun {
             ClusterUnderTest.start(plan.program(), plan.nodes(), plan.directory());
         Load load = new Load(cluster.endpoints(), clients(), meter)) {
       FaultInjector injector = new FaultInjector(cluster, load, meter, plan);
-      boolean serves = injectFaults(cluster, load, injector);
+      boolean hasRecovered = injectFaults(cluster, load, injector);
       load.stop();
-      if (serves) {
+      if (hasRecovered) {
         readEverywhere(cluster, load);
       }
       History history = load.history();
       violations.addAll(RunChecker.ofHistory(history));
-      if (serves) {
+      if (hasRecovered) {
         violations.addAll(RunChecker.ofServers(cluster, history));
       }
       return report(cluster, history, injector.faults());
@@ -63,7 +63,7 @@ public final class FaultRun {
   }
 
   private Load.Clients clients() {
-    return new Load.Clients(SHARERS, plan.pace(), plan.seed());
+    return new Load.Clients(SHARED_KEY_CLIENTS, plan.pace(), plan.seed());
   }
 
   /**
@@ -75,7 +75,7 @@ public final class FaultRun {
     try {
       cluster.awaitAll(START_LIMIT);
       load.start();
-      Thread.sleep(CALM);
+      Thread.sleep(QUIET_PERIOD);
       long end = System.nanoTime() + plan.duration().toNanos();
       while (System.nanoTime() - end < 0) {
         long next = System.nanoTime() + plan.every().toNanos();
@@ -85,7 +85,7 @@ public final class FaultRun {
       }
       injector.killAll(plan.wipe());
       restart = meter.outages().getLast();
-      Thread.sleep(CALM);
+      Thread.sleep(QUIET_PERIOD);
       return true;
     } catch (NoService e) {
       violations.add(String.valueOf(e.getMessage()));

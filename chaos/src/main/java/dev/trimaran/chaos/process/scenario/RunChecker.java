@@ -30,7 +30,7 @@ final class RunChecker {
       case Verdict.Legal _ -> {}
       case Verdict.Illegal illegal -> violations.add(illegal.explanation());
       case Verdict.Unknown unknown ->
-          violations.add("linearizability could not be determined: " + unknown.why());
+          violations.add("linearizability could not be determined: " + unknown.reason());
     }
     return violations;
   }

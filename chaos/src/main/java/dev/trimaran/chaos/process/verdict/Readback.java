@@ -90,12 +90,12 @@ public final class Readback {
         }
       }
     });
-    Set<String> strangers = new HashSet<>(held.keySet());
-    strangers.removeAll(puts.keySet());
+    Set<String> unknownKeys = new HashSet<>(held.keySet());
+    unknownKeys.removeAll(puts.keySet());
     List<String> violations = new ArrayList<>();
     report(violations, server + " lost %d acknowledged puts", lost);
     report(violations, server + " holds %d incorrect keys", wrong);
-    report(violations, server + " holds %d keys that no client wrote", List.copyOf(strangers));
+    report(violations, server + " holds %d keys that no client wrote", List.copyOf(unknownKeys));
     return violations;
   }
 

@@ -42,37 +42,39 @@ public final class Load implements AutoCloseable {
   /**
    * The configuration of the clients.
    *
-   * @param sharers the number of clients that use the shared keys
+   * @param sharedKeyClients the number of clients that use the shared keys
    * @param pace the interval between puts of unique keys
    * @param seed the seed for the random choices of the clients that use the shared keys
    */
-  public record Clients(int sharers, Duration pace, long seed) {}
+  public record Clients(int sharedKeyClients, Duration pace, long seed) {}
 
-  public Load(List<String> endpoints, Clients who, OutageMeter meter) {
+  public Load(List<String> endpoints, Clients settings, OutageMeter meter) {
     this.endpoints = List.copyOf(endpoints);
     this.meter = meter;
     long began = System.nanoTime();
     this.recorder = new HistoryRecorder(() -> System.nanoTime() - began);
-    for (int i = 0; i < who.sharers(); i++) {
+    for (int i = 0; i < settings.sharedKeyClients(); i++) {
       RecordingClient client = client(from(i), i % 2 == 0 ? SHORT_TIMEOUT : LONG_TIMEOUT);
-      shared.add(new SharedKeysClient(i, client, PAUSE, who.seed() + i));
+      shared.add(new SharedKeysClient(i, client, PAUSE, settings.seed() + i));
     }
     for (String endpoint : endpoints) {
       direct.add(client(List.of(endpoint), LONG_TIMEOUT));
     }
-    unique = new UniqueKeysClient(UNIQUE_PROCESS, client(from(0), LONG_TIMEOUT), who.pace());
+    unique = new UniqueKeysClient(UNIQUE_PROCESS, client(from(0), LONG_TIMEOUT), settings.pace());
   }
 
   /** Returns the endpoints rotated to start at index {@code first}. */
   private List<String> from(int first) {
-    List<String> turned = new ArrayList<>(endpoints);
-    Collections.rotate(turned, -first);
-    return turned;
+    List<String> rotated = new ArrayList<>(endpoints);
+    Collections.rotate(rotated, -first);
+    return rotated;
   }
 
-  private RecordingClient client(List<String> at, Duration timeout) {
+  private RecordingClient client(List<String> addresses, Duration timeout) {
     KvClientConfig config =
-        KvClientConfig.of(at).withChoice(KvClientConfig.Choice.ROUND_ROBIN).withTimeout(timeout);
+        KvClientConfig.of(addresses)
+            .withChoice(KvClientConfig.Choice.ROUND_ROBIN)
+            .withTimeout(timeout);
     RecordingClient client = new RecordingClient(KvClient.connect(config), recorder, meter);
     clients.add(client);
     return client;

@@ -49,11 +49,11 @@ public final class OutageMeter {
   public synchronized boolean awaitService(Duration limit) throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     while (open) {
-      long left = (deadline - System.nanoTime()) / 1_000_000;
-      if (left <= 0) {
+      long remaining = (deadline - System.nanoTime()) / 1_000_000;
+      if (remaining <= 0) {
         return false;
       }
-      wait(left);
+      wait(remaining);
     }
     return true;
   }

@@ -16,12 +16,12 @@ final class UniqueKeysClient implements Runnable {
   /** The prefix of all unique keys. */
   static final String PREFIX = "unique/";
 
-  private static final int MAX_UNDER_WAY = 1_000;
+  private static final int MAX_IN_FLIGHT = 1_000;
 
   private final int firstProcess;
   private final RecordingClient client;
   private final Duration pace;
-  private final Semaphore room = new Semaphore(MAX_UNDER_WAY);
+  private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
   private volatile boolean stopped;
 
   /**
@@ -44,14 +44,14 @@ final class UniqueKeysClient implements Runnable {
   public void run() {
     int number = 0;
     while (!stopped) {
-      room.acquireUninterruptibly();
+      permits.acquireUninterruptibly();
       String key = PREFIX + String.format(Locale.ROOT, "%08d", number);
       client
           .call(firstProcess + number, new Command.Put(key, "value of " + number))
-          .whenComplete((answer, failure) -> room.release());
+          .whenComplete((answer, failure) -> permits.release());
       number++;
       LockSupport.parkNanos(pace.toNanos());
     }
-    room.acquireUninterruptibly(MAX_UNDER_WAY);
+    permits.acquireUninterruptibly(MAX_IN_FLIGHT);
   }
 }

@@ -16,9 +16,9 @@ class EventCheckerTest {
 
   /** Three events, which were acknowledged as one append of two and one of one. */
   private void write() {
-    ledger.trying(List.of("a", "b"));
+    ledger.recordAttempt(List.of("a", "b"));
     ledger.acknowledged(List.of("a", "b"), new Place("load-1", 1, 2));
-    ledger.trying(List.of("c"));
+    ledger.recordAttempt(List.of("c"));
     ledger.acknowledged(List.of("c"), new Place("load-2", 0, 3));
     places.put("a", new Place("load-1", 0, 1));
     places.put("b", new Place("load-1", 1, 2));
@@ -70,11 +70,11 @@ class EventCheckerTest {
     write();
     ConsumerReplies answers = new ConsumerReplies(new SplittableRandom(1));
     answers.acknowledgeAll();
-    answers.to("a");
-    answers.to("b");
+    answers.replyTo("a");
+    answers.replyTo("b");
     assertThat(EventChecker.ofGroup(answers, ledger))
         .containsExactly("the group's consumers never received 1 events");
-    answers.to("c");
+    answers.replyTo("c");
     assertThat(EventChecker.ofGroup(answers, ledger)).isEmpty();
   }
 }

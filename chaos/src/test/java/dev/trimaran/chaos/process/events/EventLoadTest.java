@@ -25,12 +25,12 @@ class EventLoadTest {
   @Tag("slow")
   void aGroupThatIsLostIsSeen() throws Exception {
     List<String> ids = List.of("a");
-    load.ledger().trying(ids);
+    load.ledger().recordAttempt(ids);
     load.ledger().acknowledged(ids, new Ledger.Place("load-1", 0, 0));
     try (load) {
       load.settle(ids, SHORT);
     }
-    assertThat(EventChecker.ofGroup(load.answers(), load.ledger()))
+    assertThat(EventChecker.ofGroup(load.replies(), load.ledger()))
         .containsExactly("the group's consumers never received 1 events");
   }
 

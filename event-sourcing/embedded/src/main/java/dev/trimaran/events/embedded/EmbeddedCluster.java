@@ -68,8 +68,8 @@ public final class EmbeddedCluster implements AutoCloseable {
   /** Returns the zero-based index of the leader, or -1 if there is currently no leader. */
   public synchronized int leader() {
     for (int node = 0; node < running.length; node++) {
-      EmbeddedNode one = running[node];
-      if (one != null && one.leads()) {
+      EmbeddedNode member = running[node];
+      if (member != null && member.isLeader()) {
         return node;
       }
     }
@@ -92,10 +92,10 @@ public final class EmbeddedCluster implements AutoCloseable {
 
   /** Stops a node. */
   public synchronized void stop(int node) {
-    EmbeddedNode one = running[node];
-    if (one != null) {
+    EmbeddedNode member = running[node];
+    if (member != null) {
       running[node] = null;
-      one.close();
+      member.close();
     }
   }
 

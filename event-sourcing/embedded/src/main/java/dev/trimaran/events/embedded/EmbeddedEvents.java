@@ -50,10 +50,10 @@ public final class EmbeddedEvents implements EventLog {
    */
   public static EmbeddedEvents start(Path directory) throws IOException {
     String name = InProcessServerBuilder.generateName();
-    var place =
+    var context =
         new EmbeddedNode.EmbeddedNodeContext(
             SELF, Set.of(SELF), directory, new LocalNetwork().of(SELF), name);
-    EmbeddedNode node = EmbeddedNode.start(place);
+    EmbeddedNode node = EmbeddedNode.start(context);
     try {
       node.ready().join();
       var channel = InProcessChannelBuilder.forName(name).directExecutor().build();

@@ -72,11 +72,11 @@ final class EmbeddedNode implements AutoCloseable {
     }
     return switch (opening.state()) {
       case SUCCESS -> opening.resultNow();
-      case FAILED, CANCELLED, RUNNING -> throw thrown(opening.exceptionNow());
+      case FAILED, CANCELLED, RUNNING -> throw rethrow(opening.exceptionNow());
     };
   }
 
-  private static IOException thrown(Throwable failure) {
+  private static IOException rethrow(Throwable failure) {
     return switch (failure) {
       case IOException known -> known;
       case RuntimeException known -> throw known;
@@ -135,7 +135,7 @@ final class EmbeddedNode implements AutoCloseable {
   }
 
   /** Returns whether this node is the leader. */
-  boolean leads() {
+  boolean isLeader() {
     View view = node.raft().view();
     return view.self().equals(view.leader());
   }

@@ -78,13 +78,15 @@ public final class EventNode implements AutoCloseable {
   static EventNode start(
       RaftGroups groups, World world, EventNodeConfig config, Set<PlantedBug> bugs)
       throws IOException {
-    CompletableFuture<IOException> broken = new CompletableFuture<>();
-    SipHash hash = NameKey.of(indexEnvironment(world).disk(), config.hash(), broken::complete);
-    Supplier<EventState> empty =
+    CompletableFuture<IOException> storageFailure = new CompletableFuture<>();
+    SipHash hash =
+        NameKey.of(indexEnvironment(world).disk(), config.hash(), storageFailure::complete);
+    Supplier<EventState> emptyState =
         () -> new EventState(hash, config.limits().deduplicationEvents(), bugs);
     EventIndex index =
-        new EventIndex(indexEnvironment(world), config.index(), secret(hash), broken::complete);
-    EventMachine machine = new EventMachine(empty, index);
+        new EventIndex(
+            indexEnvironment(world), config.index(), secret(hash), storageFailure::complete);
+    EventMachine machine = new EventMachine(emptyState, index);
     RaftNode raft;
     try {
       raft = groups.start(config.raft(), machine);
@@ -98,8 +100,8 @@ public final class EventNode implements AutoCloseable {
           index.close();
         });
     // A failed fsync cannot safely be retried, so such a failure stops the node.
-    broken.thenAccept(raft::fail);
-    IndexRepair.start(raft, index, empty);
+    storageFailure.thenAccept(raft::fail);
+    IndexRepair.start(raft, index, emptyState);
     VersionNegotiation versions = VersionNegotiation.start(raft, world, machine::commandVersion);
     EventWriter writer = new LogWriter(raft, config.limits(), versions::version);
     Scavenger scavenger;
@@ -117,7 +119,7 @@ public final class EventNode implements AutoCloseable {
                       world.clock(),
                       config.raft().self(),
                       config.scavenge().endpoint()),
-                  broken::complete),
+                  storageFailure::complete),
               config.scavenge());
     } catch (IOException e) {
       raft.shutdown();

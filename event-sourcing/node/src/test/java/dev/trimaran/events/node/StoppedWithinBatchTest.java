@@ -59,7 +59,7 @@ final class StoppedWithinBatchTest {
         LockSupport.parkNanos(1_000_000);
       }
       node.raft().shutdown(); // as after a fault: nobody waits for the end
-      assertThat(node.heads().streams()).isPositive();
+      assertThat(node.heads().streamCount()).isPositive();
       node.close();
     }
   }

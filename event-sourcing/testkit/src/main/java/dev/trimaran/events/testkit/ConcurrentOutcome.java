@@ -9,17 +9,18 @@ import java.util.List;
  */
 public final class ConcurrentOutcome<S, E> {
 
-  private final List<Story.End<S, E>> ends;
+  private final List<Story.Result<S, E>> results;
 
-  ConcurrentOutcome(Story.End<S, E> one, Story.End<S, E> other) {
-    this.ends = List.of(one, other);
+  ConcurrentOutcome(Story.Result<S, E> first, Story.Result<S, E> second) {
+    this.results = List.of(first, second);
   }
 
   /** Asserts that exactly these events were produced, in any order. */
   @SafeVarargs
   public final ConcurrentOutcome<S, E> then(E... events) {
-    for (Story.End<S, E> end : ends) {
-      Difference.check(end.description(), inOrderOf(end.events(), List.of(events)), end.events());
+    for (Story.Result<S, E> result : results) {
+      Difference.check(
+          result.description(), inOrderOf(result.events(), List.of(events)), result.events());
     }
     return this;
   }
@@ -28,23 +29,24 @@ public final class ConcurrentOutcome<S, E> {
    * Returns the expected events in the order in which they occurred. Expected events that did not
    * occur come last.
    */
-  private static <E> List<E> inOrderOf(List<E> happened, List<E> expected) {
-    List<E> left = new ArrayList<>(expected);
+  private static <E> List<E> inOrderOf(List<E> actual, List<E> expected) {
+    List<E> remaining = new ArrayList<>(expected);
     List<E> ordered = new ArrayList<>();
-    for (E event : happened) {
-      if (left.remove(event)) {
+    for (E event : actual) {
+      if (remaining.remove(event)) {
         ordered.add(event);
       }
     }
-    ordered.addAll(left);
+    ordered.addAll(remaining);
     return ordered;
   }
 
   /**
    * Asserts that the command that commits second is rejected with an exception of the given class.
    */
-  public ConcurrentOutcome<S, E> thenSecondRefused(Class<? extends RuntimeException> by) {
-    return thenSecondRefused(by, "");
+  public ConcurrentOutcome<S, E> thenSecondRefused(
+      Class<? extends RuntimeException> exceptionType) {
+    return thenSecondRefused(exceptionType, "");
   }
 
   /**
@@ -60,14 +62,15 @@ public final class ConcurrentOutcome<S, E> {
    * whose message contains the given text.
    */
   public ConcurrentOutcome<S, E> thenSecondRefused(
-      Class<? extends RuntimeException> by, String message) {
-    ends.forEach(end -> Rejections.check(end, by, message));
+      Class<? extends RuntimeException> exceptionType, String message) {
+    results.forEach(result -> Rejections.check(result, exceptionType, message));
     return this;
   }
 
   /** Asserts that the final state equals the given state. */
   public ConcurrentOutcome<S, E> thenState(S state) {
-    ends.forEach(end -> Difference.check(end.description(), List.of(state), List.of(end.state())));
+    results.forEach(
+        result -> Difference.check(result.description(), List.of(state), List.of(result.state())));
     return this;
   }
 }

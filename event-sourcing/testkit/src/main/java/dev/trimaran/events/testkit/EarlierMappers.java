@@ -36,18 +36,18 @@ final class EarlierMappers {
   static List<JsonMapper> of(JsonMapper mapper) {
     List<JacksonModule> modules = new ArrayList<>();
     mapper.rebuild().withModules(modules::add);
-    if (!modules.removeIf(EarlierMappers::isOfToolkit)) {
+    if (!modules.removeIf(EarlierMappers::isFromToolkit)) {
       return List.of(mapper);
     }
     JsonMapper.Builder first = mapper.rebuild().removeAllModules().addModules(modules);
     JsonMapper.Builder second = mapper.rebuild();
     AnnotationIntrospector introspector = second.annotationIntrospector();
-    if (isOfToolkit(introspector)) {
+    if (isFromToolkit(introspector)) {
       first.annotationIntrospector(new SealedKinds(false));
       second.annotationIntrospector(
           AnnotationIntrospector.pair(introspector, new SealedKinds(true)));
     }
-    if (isOfToolkit(mapper.serializationConfig().getAccessorNaming())) {
+    if (isFromToolkit(mapper.serializationConfig().getAccessorNaming())) {
       first.accessorNaming(new DefaultAccessorNamingStrategy.Provider());
       second.accessorNaming(new OtherGetters());
     }
@@ -65,7 +65,7 @@ final class EarlierMappers {
     return List.of(second.build(), firstWithDefaults, firstWithOwnDates);
   }
 
-  private static boolean isOfToolkit(Object part) {
+  private static boolean isFromToolkit(Object part) {
     return part.getClass().getPackageName().equals(PlainJson.class.getPackageName());
   }
 

@@ -98,8 +98,9 @@ public final class GoldenEvents {
     if (Files.exists(file)) {
       JsonNode golden = parse(file).path("written");
       if (!golden.equals(data)
-          && !matchesEarlier(golden, data, old -> old.valueToTree(sample))
-          && !matchesEarlier(golden, data, old -> events.with(old).toJson(sample).data())) {
+          && !matchesEarlier(golden, data, oldMapper -> oldMapper.valueToTree(sample))
+          && !matchesEarlier(
+              golden, data, oldMapper -> events.with(oldMapper).toJson(sample).data())) {
         problems.add(
             String.format(
                 Locale.ROOT,
@@ -132,7 +133,8 @@ public final class GoldenEvents {
       return;
     }
     if (!upcast.equals(golden.get("today"))
-        && !matchesEarlier(golden.path("today"), upcast, old -> upcast(old, file, golden))) {
+        && !matchesEarlier(
+            golden.path("today"), upcast, oldMapper -> upcast(oldMapper, file, golden))) {
       if (write) {
         golden.set("today", upcast);
         save(file, golden);
@@ -168,14 +170,14 @@ public final class GoldenEvents {
   /**
    * Returns whether an earlier release would have written the file's content.
    *
-   * @param now the same value in the notation of this release
+   * @param current the same value in the notation of this release
    */
   private boolean matchesEarlier(
-      JsonNode golden, JsonNode now, Function<JsonMapper, JsonNode> writer) {
-    for (JsonMapper old : EarlierMappers.of(events.mapper())) {
+      JsonNode golden, JsonNode current, Function<JsonMapper, JsonNode> writer) {
+    for (JsonMapper oldMapper : EarlierMappers.of(events.mapper())) {
       try {
-        JsonNode saved = old.readTree(old.writeValueAsBytes(writer.apply(old)));
-        if (matches(golden, mapper.readTree(old.writeValueAsBytes(saved)), now)) {
+        JsonNode saved = oldMapper.readTree(oldMapper.writeValueAsBytes(writer.apply(oldMapper)));
+        if (matches(golden, mapper.readTree(oldMapper.writeValueAsBytes(saved)), current)) {
           return true;
         }
       } catch (RuntimeException _) {
@@ -190,23 +192,24 @@ public final class GoldenEvents {
    * same value. The file may lack the fields of getters, because a getter may have been added to
    * the record after the file was written.
    */
-  private static boolean matches(JsonNode golden, JsonNode earlier, JsonNode now) {
+  private static boolean matches(JsonNode golden, JsonNode earlier, JsonNode current) {
     if (golden.isArray() && earlier.isArray() && golden.size() == earlier.size()) {
       return IntStream.range(0, golden.size())
-          .allMatch(i -> matches(golden.path(i), earlier.path(i), now.path(i)));
+          .allMatch(i -> matches(golden.path(i), earlier.path(i), current.path(i)));
     }
     if (!golden.isObject() || !earlier.isObject()) {
       return golden.equals(earlier);
     }
     // If the field names differ between the releases, they are map keys in different notations
     // rather than getters, so the file must have all of them.
-    boolean sameNames = now.isObject() && earlier.propertyNames().containsAll(now.propertyNames());
+    boolean sameNames =
+        current.isObject() && earlier.propertyNames().containsAll(current.propertyNames());
     return earlier.propertyNames().containsAll(golden.propertyNames())
         && earlier.propertyNames().stream()
             .allMatch(name ->
                 golden.has(name)
-                    ? matches(golden.path(name), earlier.path(name), now.path(name))
-                    : sameNames && !now.has(name));
+                    ? matches(golden.path(name), earlier.path(name), current.path(name))
+                    : sameNames && !current.has(name));
   }
 
   // ---- files

@@ -5,23 +5,23 @@ import java.util.List;
 /** The outcome of a command. Each assertion throws an {@link AssertionError} if it fails. */
 public final class Outcome<S, E> {
 
-  private final Story.End<S, E> end;
+  private final Story.Result<S, E> result;
 
-  Outcome(Story.End<S, E> end) {
-    this.end = end;
+  Outcome(Story.Result<S, E> result) {
+    this.result = result;
   }
 
   /** Asserts that the command produced exactly these events, in this order. */
   @SafeVarargs
   public final Outcome<S, E> then(E... events) {
-    if (end.rejection() != null) {
+    if (result.rejection() != null) {
       throw new AssertionError(
-          end.description()
+          result.description()
               + "expected the command to succeed, but it was rejected: "
-              + end.rejection(),
-          end.rejection());
+              + result.rejection(),
+          result.rejection());
     }
-    Difference.check(end.description(), List.of(events), end.events());
+    Difference.check(result.description(), List.of(events), result.events());
     return this;
   }
 
@@ -32,8 +32,8 @@ public final class Outcome<S, E> {
   }
 
   /** Asserts that the command was rejected with an exception of the given class. */
-  public Outcome<S, E> thenRefused(Class<? extends RuntimeException> by) {
-    return thenRefused(by, "");
+  public Outcome<S, E> thenRefused(Class<? extends RuntimeException> exceptionType) {
+    return thenRefused(exceptionType, "");
   }
 
   /** Asserts that the command was rejected with a message containing the given text. */
@@ -45,14 +45,15 @@ public final class Outcome<S, E> {
    * Asserts that the command was rejected with an exception of the given class whose message
    * contains the given text.
    */
-  public Outcome<S, E> thenRefused(Class<? extends RuntimeException> by, String message) {
-    Rejections.check(end, by, message);
+  public Outcome<S, E> thenRefused(
+      Class<? extends RuntimeException> exceptionType, String message) {
+    Rejections.check(result, exceptionType, message);
     return this;
   }
 
   /** Asserts that the final state equals the given state. */
   public Outcome<S, E> thenState(S state) {
-    Difference.check(end.description(), List.of(state), List.of(end.state()));
+    Difference.check(result.description(), List.of(state), List.of(result.state()));
     return this;
   }
 }

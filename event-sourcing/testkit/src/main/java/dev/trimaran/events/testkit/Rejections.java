@@ -5,18 +5,20 @@ final class Rejections {
 
   private Rejections() {}
 
-  static void check(Story.End<?, ?> end, Class<? extends RuntimeException> by, String message) {
+  static void check(
+      Story.Result<?, ?> result, Class<? extends RuntimeException> exceptionType, String message) {
     String expected =
-        end.description()
+        result.description()
             + "expected the command to be rejected with "
-            + by.getSimpleName()
+            + exceptionType.getSimpleName()
             + (message.isEmpty() ? "" : " containing \"" + message + "\"");
-    RuntimeException refusal = end.rejection();
-    if (refusal == null) {
-      throw new AssertionError(expected + ", but it succeeded: " + end.events());
+    RuntimeException rejection = result.rejection();
+    if (rejection == null) {
+      throw new AssertionError(expected + ", but it succeeded: " + result.events());
     }
-    if (!by.isInstance(refusal) || !String.valueOf(refusal.getMessage()).contains(message)) {
-      throw new AssertionError(expected + ", but it was rejected with " + refusal, refusal);
+    if (!exceptionType.isInstance(rejection)
+        || !String.valueOf(rejection.getMessage()).contains(message)) {
+      throw new AssertionError(expected + ", but it was rejected with " + rejection, rejection);
     }
   }
 }

@@ -16,7 +16,7 @@ final class Story<C, S, E> {
    * @param events the events that the commands produced
    * @param rejection the exception that rejected the last command, or null if it succeeded
    */
-  record End<S, E>(
+  record Result<S, E>(
       List<?> given,
       List<?> commands,
       List<E> events,
@@ -47,31 +47,31 @@ final class Story<C, S, E> {
     given.forEach(event -> state = decider.evolve(state, event));
   }
 
-  End<S, E> play(C command) {
+  Result<S, E> play(C command) {
     execute(command);
-    return new End<>(given, commands, events, state, rejection);
+    return new Result<>(given, commands, events, state, rejection);
   }
 
   /**
    * Decides both commands on the same state, commits the faster command, and then retries the
    * slower command.
    */
-  End<S, E> playConflict(C faster, C slower) {
-    decided(slower);
+  Result<S, E> playConflict(C faster, C slower) {
+    tryDecide(slower);
     execute(faster);
     execute(slower);
-    return new End<>(given, commands, events, state, rejection);
+    return new Result<>(given, commands, events, state, rejection);
   }
 
   private void execute(C command) {
     commands.add(command);
-    for (E event : decided(command)) {
+    for (E event : tryDecide(command)) {
       events.add(event);
       state = decider.evolve(state, event);
     }
   }
 
-  private List<E> decided(C command) {
+  private List<E> tryDecide(C command) {
     rejection = null;
     try {
       return decider.decide(command, state);

@@ -71,15 +71,15 @@ public final class EventStore implements AutoCloseable {
    * is a saved copy of a stream's state, so a command only has to read the events that follow the
    * snapshot.
    */
-  public EventStore keeping(Snapshots states) {
-    return new EventStore(log, events, retries, states, listeners);
+  public EventStore keeping(Snapshots snapshotConfig) {
+    return new EventStore(log, events, retries, snapshotConfig, listeners);
   }
 
   /** Returns a store whose {@linkplain #worker workers} also report to the given listener. */
   public EventStore reportingTo(ProcessListener listener) {
-    List<ProcessListener> more = new ArrayList<>(listeners);
-    more.add(listener);
-    return new EventStore(log, events, retries, snapshots, more);
+    List<ProcessListener> allListeners = new ArrayList<>(listeners);
+    allListeners.add(listener);
+    return new EventStore(log, events, retries, snapshots, allListeners);
   }
 
   /**
@@ -133,11 +133,11 @@ public final class EventStore implements AutoCloseable {
   }
 
   /** Appends events directly, without calling a decider. */
-  public AppendResult append(String stream, ExpectedRevision expected, List<?> happened) {
-    List<ProposedEvent> proposed = new ArrayList<>(happened.size());
+  public AppendResult append(String stream, ExpectedRevision expected, List<?> newEvents) {
+    List<ProposedEvent> proposed = new ArrayList<>(newEvents.size());
     UUID id = UUID.randomUUID();
     EventContext context = EventContext.current().begunBy(id);
-    for (Object event : happened) {
+    for (Object event : newEvents) {
       proposed.add(events.write(id, event, context));
       id = UUID.randomUUID();
     }

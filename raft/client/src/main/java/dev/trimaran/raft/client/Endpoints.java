@@ -15,7 +15,7 @@ final class Endpoints implements AutoCloseable {
 
   private final KvClientConfig config;
   private final List<ManagedChannel> channels;
-  private final AtomicInteger turn = new AtomicInteger();
+  private final AtomicInteger cursor = new AtomicInteger();
 
   Endpoints(KvClientConfig config) {
     this.config = config;
@@ -38,8 +38,8 @@ final class Endpoints implements AutoCloseable {
   /** Returns the index of the endpoint that a new call should try first. */
   int first() {
     return switch (config.choice()) {
-      case STICKY -> Math.floorMod(turn.get(), channels.size());
-      case ROUND_ROBIN -> Math.floorMod(turn.getAndIncrement(), channels.size());
+      case STICKY -> Math.floorMod(cursor.get(), channels.size());
+      case ROUND_ROBIN -> Math.floorMod(cursor.getAndIncrement(), channels.size());
     };
   }
 
@@ -47,10 +47,10 @@ final class Endpoints implements AutoCloseable {
    * Returns the endpoint to try after the endpoint {@code failed} has failed. With the {@code
    * STICKY} policy, new calls also switch to the returned endpoint.
    */
-  int after(int failed) {
+  int nextAfter(int failed) {
     int next = (failed + 1) % channels.size();
     if (config.choice() == KvClientConfig.Choice.STICKY) {
-      turn.compareAndSet(failed, next);
+      cursor.compareAndSet(failed, next);
     }
     return next;
   }

@@ -13,7 +13,7 @@ final class GrpcFailures {
   /**
    * The {@code UNAVAILABLE} messages that guarantee that the server did not execute the request.
    */
-  private static final Set<String> NOTHING_DONE =
+  private static final Set<String> NOT_EXECUTED_MESSAGES =
       Set.of("etcdserver: no leader", "etcdserver: not capable");
 
   private GrpcFailures() {}
@@ -21,9 +21,9 @@ final class GrpcFailures {
   /**
    * Converts the status of a failed attempt to an exception.
    *
-   * @param safe whether the call is read-only or idempotent
+   * @param idempotent whether the call is read-only or idempotent
    */
-  static KvException of(Status status, boolean safe) {
+  static KvException of(Status status, boolean idempotent) {
     return switch (status.getCode()) {
       case INVALID_ARGUMENT,
           NOT_FOUND,
@@ -36,21 +36,21 @@ final class GrpcFailures {
           new KvException(KvException.Kind.REFUSED, status, true);
       case UNAUTHENTICATED, PERMISSION_DENIED ->
           new KvException(KvException.Kind.DENIED, status, true);
-      case UNAVAILABLE -> unavailable(status, safe);
+      case UNAVAILABLE -> unavailable(status, idempotent);
       case OK, CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, ABORTED, INTERNAL ->
-          new KvException(KvException.Kind.NO_ANSWER, status, safe);
+          new KvException(KvException.Kind.NO_ANSWER, status, idempotent);
     };
   }
 
-  private static KvException unavailable(Status status, boolean safe) {
+  private static KvException unavailable(Status status, boolean idempotent) {
     if (neverSent(status.getCause())) {
       return new KvException(KvException.Kind.UNREACHABLE, status, true);
     }
     String text = status.getDescription();
-    if (text != null && NOTHING_DONE.contains(text)) {
+    if (text != null && NOT_EXECUTED_MESSAGES.contains(text)) {
       return new KvException(KvException.Kind.UNAVAILABLE, status, true);
     }
-    return new KvException(KvException.Kind.NO_ANSWER, status, safe);
+    return new KvException(KvException.Kind.NO_ANSWER, status, idempotent);
   }
 
   private static boolean neverSent(@Nullable Throwable cause) {

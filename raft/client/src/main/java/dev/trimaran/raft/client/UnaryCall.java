@@ -25,9 +25,9 @@ final class UnaryCall<Q, R> {
   /**
    * An RPC method.
    *
-   * @param safe whether the method may be retried when its outcome is unknown
+   * @param idempotent whether the method may be retried when its outcome is unknown
    */
-  record Method<Q, R>(MethodDescriptor<Q, R> descriptor, boolean safe) {}
+  record Method<Q, R>(MethodDescriptor<Q, R> descriptor, boolean idempotent) {}
 
   /**
    * Records whether an attempt was actually sent on an established connection. If it was not, the
@@ -39,7 +39,7 @@ final class UnaryCall<Q, R> {
    */
   private static final class Transmission extends ClientStreamTracer.Factory {
 
-    private volatile boolean began;
+    private volatile boolean wasSent;
 
     @Override
     public ClientStreamTracer newClientStreamTracer(
@@ -47,7 +47,7 @@ final class UnaryCall<Q, R> {
       return new ClientStreamTracer() {
         @Override
         public void streamCreated(Attributes transport, Metadata sent) {
-          began = true;
+          wasSent = true;
         }
       };
     }
@@ -85,16 +85,16 @@ final class UnaryCall<Q, R> {
 
   /** Makes one attempt. Attempts never overlap, so the fields need no lock. */
   private void attempt() {
-    long left = deadlineNanos - System.nanoTime();
-    if (left <= 0) {
+    long remainingNanos = deadlineNanos - System.nanoTime();
+    if (remainingNanos <= 0) {
       outcome.completeExceptionally(expired());
       return;
     }
-    long timeout = method.safe() && endpoints.size() > 1 ? attemptNanos() : left;
+    long timeout = method.idempotent() && endpoints.size() > 1 ? attemptNanos() : remainingNanos;
     var transmission = new Transmission();
     CallOptions options =
         CallOptions.DEFAULT
-            .withDeadlineAfter(Math.min(left, timeout), TimeUnit.NANOSECONDS)
+            .withDeadlineAfter(Math.min(remainingNanos, timeout), TimeUnit.NANOSECONDS)
             .withStreamTracerFactory(transmission);
     ClientCalls.asyncUnaryCall(
         endpoints.channel(endpoint).newCall(method.descriptor(), options),
@@ -108,14 +108,15 @@ final class UnaryCall<Q, R> {
           @Override
           public void onError(Throwable cause) {
             Status status = Status.fromThrowable(cause);
-            boolean wasNotSent = status.getCode() == Status.Code.UNAVAILABLE && !transmission.began;
-            failed(GrpcFailures.of(status, method.safe() || wasNotSent));
+            boolean wasNotSent =
+                status.getCode() == Status.Code.UNAVAILABLE && !transmission.wasSent;
+            failed(GrpcFailures.of(status, method.idempotent() || wasNotSent));
           }
 
           @Override
           public void onCompleted() {
             if (!outcome.isDone()) {
-              failed(GrpcFailures.of(NO_RESPONSE, method.safe()));
+              failed(GrpcFailures.of(NO_RESPONSE, method.idempotent()));
             }
           }
         });
@@ -130,15 +131,15 @@ final class UnaryCall<Q, R> {
       outcome.completeExceptionally(failure);
       return;
     }
-    KvException known = lastFailure;
-    KvException chosen = known == null || rank(failure) >= rank(known) ? failure : known;
+    KvException previous = lastFailure;
+    KvException chosen = previous == null || rank(failure) >= rank(previous) ? failure : previous;
     lastFailure = chosen;
-    endpoint = endpoints.after(endpoint);
+    endpoint = endpoints.nextAfter(endpoint);
     attempts++;
     long pause = attempts < endpoints.size() ? 0 : pauseMillis();
-    boolean hopeless =
+    boolean failFast =
         !config.waitForEndpoint() && pause > 0 && chosen.kind() == KvException.Kind.UNREACHABLE;
-    if (hopeless || Duration.ofMillis(pause).toNanos() >= deadlineNanos - System.nanoTime()) {
+    if (failFast || Duration.ofMillis(pause).toNanos() >= deadlineNanos - System.nanoTime()) {
       outcome.completeExceptionally(chosen);
     } else if (pause == 0) {
       attempt();
@@ -164,9 +165,10 @@ final class UnaryCall<Q, R> {
   }
 
   private KvException expired() {
-    KvException known = lastFailure;
-    return known != null
-        ? known
-        : new KvException(KvException.Kind.NO_ANSWER, Status.DEADLINE_EXCEEDED, method.safe());
+    KvException previous = lastFailure;
+    return previous != null
+        ? previous
+        : new KvException(
+            KvException.Kind.NO_ANSWER, Status.DEADLINE_EXCEEDED, method.idempotent());
   }
 }

@@ -72,7 +72,7 @@ public final class Watch implements AutoCloseable {
       listener.ended(refusal(response));
       return;
     }
-    remember(response);
+    advanceRevision(response);
     if (response.getCreated()) {
       if (created) {
         return;
@@ -82,7 +82,7 @@ public final class Watch implements AutoCloseable {
     listener.response(response);
   }
 
-  private void remember(WatchResponse response) {
+  private void advanceRevision(WatchResponse response) {
     if (response.getFragment()) {
       return;
     }
@@ -110,22 +110,22 @@ public final class Watch implements AutoCloseable {
     return new KvException(KvException.Kind.REFUSED, status, true);
   }
 
-  private synchronized void broken(Throwable cause) {
+  private synchronized void onStreamError(Throwable cause) {
     if (closed) {
       return;
     }
     KvException failure = GrpcFailures.of(Status.fromThrowable(cause), true);
-    boolean over =
+    boolean isFatal =
         failure.kind() == KvException.Kind.REFUSED
             || failure.kind() == KvException.Kind.DENIED
             || !created && failures + 1 >= endpoints.size();
-    if (over) {
+    if (isFatal) {
       closed = true;
       listener.ended(failure);
       return;
     }
     failures++;
-    endpoint = endpoints.after(endpoint);
+    endpoint = endpoints.nextAfter(endpoint);
     CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS).execute(this::open);
   }
 
@@ -138,12 +138,12 @@ public final class Watch implements AutoCloseable {
 
     @Override
     public void onError(Throwable cause) {
-      broken(cause);
+      onStreamError(cause);
     }
 
     @Override
     public void onCompleted() {
-      broken(Status.UNAVAILABLE.withDescription("the server ended the watch").asException());
+      onStreamError(Status.UNAVAILABLE.withDescription("the server ended the watch").asException());
     }
   }
 }

@@ -73,32 +73,32 @@ final class Admission {
   private static final int HANDSHAKE_TICKS = 5;
 
   /** The leader that accepted this node's rejoin request, and the barrier that it assigned. */
-  private record Registered(NodeId leader, long term, long barrier) {}
+  private record RejoinGrant(NodeId leader, long term, long barrier) {}
 
   /** The parts of the node that this class uses. */
   record Context(
       Network network, FrameCodec codec, Randomness randomness, Consumer<IOException> stop) {}
 
   private final NodeId self;
-  private final Set<NodeId> others;
+  private final Set<NodeId> otherVoters;
   private final GroupLog logger;
   private final int timeout;
   private final MemberFile file;
   private final Context context;
-  private final Map<NodeId, Long> durable;
-  private final Set<NodeId> vouching = new HashSet<>();
+  private final Map<NodeId, Long> durablePeerIds;
+  private final Set<NodeId> confirmedPeers = new HashSet<>();
   private final Set<NodeId> newPeers = new HashSet<>();
-  private final boolean newInThisIncarnation;
-  private boolean rejoinsInThisIncarnation;
+  private final boolean startedAsNew;
+  private boolean rejoinedSinceStart;
   private final PastPromises promises = new PastPromises();
   private final QuorumLoss quorumLoss;
   private boolean leaderKnown;
-  private MemberRecord content;
+  private MemberRecord memberRecord;
   private MemberState memberState;
   private boolean hasStarted;
   private boolean promoting;
   private boolean storageIdDurable = true;
-  private @Nullable Registered registered;
+  private @Nullable RejoinGrant rejoinGrant;
 
   /**
    * The running check for a directory that was restored from an older copy. Null if the check has
@@ -111,41 +111,44 @@ final class Admission {
   /**
    * Creates the admission state for a starting node.
    *
-   * @param found the member record with which the node starts
+   * @param startState the member record with which the node starts
    * @param log the Raft state recovered from disk
    */
-  Admission(RaftNodeConfig config, MemberRecord found, View log, MemberFile file, Context context) {
+  Admission(
+      RaftNodeConfig config, MemberRecord startState, View log, MemberFile file, Context context) {
     this.self = config.self();
     this.logger = config.logger();
-    this.others = new TreeSet<>(config.voters());
-    others.remove(self);
+    this.otherVoters = new TreeSet<>(config.voters());
+    otherVoters.remove(self);
     this.timeout = config.raft().electionTicks();
     this.file = file;
     this.context = context;
-    this.content = found;
-    this.memberState = found.state();
-    this.durable = new HashMap<>(found.known());
-    this.newInThisIncarnation = memberState == MemberState.NEWBORN;
-    this.rejoinsInThisIncarnation =
+    this.memberRecord = startState;
+    this.memberState = startState.state();
+    this.durablePeerIds = new HashMap<>(startState.known());
+    this.startedAsNew = memberState == MemberState.NEWBORN;
+    this.rejoinedSinceStart =
         memberState == MemberState.REJOINING || memberState == MemberState.REJOINED;
     this.quorumLoss = new QuorumLoss(config);
-    boolean checks =
-        memberState.participates() && config.voters().contains(self) && !others.isEmpty();
+    boolean needsStartCheck =
+        memberState.participates() && config.voters().contains(self) && !otherVoters.isEmpty();
     this.olderCopyCheck =
-        checks ? new OlderCopyCheck(others, context.randomness().nextLong(), log, timeout) : null;
+        needsStartCheck
+            ? new OlderCopyCheck(otherVoters, context.randomness().nextLong(), log, timeout)
+            : null;
   }
 
   /**
    * Writes the member file, sends the first handshakes and then runs the callback. Called once, at
    * startup.
    */
-  void start(Runnable then) {
+  void start(Runnable callback) {
     file.save(
-        content,
+        memberRecord,
         () -> {
           hasStarted = true;
           sendHandshakes();
-          then.run();
+          callback.run();
         });
   }
 
@@ -171,7 +174,7 @@ final class Admission {
    * null.
    */
   @Nullable String quorumLoss() {
-    return quorumLoss.why();
+    return quorumLoss.errorMessage();
   }
 
   /**
@@ -188,13 +191,13 @@ final class Admission {
     quorumLoss.tick(memberState == MemberState.REJOINING, leaderKnown);
     if (memberState == MemberState.REJOINED
         && olderCopyCheck == null
-        && vouching.size() == others.size()) {
+        && confirmedPeers.size() == otherVoters.size()) {
       promote(MemberState.MEMBER);
     }
     OlderCopyCheck check = olderCopyCheck;
     if (check != null) {
       check.tick();
-      olderCopyCheck = check.isOver() ? null : check;
+      olderCopyCheck = check.isFinished() ? null : check;
     }
     if ((memberState != MemberState.MEMBER || olderCopyCheck != null)
         && ++ticks % HANDSHAKE_TICKS == 0) {
@@ -207,36 +210,36 @@ final class Admission {
    * Returns whether to accept a frame that carries the given storage ID. Also records the ID if the
    * sender is unknown, or if the frame is a rejoin handshake that announces a new ID.
    */
-  boolean admits(NodeId from, long storage, Frame frame) {
-    Long known = content.known().get(from);
-    boolean replaces = frame instanceof Frame.Handshake handshake && handshake.rejoining();
-    if (known == null || (known != storage && replaces)) {
-      durable.remove(from);
-      promises.forget(from);
-      content = content.with(from, storage);
-      file.save(content, () -> recorded(from, storage, frame));
+  boolean shouldAccept(NodeId from, long storage, Frame frame) {
+    Long recordedId = memberRecord.known().get(from);
+    boolean announcesNewId = frame instanceof Frame.Handshake handshake && handshake.rejoining();
+    if (recordedId == null || (recordedId != storage && announcesNewId)) {
+      durablePeerIds.remove(from);
+      promises.remove(from);
+      memberRecord = memberRecord.with(from, storage);
+      file.save(memberRecord, () -> onPeerRecorded(from, storage, frame));
       return false;
     }
-    Long now = durable.get(from);
-    if (known != storage && olderCopyCheck != null && !(frame instanceof Frame.Handshake)) {
+    Long durableId = durablePeerIds.get(from);
+    if (recordedId != storage && olderCopyCheck != null && !(frame instanceof Frame.Handshake)) {
       // The startup check is still running. If this node's directory turns out to be an older copy,
       // the recorded peer IDs may be outdated too, so do not send a rejection yet.
-      return frame instanceof Frame.StartCheckReply answer && answer.more();
+      return frame instanceof Frame.StartCheckReply response && response.hasLostData();
     }
-    if (known != storage) {
+    if (recordedId != storage) {
       handshakeResponse(from, storage, true);
       return false;
     }
-    if (now != null && olderCopyCheck != null) {
-      olderCopyCheck.heard();
+    if (durableId != null && olderCopyCheck != null) {
+      olderCopyCheck.onFrame();
     }
-    return now != null;
+    return durableId != null;
   }
 
   /** Continues after a peer's storage ID has been durably recorded. */
-  private void recorded(NodeId from, long storage, Frame frame) {
-    if (content.known().getOrDefault(from, 0L) == storage) {
-      durable.put(from, storage);
+  private void onPeerRecorded(NodeId from, long storage, Frame frame) {
+    if (memberRecord.known().getOrDefault(from, 0L) == storage) {
+      durablePeerIds.put(from, storage);
       if (frame instanceof Frame.Handshake handshake) {
         onHandshake(from, handshake);
       }
@@ -245,20 +248,21 @@ final class Admission {
 
   /** Handles the handshake of a new or rejoining peer. */
   void onHandshake(NodeId from, Frame.Handshake handshake) {
-    if (!handshake.rejoining() && others.contains(from)) {
+    if (!handshake.rejoining() && otherVoters.contains(from)) {
       newPeers.add(from);
       promoteIfNew();
     }
-    if (handshake.rejoining() && others.contains(from)) {
+    if (handshake.rejoining() && otherVoters.contains(from)) {
       quorumLoss.rejoinHandshake(from);
     }
-    handshakeResponse(from, durable.getOrDefault(from, 0L), false);
+    handshakeResponse(from, durablePeerIds.getOrDefault(from, 0L), false);
   }
 
   /** Handles a peer's response to this node's handshake. */
   void onHandshakeResponse(NodeId from, Frame.HandshakeResponse handshakeResponse) {
-    boolean mine = handshakeResponse.directory() == content.storage() && others.contains(from);
-    if (!mine) {
+    boolean isForCurrentId =
+        handshakeResponse.storageId() == memberRecord.storage() && otherVoters.contains(from);
+    if (!isForCurrentId) {
       return; // the response refers to a previous storage ID of this node
     }
     if (handshakeResponse.refused() && olderCopyCheck != null) {
@@ -269,14 +273,14 @@ final class Admission {
       rejoin();
       return;
     }
-    if (handshakeResponse.refused() && rejoinsInThisIncarnation) {
+    if (handshakeResponse.refused() && rejoinedSinceStart) {
       return; // the peer has not seen the handshake yet; it will be resent
     }
     if (handshakeResponse.refused()) {
       context.stop().accept(new LostDirectoryException(self, from));
       return;
     }
-    vouching.add(from);
+    confirmedPeers.add(from);
     if (handshakeResponse.newborn()) {
       newPeers.add(from);
     }
@@ -287,27 +291,27 @@ final class Admission {
    * Responds to the startup check of a peer. The response reports whether the peer has sent this
    * node a vote or an acknowledgment that is missing from the peer's disk.
    */
-  void startCheck(NodeId from, Frame.StartCheck found) {
-    Frame.StartCheckReply answer =
-        new Frame.StartCheckReply(found.start(), promises.exceed(from, found));
-    context.network().send(from, context.codec().encode(answer));
+  void onStartCheck(NodeId from, Frame.StartCheck startState) {
+    Frame.StartCheckReply response =
+        new Frame.StartCheckReply(startState.startId(), promises.hasLostData(from, startState));
+    context.network().send(from, context.codec().encode(response));
   }
 
   /** Handles a peer's response to this node's startup check. */
-  void startCheckReply(NodeId from, Frame.StartCheckReply answer) {
+  void onStartCheckReply(NodeId from, Frame.StartCheckReply response) {
     OlderCopyCheck check = olderCopyCheck;
-    Boolean more = check == null ? null : check.onResponse(from, answer);
-    if (more == null || check == null) {
+    Boolean hasLostData = check == null ? null : check.onResponse(from, response);
+    if (hasLostData == null || check == null) {
       return;
     }
-    if (more) {
+    if (hasLostData) {
       logger.warn(
           "this node started with an older copy of its data: node {} has received votes or"
               + " acknowledgments that are missing from this node's disk. This node will not vote"
               + " until it has caught up with the leader",
           from);
       rejoin();
-    } else if (check.isOver()) {
+    } else if (check.isFinished()) {
       olderCopyCheck = null;
     }
   }
@@ -315,15 +319,15 @@ final class Admission {
   /** Makes this node a rejoining node with a new storage ID. The existing log is kept. */
   private void rejoin() {
     olderCopyCheck = null;
-    rejoinsInThisIncarnation = true;
+    rejoinedSinceStart = true;
     memberState = MemberState.REJOINING;
     storageIdDurable = false; // accept nothing until the new storage ID is durable
-    vouching.clear();
-    durable.clear(); // the recorded peer IDs may be outdated
+    confirmedPeers.clear();
+    durablePeerIds.clear(); // the recorded peer IDs may be outdated
     long storage = context.randomness().nextLong() | 1;
-    content = new MemberRecord(storage, memberState, Map.of());
+    memberRecord = new MemberRecord(storage, memberState, Map.of());
     file.save(
-        content,
+        memberRecord,
         () -> {
           storageIdDurable = true;
           context.codec().storage(storage);
@@ -332,40 +336,40 @@ final class Admission {
   }
 
   /** Returns whether a message may be passed to the core. */
-  boolean passes(NodeId from, Message message) {
-    quorumLoss.heard(from, message);
-    promises.heard(from, message);
+  boolean shouldDeliver(NodeId from, Message message) {
+    quorumLoss.onMessage(from, message);
+    promises.onMessage(from, message);
     if (olderCopyCheck != null) {
       return false;
     }
     return switch (memberState) {
       case MEMBER, REJOINED -> true;
       case NEWBORN -> false;
-      case REJOINING -> rejoining(from, message);
+      case REJOINING -> shouldDeliverWhileRejoining(from, message);
     };
   }
 
-  private boolean rejoining(NodeId from, Message message) {
+  private boolean shouldDeliverWhileRejoining(NodeId from, Message message) {
     if (!storageIdDurable) {
       return false;
     }
-    Registered leader = registered;
-    boolean isRegistered =
+    RejoinGrant leader = rejoinGrant;
+    boolean isGrantingLeader =
         leader != null && leader.leader().equals(from) && leader.term() == message.term();
-    if (message instanceof Message.RejoinResponse answer && others.contains(from)) {
-      boolean newer = leader == null || answer.term() > leader.term();
+    if (message instanceof Message.RejoinResponse response && otherVoters.contains(from)) {
+      boolean newer = leader == null || response.term() > leader.term();
       if (newer) {
-        registered = new Registered(from, answer.term(), answer.barrier());
+        rejoinGrant = new RejoinGrant(from, response.term(), response.barrier());
       }
       return false;
     }
-    boolean leads =
+    boolean isFromLeader =
         message instanceof Message.AppendRequest || message instanceof Message.SnapshotChunk;
-    if (leads && !isRegistered) {
-      List<Message> ask = List.of(new Message.RejoinRequest(0));
-      context.codec().encode(ask).forEach(frame -> context.network().send(from, frame));
+    if (isFromLeader && !isGrantingLeader) {
+      List<Message> request = List.of(new Message.RejoinRequest(0));
+      context.codec().encode(request).forEach(frame -> context.network().send(from, frame));
     }
-    return leads && isRegistered;
+    return isFromLeader && isGrantingLeader;
   }
 
   /**
@@ -374,7 +378,7 @@ final class Admission {
    */
   void observe(View view) {
     leaderKnown = view.leader() != null;
-    Registered leader = registered;
+    RejoinGrant leader = rejoinGrant;
     boolean caughtUp =
         memberState == MemberState.REJOINING
             && leader != null
@@ -387,11 +391,11 @@ final class Admission {
   }
 
   private void promoteIfNew() {
-    int voters = others.size() + 1;
+    int voters = otherVoters.size() + 1;
     int majority = voters / 2 + 1;
-    boolean vouched = vouching.size() >= Math.min(majority, others.size());
+    boolean confirmedByMajority = confirmedPeers.size() >= Math.min(majority, otherVoters.size());
     boolean groupIsNew = newPeers.size() + 1 >= majority && ticks >= timeout;
-    if (memberState == MemberState.NEWBORN && (vouched || groupIsNew)) {
+    if (memberState == MemberState.NEWBORN && (confirmedByMajority || groupIsNew)) {
       promote(MemberState.MEMBER);
     }
   }
@@ -401,9 +405,9 @@ final class Admission {
       return;
     }
     promoting = true;
-    content = content.with(next);
+    memberRecord = memberRecord.with(next);
     file.save(
-        content,
+        memberRecord,
         () -> {
           logger.info("member state changed from {} to {}", memberState, next);
           memberState = next;
@@ -415,21 +419,21 @@ final class Admission {
     OlderCopyCheck check = olderCopyCheck;
     if (check != null) {
       check
-          .silent()
+          .pendingPeers()
           .forEach(other -> context.network().send(other, context.codec().encode(check.request())));
     }
     if (memberState == MemberState.MEMBER) {
       return;
     }
-    Frame.Handshake handshake = new Frame.Handshake(rejoinsInThisIncarnation);
-    others.stream()
-        .filter(other -> !memberState.participates() || !vouching.contains(other))
+    Frame.Handshake handshake = new Frame.Handshake(rejoinedSinceStart);
+    otherVoters.stream()
+        .filter(other -> !memberState.participates() || !confirmedPeers.contains(other))
         .forEach(other -> context.network().send(other, context.codec().encode(handshake)));
   }
 
   private void handshakeResponse(NodeId to, long directory, boolean refused) {
     Frame.HandshakeResponse handshakeResponse =
-        new Frame.HandshakeResponse(directory, refused, newInThisIncarnation);
+        new Frame.HandshakeResponse(directory, refused, startedAsNew);
     context.network().send(to, context.codec().encode(handshakeResponse));
   }
 }

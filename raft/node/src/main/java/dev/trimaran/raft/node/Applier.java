@@ -70,7 +70,7 @@ final class Applier implements Poller {
   private final Inbox<Work> inbox = new Inbox<>(Integer.MAX_VALUE);
 
   /** Held by the event loop that is applying entries, either the applier's or the driver's. */
-  private final ReentrantLock working = new ReentrantLock();
+  private final ReentrantLock applyLock = new ReentrantLock();
 
   /**
    * Whether the applier's loop may have failed to acquire the lock. If so, the driver's loop must
@@ -148,10 +148,10 @@ final class Applier implements Poller {
    */
   void checkReads() {
     inbox.execute(() -> {
-      waiting.removeIf(await -> reads.isOverdue(await.calls()));
-      Restore again = postponed;
-      if (again != null) {
-        restore(again);
+      waiting.removeIf(await -> reads.failIfOverdue(await.calls()));
+      Restore retry = postponed;
+      if (retry != null) {
+        restore(retry);
       }
     });
   }
@@ -177,27 +177,27 @@ final class Applier implements Poller {
    * Records that a snapshot failed because the disk is full. The next snapshot is due after the
    * usual interval.
    */
-  void snapshotRefused() {
+  void snapshotAbandoned() {
     inbox.execute(() -> {
       writingSnapshot = false;
-      RaftException why =
+      RaftException reason =
           new RaftException(
               RaftException.Reason.DISK_FULL,
               "the disk of this node has no room for a snapshot; free space on it, then try again");
-      endCaptured(call -> call.completeExceptionally(why));
+      finishCapturedCalls(call -> call.completeExceptionally(reason));
       captureWhenDue();
     });
   }
 
   private void completeCaptured(long index) {
-    endCaptured(call -> call.complete(index));
+    finishCapturedCalls(call -> call.complete(index));
   }
 
-  private void endCaptured(Consumer<CompletableFuture<Long>> end) {
+  private void finishCapturedCalls(Consumer<CompletableFuture<Long>> finisher) {
     for (; capturedCalls > 0; capturedCalls--) {
       CompletableFuture<Long> call = snapshotCalls.poll();
       if (call != null) { // null if a shutdown has already failed the request
-        end.accept(call);
+        finisher.accept(call);
       }
     }
   }
@@ -211,12 +211,12 @@ final class Applier implements Poller {
   @Override
   public long poll(long nowNanos) {
     needsWake = true; // set first, so the lock holder sees it after unlocking
-    if (working.tryLock()) {
+    if (applyLock.tryLock()) {
       try {
         needsWake = false;
         inbox.drain(this::work);
       } finally {
-        working.unlock();
+        applyLock.unlock();
       }
     }
     return IDLE;
@@ -228,7 +228,7 @@ final class Applier implements Poller {
    * blocks.
    */
   void applyNow(List<Entry> entries) {
-    if (!working.tryLock()) {
+    if (!applyLock.tryLock()) {
       inbox.add(new Apply(List.copyOf(entries)));
       return;
     }
@@ -236,7 +236,7 @@ final class Applier implements Poller {
       inbox.drain(this::work);
       apply(entries);
     } finally {
-      working.unlock();
+      applyLock.unlock();
     }
     if (needsWake) {
       inbox.wake();
@@ -244,12 +244,12 @@ final class Applier implements Poller {
   }
 
   /** Fails all pending calls. Called after the loop has stopped. */
-  void stop(String why) {
+  void stop(String reason) {
     for (var call = snapshotCalls.poll(); call != null; call = snapshotCalls.poll()) {
-      call.completeExceptionally(new RaftException(RaftException.Reason.STOPPED, why));
+      call.completeExceptionally(new RaftException(RaftException.Reason.STOPPED, reason));
     }
     for (Await await : waiting) {
-      await.calls().forEach(call -> reads.fail(call, RaftException.Reason.STOPPED, why));
+      await.calls().forEach(call -> reads.fail(call, RaftException.Reason.STOPPED, reason));
     }
     waiting.clear();
   }

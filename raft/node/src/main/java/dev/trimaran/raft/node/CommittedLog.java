@@ -32,9 +32,9 @@ final class CommittedLog implements LogReader {
   }
 
   /** See {@link RaftNode#replay}. */
-  void replay(ReplicatedState machine, BooleanSupplier enough) throws IOException {
+  void replay(ReplicatedState machine, BooleanSupplier shouldStop) throws IOException {
     long last = lastIndex();
-    while (machine.index() < last && !enough.getAsBoolean()) {
+    while (machine.index() < last && !shouldStop.getAsBoolean()) {
       read(machine.index() + 1, REPLAY_ENTRIES, REPLAY_BYTES).forEach(machine::apply);
       machine.batchApplied();
     }

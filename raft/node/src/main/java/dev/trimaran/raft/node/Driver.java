@@ -131,7 +131,7 @@ final class Driver implements Poller {
       return IDLE;
     }
     flush();
-    shutdown.progress(view);
+    shutdown.advance(view);
     return shutdown.isStopped() ? IDLE : nextTick;
   }
 
@@ -176,15 +176,15 @@ final class Driver implements Poller {
     switch (event) {
       case Event.Received received -> received(received);
       case Event.Unreachable hint -> step(new Input.Unreachable(hint.peer()));
-      case Event.Propose propose -> take(propose.pending());
-      case Event.Read read -> take(read.call());
+      case Event.Propose propose -> submit(propose.pending());
+      case Event.Read read -> submit(read.call());
     }
   }
 
   private void received(Event.Received received) {
     NodeId from = received.from();
     Admission admission = components.admission();
-    if (!admission.admits(from, received.storage(), received.frame())) {
+    if (!admission.shouldAccept(from, received.storage(), received.frame())) {
       return;
     }
     switch (received.frame()) {
@@ -192,18 +192,19 @@ final class Driver implements Poller {
         for (Message message : messages.messages()) {
           // A node that is low on disk space declines a leadership transfer.
           boolean declined = lowOnSpace && message instanceof Message.TimeoutNow;
-          if (admission.passes(from, message) && !declined) {
+          if (admission.shouldDeliver(from, message) && !declined) {
             step(new Input.Received(from, message));
           }
         }
       }
-      case Frame.Handshake greeting -> admission.onHandshake(from, greeting);
-      case Frame.HandshakeResponse welcome -> admission.onHandshakeResponse(from, welcome);
-      case Frame.StartCheck found -> admission.startCheck(from, found);
+      case Frame.Handshake handshake -> admission.onHandshake(from, handshake);
+      case Frame.HandshakeResponse handshakeResponse ->
+          admission.onHandshakeResponse(from, handshakeResponse);
+      case Frame.StartCheck found -> admission.onStartCheck(from, found);
       case Frame.StartCheckReply startCheckReply ->
-          admission.startCheckReply(from, startCheckReply);
+          admission.onStartCheckReply(from, startCheckReply);
       case Frame.Ask ask -> components.peerRequests().answer(from, ask);
-      case Frame.Answer answer -> components.peerRequests().answered(from, answer);
+      case Frame.Answer answer -> components.peerRequests().onResponse(from, answer);
       case Frame.EntriesWanted _, Frame.EntriesFound _ -> repair(from, received.frame());
     }
   }
@@ -217,7 +218,7 @@ final class Driver implements Poller {
     }
   }
 
-  private void take(Pending pending) {
+  private void submit(Pending pending) {
     String quorumLoss = components.admission().quorumLoss();
     if (shutdown.isClosing()) {
       context.proposals().fail(pending, Reason.STOPPED, "the node is closing");
@@ -240,7 +241,7 @@ final class Driver implements Poller {
     }
   }
 
-  private void take(Reads.Call call) {
+  private void submit(Reads.Call call) {
     String quorumLoss = components.admission().quorumLoss();
     if (shutdown.isStopped()) {
       context.reads().fail(call, Reason.STOPPED, "the node has stopped");
@@ -251,9 +252,9 @@ final class Driver implements Poller {
     }
   }
 
-  private void reject(Pending pending, Reason reason, String why) {
+  private void reject(Pending pending, Reason reason, String message) {
     refused.add(1);
-    context.proposals().fail(pending, reason, why);
+    context.proposals().fail(pending, reason, message);
   }
 
   private void tick() {
@@ -314,8 +315,8 @@ final class Driver implements Poller {
     components.admission().observe(view);
     if (roleChanged) {
       roleChanged = false;
-      View now = view;
-      listeners.forEach(listener -> listener.changed(now));
+      View currentView = view;
+      listeners.forEach(listener -> listener.changed(currentView));
     }
   }
 
@@ -343,7 +344,7 @@ final class Driver implements Poller {
       case Effect.Apply e -> toApply.addAll(e.entries());
       case Effect.ReadReady e -> readReady(e.id(), e.index());
       case Effect.ReadRefused e -> context.reads().refused(e.id());
-      case Effect.ProposalsRefused e -> context.proposals().refused(e.ids(), e.why());
+      case Effect.ProposalsRefused e -> context.proposals().onRejected(e.ids(), e.why());
       case Effect.TransferEnded e -> shutdown.transferEnded(e.id(), e.failure());
       case Effect.ReadSnapshotChunk e -> components.snapshots().read(e);
       case Effect.WriteSnapshotChunk e -> components.snapshots().write(e);
@@ -355,7 +356,7 @@ final class Driver implements Poller {
   }
 
   private void readReady(long id, long index) {
-    List<Reads.Call> calls = context.reads().ready(id);
+    List<Reads.Call> calls = context.reads().takeReady(id);
     if (calls == null) {
       return;
     }

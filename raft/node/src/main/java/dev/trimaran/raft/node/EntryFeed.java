@@ -24,7 +24,7 @@ final class EntryFeed {
   private String lastError = "";
 
   /** The number of entries read for followers. */
-  final Counter fed = new Counter();
+  final Counter entriesRead = new Counter();
 
   EntryFeed(@Nullable KeptLogReader reader, Executor loop, Consumer<Input> results) {
     this.reader = reader;
@@ -32,11 +32,11 @@ final class EntryFeed {
     this.results = results;
   }
 
-  void read(Effect.ReadEntries wanted) {
+  void read(Effect.ReadEntries request) {
     KeptLogReader log = reader;
     Checks.that(log != null, "reading entries from disk requires Retention.KEEP");
     if (log != null) {
-      loop.execute(() -> results.accept(answer(log, wanted)));
+      loop.execute(() -> results.accept(readEntries(log, request)));
     }
   }
 
@@ -46,22 +46,22 @@ final class EntryFeed {
     }
   }
 
-  private Input answer(KeptLogReader log, Effect.ReadEntries wanted) {
-    long from = wanted.from();
+  private Input readEntries(KeptLogReader log, Effect.ReadEntries request) {
+    long from = request.from();
     try {
       long prevTerm = from == 1 ? 0 : log.read(from - 1, from - 1, 1, 1).getFirst().term();
       List<Entry> entries =
-          wanted.maxEntries() == 0
+          request.maxEntries() == 0
               ? List.of()
-              : log.read(from, wanted.last(), wanted.maxEntries(), wanted.maxBytes());
-      fed.add(entries.size());
-      return new Input.EntriesRead(wanted.to(), from, prevTerm, entries);
+              : log.read(from, request.last(), request.maxEntries(), request.maxBytes());
+      entriesRead.add(entries.size());
+      return new Input.EntriesRead(request.to(), from, prevTerm, entries);
     } catch (IOException e) {
       if (!lastError.equals(e.getMessage())) {
         lastError = String.valueOf(e.getMessage());
-        log.logger().error("cannot read entry {} from disk for node {}", from, wanted.to(), e);
+        log.logger().error("cannot read entry {} from disk for node {}", from, request.to(), e);
       }
-      return new Input.EntriesUnreadable(wanted.to(), from);
+      return new Input.EntriesUnreadable(request.to(), from);
     }
   }
 }

@@ -92,10 +92,10 @@ final class GracefulShutdown {
     if (failure == null) {
       future.complete(null);
     } else {
-      String why =
+      String reason =
           failure == Refusal.NO_LEADER ? "this node is not the leader" : failure.toString();
       future.completeExceptionally(
-          new RaftException(Reason.TRANSFER, "leadership was not transferred: " + why));
+          new RaftException(Reason.TRANSFER, "leadership was not transferred: " + reason));
     }
   }
 
@@ -136,19 +136,19 @@ final class GracefulShutdown {
   }
 
   /** Advances a shutdown that is in progress. Called after each iteration of the event loop. */
-  void progress(View view) {
+  void advance(View view) {
     if (phase == Phase.RUNNING || phase == Phase.STOPPED) {
       return;
     }
-    boolean late = clock.nanoTime() - deadline >= 0;
+    boolean timedOut = clock.nanoTime() - deadline >= 0;
     if (phase == Phase.HANDING_OVER) {
-      if (view.role() != Role.LEADER || late || (successors.isEmpty() && !handingOver)) {
+      if (view.role() != Role.LEADER || timedOut || (successors.isEmpty() && !handingOver)) {
         phase = Phase.DRAINING;
       } else if (!handingOver) {
         handOver(successors.remove());
       }
     }
-    if (phase == Phase.DRAINING && (drained.getAsBoolean() || late)) {
+    if (phase == Phase.DRAINING && (drained.getAsBoolean() || timedOut)) {
       stop.run();
     }
   }

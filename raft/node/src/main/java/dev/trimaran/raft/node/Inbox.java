@@ -33,7 +33,7 @@ final class Inbox<E> implements Executor {
   }
 
   /** Sets the loop to wake for new events. */
-  void wakes(Loops.Loop newLoop) {
+  void setLoop(Loops.Loop newLoop) {
     loop = newLoop;
     newLoop.wake();
   }
@@ -60,9 +60,9 @@ final class Inbox<E> implements Executor {
 
   /** Wakes the loop without adding anything. */
   void wake() {
-    Loops.Loop woken = loop;
-    if (woken != null) {
-      woken.wake();
+    Loops.Loop target = loop;
+    if (target != null) {
+      target.wake();
     }
   }
 
@@ -100,9 +100,9 @@ final class Inbox<E> implements Executor {
       first = incoming.isEmpty();
       incoming.add(item);
     }
-    Loops.Loop woken = loop;
-    if (first && woken != null) {
-      woken.wake();
+    Loops.Loop target = loop;
+    if (first && target != null) {
+      target.wake();
     }
     return true;
   }

@@ -79,7 +79,7 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
       throws IOException {
     LogImport started = new LogImport(world, config, machine, source);
     Loops.Loop loop = world.loops().start("import", started, started.done::completeExceptionally);
-    started.inbox.wakes(loop);
+    started.inbox.setLoop(loop);
     return started.done.whenComplete((_, _) -> {
       loop.stop();
       started.wal.close();
@@ -94,13 +94,13 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
       return IDLE;
     }
     try {
-      boolean again = step();
+      boolean hasMoreWork = step();
       wal.flush();
       if (stage != Stage.CHECKPOINT && wal.lowOnSpace()) {
         throw new IOException(
             "the disk is too full for this log; free space on it, then try again");
       }
-      return again ? nowNanos : IDLE;
+      return hasMoreWork ? nowNanos : IDLE;
     } catch (IOException e) {
       failed(e);
       return IDLE;
@@ -122,7 +122,7 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
           wal.append(++appended, new HardState(term, null), List.of());
           return false;
         }
-        take(entries);
+        importBatch(entries);
         return true;
       }
       case END -> {
@@ -140,7 +140,7 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
     return false;
   }
 
-  private void take(List<Entry> entries) throws IOException {
+  private void importBatch(List<Entry> entries) throws IOException {
     for (Entry entry : entries) {
       if (entry.index() != machine.index() + 1 || entry.term() < term) {
         throw new IOException(
@@ -176,7 +176,7 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
   }
 
   @Override
-  public void refused(IOException cause) {
+  public void onAbandoned(IOException cause) {
     failed(cause);
   }
 

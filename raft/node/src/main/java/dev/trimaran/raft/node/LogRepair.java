@@ -47,13 +47,13 @@ final class LogRepair {
    */
   private static final long PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
 
-  private static final int ANSWER_ENTRIES = 1000;
-  private static final int ANSWER_BYTES = 1 << 20;
+  private static final int RESPONSE_ENTRIES = 1000;
+  private static final int RESPONSE_BYTES = 1 << 20;
 
   private final LocalLog stored;
   private final Context context;
   private final Executor loop;
-  private final AtomicBoolean busy = new AtomicBoolean();
+  private final AtomicBoolean repairing = new AtomicBoolean();
   private volatile long notBefore;
   private volatile @Nullable Search search;
   private long lastId;
@@ -89,7 +89,7 @@ final class LogRepair {
 
   /** Starts a repair of a segment that could not be read. Thread-safe. */
   void damaged(long segment) {
-    if (context.clock().nanoTime() - notBefore >= 0 && busy.compareAndSet(false, true)) {
+    if (context.clock().nanoTime() - notBefore >= 0 && repairing.compareAndSet(false, true)) {
       loop.execute(() -> begin(segment));
     }
   }
@@ -104,7 +104,7 @@ final class LogRepair {
     }
     List<Long> lost;
     try {
-      lost = stored.segments().lost(segment, stored.applied().getAsLong());
+      lost = stored.segments().unreadable(segment, stored.applied().getAsLong());
     } catch (IOException e) {
       giveUp(segment, e.getMessage());
       return;
@@ -127,22 +127,22 @@ final class LogRepair {
     request(started);
   }
 
-  private void request(Search open) {
-    long first = open.lost.first();
+  private void request(Search current) {
+    long first = current.lost.first();
     long last = first;
-    while (open.lost.contains(last + 1)) {
+    while (current.lost.contains(last + 1)) {
       last++;
     }
-    open.requestId = ++lastId;
-    open.deadlineNanos = context.clock().nanoTime() + TIMEOUT_NANOS;
-    var wanted = new Frame.EntriesWanted(open.requestId, first, last);
-    while (!open.peers.isEmpty()) {
-      if (context.network().send(open.peers.getFirst(), context.codec().encode(wanted))) {
+    current.requestId = ++lastId;
+    current.deadlineNanos = context.clock().nanoTime() + TIMEOUT_NANOS;
+    var wanted = new Frame.EntriesWanted(current.requestId, first, last);
+    while (!current.peers.isEmpty()) {
+      if (context.network().send(current.peers.getFirst(), context.codec().encode(wanted))) {
         return;
       }
-      open.peers.removeFirst();
+      current.peers.removeFirst();
     }
-    giveUp(open.segment, "no other node has entry " + first);
+    giveUp(current.segment, "no other node has entry " + first);
   }
 
   /**
@@ -162,54 +162,56 @@ final class LogRepair {
     try {
       return first > last
           ? List.of()
-          : stored.reader().read(first, last, ANSWER_ENTRIES, ANSWER_BYTES);
+          : stored.reader().read(first, last, RESPONSE_ENTRIES, RESPONSE_BYTES);
     } catch (IOException e) {
       return List.of(); // the peer will try another node
     }
   }
 
   /** Handles a peer's response. Called on the node's main event loop. */
-  void found(NodeId from, Frame.EntriesFound answer) {
+  void found(NodeId from, Frame.EntriesFound response) {
     loop.execute(() -> {
-      Search open = search;
-      if (open != null && answer.id() == open.requestId && from.equals(open.peers.peekFirst())) {
-        take(open, answer.entries());
+      Search current = search;
+      if (current != null
+          && response.id() == current.requestId
+          && from.equals(current.peers.peekFirst())) {
+        acceptEntries(current, response.entries());
       }
     });
   }
 
-  private void take(Search open, List<Entry> entries) {
-    int before = open.lost.size();
+  private void acceptEntries(Search current, List<Entry> entries) {
+    int missingBefore = current.lost.size();
     for (Entry entry : entries) {
-      if (open.lost.remove(entry.index())) {
-        open.found.put(entry.index(), entry);
+      if (current.lost.remove(entry.index())) {
+        current.found.put(entry.index(), entry);
       }
     }
-    if (open.lost.isEmpty()) {
-      write(open);
+    if (current.lost.isEmpty()) {
+      write(current);
       return;
     }
-    if (open.lost.size() == before) {
-      open.peers.removeFirst();
+    if (current.lost.size() == missingBefore) {
+      current.peers.removeFirst();
     }
-    request(open);
+    request(current);
   }
 
-  private void write(Search open) {
-    open.requestId = 0;
+  private void write(Search current) {
+    current.requestId = 0;
     try {
       stored
           .segments()
-          .repair(open.segment, stored.applied().getAsLong(), open.found)
-          .whenComplete((_, failure) -> loop.execute(() -> written(open, failure)));
+          .repair(current.segment, stored.applied().getAsLong(), current.found)
+          .whenComplete((_, failure) -> loop.execute(() -> written(current, failure)));
     } catch (IOException | IllegalStateException e) { // another rewrite may be running
-      giveUp(open.segment, e.getMessage());
+      giveUp(current.segment, e.getMessage());
     }
   }
 
-  private void written(Search open, @Nullable Throwable failure) {
+  private void written(Search current, @Nullable Throwable failure) {
     if (failure != null) {
-      giveUp(open.segment, failure.getMessage());
+      giveUp(current.segment, failure.getMessage());
       return;
     }
     stored
@@ -217,29 +219,29 @@ final class LogRepair {
         .logger()
         .info(
             "repaired segment {} of the log with {} entries from other nodes",
-            open.segment,
-            open.found.size());
+            current.segment,
+            current.found.size());
     end();
   }
 
   /** Checks whether the pending request has timed out. Called on the node's main event loop. */
   void tick() {
     if (search != null) {
-      loop.execute(this::checkTime);
+      loop.execute(this::checkTimeout);
     }
   }
 
-  private void checkTime() {
-    Search open = search;
-    if (open != null
-        && open.requestId != 0
-        && context.clock().nanoTime() - open.deadlineNanos >= 0) {
-      open.peers.removeFirst();
-      request(open);
+  private void checkTimeout() {
+    Search current = search;
+    if (current != null
+        && current.requestId != 0
+        && context.clock().nanoTime() - current.deadlineNanos >= 0) {
+      current.peers.removeFirst();
+      request(current);
     }
   }
 
-  private void giveUp(long segment, @Nullable String why) {
+  private void giveUp(long segment, @Nullable String reason) {
     stored
         .reader()
         .logger()
@@ -247,13 +249,13 @@ final class LogRepair {
             "cannot repair segment {} of the log; the next read of the segment will retry. Cause:"
                 + " {}",
             segment,
-            why);
+            reason);
     end();
   }
 
   private void end() {
     search = null;
     notBefore = context.clock().nanoTime() + PAUSE_NANOS;
-    busy.set(false);
+    repairing.set(false);
   }
 }

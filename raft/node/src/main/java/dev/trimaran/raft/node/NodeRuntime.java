@@ -56,7 +56,7 @@ final class NodeRuntime {
     World world = context.world();
     StoredState stored = StoredState.read(world, config, context.bugs());
     StartingMember member = StartingMember.read(world, config, stored);
-    this.codec = new FrameCodec(config.group(), member.now().storage());
+    this.codec = new FrameCodec(config.group(), member.initial().storage());
     Configuration initial = Configuration.of(config.voters());
     var recovered = MachineRecovery.machine(stored, config, world.disk(), machine);
     // Create the core before opening the log files, because an application's factory may throw.
@@ -96,7 +96,7 @@ final class NodeRuntime {
     this.admission =
         new Admission(
             config,
-            member.now(),
+            member.initial(),
             core.view(),
             new MemberFile(
                 world.disk(), config.identity(), member.stored(), context.inbox(), this::stop),
@@ -123,9 +123,10 @@ final class NodeRuntime {
 
   private Wal openLog(StoredState stored) throws IOException {
     RaftNodeConfig config = context.config();
-    boolean early = context.bugs().contains(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC);
+    boolean acknowledgeEarly = context.bugs().contains(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC);
     var walContext =
-        new Wal.Context(context.world(), config.wal(), config.identity(), context.inbox(), early);
+        new Wal.Context(
+            context.world(), config.wal(), config.identity(), context.inbox(), acknowledgeEarly);
     return new Wal(walContext, stored.log(), new LogListener());
   }
 
@@ -186,13 +187,13 @@ final class NodeRuntime {
     context.inbox().execute(() -> admission.start(peerRequests::release));
     synchronized (loops) {
       Loops.Loop applying = world.loops().start("apply", applier, this::failed);
-      applier.inbox().wakes(applying);
+      applier.inbox().setLoop(applying);
       loops.add(applying);
       Loops.Loop writing = world.loops().start("snapshot", snapshots, this::failed);
-      snapshots.inbox().wakes(writing);
+      snapshots.inbox().setLoop(writing);
       loops.add(writing);
       Loops.Loop driving = world.loops().start("raft", driver, this::stop);
-      context.inbox().wakes(driving);
+      context.inbox().setLoop(driving);
       loops.add(driving);
     }
   }
@@ -250,7 +251,7 @@ final class NodeRuntime {
         framesDropped.get(),
         snapshots.taken.get(),
         snapshots.installed.get(),
-        feed.fed.get());
+        feed.entriesRead.get());
   }
 
   /**
@@ -272,12 +273,12 @@ final class NodeRuntime {
     synchronized (loops) {
       loops.forEach(Loops.Loop::stop);
     }
-    String why = cause == null ? "the node has stopped" : "the node has stopped: " + cause;
-    context.inbox().drain(new RejectingHandler(context, why));
-    context.proposals().stop(why);
-    context.reads().stop(why);
-    applier.stop(why);
-    peerRequests.stop(why);
+    String message = cause == null ? "the node has stopped" : "the node has stopped: " + cause;
+    context.inbox().drain(new RejectingHandler(context, message));
+    context.proposals().stop(message);
+    context.reads().stop(message);
+    applier.stop(message);
+    peerRequests.stop(message);
     wal.close();
     snapshots.close();
     feed.close();
@@ -303,9 +304,9 @@ final class NodeRuntime {
     @Override
     public void received(NodeId from, ByteBuffer frame) {
       try {
-        ByteBuffer whole = frame.duplicate().slice();
+        ByteBuffer original = frame.duplicate().slice();
         Frame decoded = codec.decode(frame);
-        long storage = FrameCodec.storage(whole);
+        long storage = FrameCodec.storage(original);
         if (!context.inbox().offer(new Event.Received(from, storage, decoded))) {
           framesDropped.incrementAndGet();
         }
@@ -377,16 +378,16 @@ final class NodeRuntime {
     }
 
     @Override
-    public void refused(IOException cause) {
+    public void onAbandoned(IOException cause) {
       context
           .config()
           .logger()
           .warn("not enough disk space for a snapshot: {}", cause.getMessage());
-      applier.snapshotRefused();
+      applier.snapshotAbandoned();
     }
 
     @Override
-    public void renew(CompletableFuture<Long> call) {
+    public void requestNewSnapshot(CompletableFuture<Long> call) {
       applier.takeSnapshot(call);
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OlderCopyCheck {
 
-  private final Set<NodeId> silent;
+  private final Set<NodeId> pendingPeers;
   private final Frame.StartCheck request;
   private final int timeout;
   private int ticks;
@@ -26,14 +26,14 @@ final class OlderCopyCheck {
   /**
    * Creates the check for one startup.
    *
-   * @param start a random ID for this startup, used to ignore responses that belong to an earlier
+   * @param startId a random ID for this startup, used to ignore responses that belong to an earlier
    *     startup
-   * @param found the Raft state recovered from disk
+   * @param recovered the Raft state recovered from disk
    * @param timeout the timeout in ticks
    */
-  OlderCopyCheck(Set<NodeId> others, long start, View found, int timeout) {
-    this.silent = new TreeSet<>(others);
-    this.request = new Frame.StartCheck(start, found.term(), found.lastIndex());
+  OlderCopyCheck(Set<NodeId> others, long startId, View recovered, int timeout) {
+    this.pendingPeers = new TreeSet<>(others);
+    this.request = new Frame.StartCheck(startId, recovered.term(), recovered.lastIndex());
     this.timeout = timeout;
   }
 
@@ -42,12 +42,12 @@ final class OlderCopyCheck {
   }
 
   /** Returns the peers that have not responded yet. */
-  Set<NodeId> silent() {
-    return silent;
+  Set<NodeId> pendingPeers() {
+    return pendingPeers;
   }
 
   /** Starts the timeout if it is not already running. Called for every frame from a peer. */
-  void heard() {
+  void onFrame() {
     ticks = Math.max(ticks, 1);
   }
 
@@ -61,15 +61,15 @@ final class OlderCopyCheck {
    * @return true if the peer has received a vote or acknowledgment that this node has since lost,
    *     false if it has not, or null if the response belongs to an earlier startup
    */
-  @Nullable Boolean onResponse(NodeId from, Frame.StartCheckReply answer) {
-    if (answer.start() != request.start()) {
+  @Nullable Boolean onResponse(NodeId from, Frame.StartCheckReply response) {
+    if (response.startId() != request.startId()) {
       return null;
     }
-    silent.remove(from);
-    return answer.more();
+    pendingPeers.remove(from);
+    return response.hasLostData();
   }
 
-  boolean isOver() {
-    return silent.isEmpty() || ticks > timeout;
+  boolean isFinished() {
+    return pendingPeers.isEmpty() || ticks > timeout;
   }
 }

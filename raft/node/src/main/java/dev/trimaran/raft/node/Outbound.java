@@ -67,14 +67,14 @@ final class Outbound {
    */
   private static boolean isUrgent(Peer peer, Message message) {
     if (message instanceof Message.AppendRequest request) {
-      boolean same = request.entries().isEmpty() && request.equals(peer.lastRequest);
+      boolean isRepeat = request.entries().isEmpty() && request.equals(peer.lastRequest);
       peer.lastRequest = request.entries().isEmpty() ? request : null;
-      return !same;
+      return !isRepeat;
     }
     if (message instanceof Message.AppendResponse response) {
-      boolean same = response.success() && response.equals(peer.lastResponse);
+      boolean isRepeat = response.success() && response.equals(peer.lastResponse);
       peer.lastResponse = response;
-      return !same;
+      return !isRepeat;
     }
     return true;
   }

@@ -21,27 +21,27 @@ final class PastPromises {
 
   private final Map<NodeId, Promise> latest = new HashMap<>();
 
-  void heard(NodeId from, Message message) {
-    if (message instanceof Message.AppendResponse answer && answer.success()) {
-      promised(from, answer.term(), answer.matchIndex());
+  void onMessage(NodeId from, Message message) {
+    if (message instanceof Message.AppendResponse response && response.success()) {
+      recordPromise(from, response.term(), response.matchIndex());
     } else if (message instanceof Message.AppendRequest
         || (message instanceof Message.VoteRequest request && !request.pre())
         || (message instanceof Message.VoteResponse vote && vote.granted() && !vote.pre())) {
-      promised(from, message.term(), 0);
+      recordPromise(from, message.term(), 0);
     }
   }
 
-  private void promised(NodeId from, long term, long index) {
-    Promise before = latest.get(from);
-    if (before == null
-        || term > before.term()
-        || (term == before.term() && index > before.index())) {
+  private void recordPromise(NodeId from, long term, long index) {
+    Promise previous = latest.get(from);
+    if (previous == null
+        || term > previous.term()
+        || (term == previous.term() && index > previous.index())) {
       latest.put(from, new Promise(term, index));
     }
   }
 
   /** Discards the promise of a peer that has announced a new data directory. */
-  void forget(NodeId peer) {
+  void remove(NodeId peer) {
     latest.remove(peer);
   }
 
@@ -49,10 +49,10 @@ final class PastPromises {
    * Returns whether a starting peer has promised a later term or a longer log than it has now found
    * on its disk.
    */
-  boolean exceed(NodeId from, Frame.StartCheck found) {
+  boolean hasLostData(NodeId from, Frame.StartCheck startCheck) {
     Promise promise = latest.get(from);
     return promise != null
-        && (promise.term() > found.term()
-            || (promise.term() == found.term() && promise.index() > found.lastIndex()));
+        && (promise.term() > startCheck.term()
+            || (promise.term() == startCheck.term() && promise.index() > startCheck.lastIndex()));
   }
 }

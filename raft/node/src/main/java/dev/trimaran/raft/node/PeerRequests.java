@@ -32,16 +32,17 @@ final class PeerRequests {
     }
   }
 
-  private record Open(NodeId peer, long deadlineNanos, CompletableFuture<byte[]> answer) {}
+  private record PendingRequest(
+      NodeId peer, long deadlineNanos, CompletableFuture<byte[]> answer) {}
 
-  private static final int MAX_OPEN = 65_536;
+  private static final int MAX_PENDING = 65_536;
 
   private final World world;
   private final NodeId self;
   private final FrameCodec codec;
   private final int maxBytes;
   private final Executor loop;
-  private final Map<Long, Open> open = new HashMap<>();
+  private final Map<Long, PendingRequest> pending = new HashMap<>();
   private RaftNode.AskHandler handler =
       (from, payload) ->
           CompletableFuture.failedFuture(
@@ -63,7 +64,7 @@ final class PeerRequests {
   }
 
   void ask(Request request) {
-    if (open.size() >= MAX_OPEN) {
+    if (pending.size() >= MAX_PENDING) {
       fail(
           request.answer(),
           Reason.OVERLOADED,
@@ -72,7 +73,7 @@ final class PeerRequests {
     }
     long id = ++lastId;
     long deadline = world.clock().nanoTime() + request.timeoutNanos();
-    open.put(id, new Open(request.peer(), deadline, request.answer()));
+    pending.put(id, new PendingRequest(request.peer(), deadline, request.answer()));
     if (request.peer().equals(self)) {
       answer(self, new Frame.Ask(id, request.payload()));
     } else if (isHeld) {
@@ -89,14 +90,14 @@ final class PeerRequests {
 
   void release() {
     isHeld = false;
-    held.keySet().retainAll(open.keySet());
+    held.keySet().retainAll(pending.keySet());
     held.forEach(this::send);
     held.clear();
   }
 
   private void send(long id, Request request) {
     if (!world.network().send(request.peer(), codec.encode(new Frame.Ask(id, request.payload())))) {
-      open.remove(id);
+      pending.remove(id);
       fail(request.answer(), Reason.TIMEOUT, "node " + request.peer() + " cannot be reached");
     }
   }
@@ -114,42 +115,43 @@ final class PeerRequests {
   }
 
   /** Handles a peer's response. */
-  void answered(NodeId from, Frame.Answer answer) {
-    Open request = open.get(answer.id());
+  void onResponse(NodeId from, Frame.Answer answer) {
+    PendingRequest request = pending.get(answer.id());
     if (request == null || !request.peer().equals(from)) {
       return;
     }
-    open.remove(answer.id());
+    pending.remove(answer.id());
     if (answer.failed()) {
-      String why = new String(answer.answer(), UTF_8);
-      fail(request.answer(), Reason.TIMEOUT, "node " + from + " could not answer: " + why);
+      String message = new String(answer.answer(), UTF_8);
+      fail(request.answer(), Reason.TIMEOUT, "node " + from + " could not answer: " + message);
     } else {
       request.answer().complete(answer.answer());
     }
   }
 
   void tick() {
-    if (open.isEmpty()) {
+    if (pending.isEmpty()) {
       return;
     }
     long now = world.clock().nanoTime();
-    List<Open> late = new ArrayList<>();
-    open.values()
+    List<PendingRequest> expired = new ArrayList<>();
+    pending
+        .values()
         .removeIf(request -> {
-          boolean isLate = now - request.deadlineNanos() >= 0;
-          if (isLate) {
-            late.add(request);
+          boolean isExpired = now - request.deadlineNanos() >= 0;
+          if (isExpired) {
+            expired.add(request);
           }
-          return isLate;
+          return isExpired;
         });
-    for (Open request : late) {
+    for (PendingRequest request : expired) {
       fail(request.answer(), Reason.TIMEOUT, "no answer from node " + request.peer() + " in time");
     }
   }
 
-  void stop(String why) {
-    open.values().forEach(request -> fail(request.answer(), Reason.STOPPED, why));
-    open.clear();
+  void stop(String message) {
+    pending.values().forEach(request -> fail(request.answer(), Reason.STOPPED, message));
+    pending.clear();
   }
 
   /** Sends a response. Thread-safe. */
@@ -158,13 +160,13 @@ final class PeerRequests {
     if (failure != null || bytes == null) {
       answer = new Frame.Answer(id, true, String.valueOf(failure).getBytes(UTF_8));
     } else if (bytes.length > maxBytes) {
-      String why = "its answer exceeds " + maxBytes + " bytes";
-      answer = new Frame.Answer(id, true, why.getBytes(UTF_8));
+      String message = "its answer exceeds " + maxBytes + " bytes";
+      answer = new Frame.Answer(id, true, message.getBytes(UTF_8));
     } else {
       answer = new Frame.Answer(id, false, bytes);
     }
     if (to.equals(self)) {
-      loop.execute(() -> answered(self, answer));
+      loop.execute(() -> onResponse(self, answer));
     } else {
       world.network().send(to, codec.encode(answer));
     }

@@ -122,7 +122,7 @@ final class Proposals {
   }
 
   /** Schedules rejected proposals for a retry at the next tick. */
-  void refused(List<Long> ids, Refusal why) {
+  void onRejected(List<Long> ids, Refusal cause) {
     for (long id : ids) {
       Pending pending = slots.get(slot(id));
       if (pending != null && pending.sequence == id) {
@@ -182,11 +182,11 @@ final class Proposals {
   }
 
   /** Fails all pending proposals. */
-  void stop(String why) {
+  void stop(String cause) {
     for (long sequence = lowest; sequence < nextSequence; sequence++) {
       Pending pending = take(sequence);
       if (pending != null) {
-        fail(pending.future, Reason.STOPPED, why);
+        fail(pending.future, Reason.STOPPED, cause);
       }
     }
   }

@@ -30,7 +30,7 @@ final class QuorumLoss {
    * The interval between repetitions of the error message, as a multiple of {@link
    * #DETECTION_DELAY}.
    */
-  private static final int REMINDER = 6;
+  private static final int REPEAT_INTERVAL = 6;
 
   private final RaftNodeConfig config;
   private final long detectionTicks;
@@ -42,8 +42,8 @@ final class QuorumLoss {
   private final Map<NodeId, Long> lastActive = new HashMap<>();
 
   private long ticks;
-  private long since;
-  private @Nullable String why;
+  private long lastHealthyTick;
+  private @Nullable String errorMessage;
 
   QuorumLoss(RaftNodeConfig config) {
     this.config = config;
@@ -63,7 +63,7 @@ final class QuorumLoss {
    * Records a vote request or an AppendEntries request, and ignores all other messages. Only a peer
    * that is allowed to vote sends these two requests, so their sender is not waiting to rejoin.
    */
-  void heard(NodeId from, Message message) {
+  void onMessage(NodeId from, Message message) {
     if (!rejoinHandshake.isEmpty()
         && (message instanceof Message.VoteRequest || message instanceof Message.AppendRequest)) {
       lastActive.put(from, ticks);
@@ -73,32 +73,33 @@ final class QuorumLoss {
   /**
    * Advances time by one tick and checks whether the quorum is lost.
    *
-   * @param rejoins whether this node is itself waiting to rejoin
+   * @param selfRejoining whether this node is itself waiting to rejoin
    * @param leaderKnown whether this node knows of a leader, which proves that a quorum exists
    */
-  void tick(boolean rejoins, boolean leaderKnown) {
+  void tick(boolean selfRejoining, boolean leaderKnown) {
     ticks++;
     rejoinHandshake.values().removeIf(last -> ticks - last > detectionTicks);
     if (rejoinHandshake.isEmpty()) {
       lastActive.clear();
     }
     long waiting =
-        rejoinHandshake.keySet().stream().filter(this::isSilent).count() + (rejoins ? 1 : 0);
+        rejoinHandshake.keySet().stream().filter(this::isInactive).count()
+            + (selfRejoining ? 1 : 0);
     int voters = config.voters().size();
     if (leaderKnown || voters - waiting > voters / 2) {
-      since = ticks;
-      why = null;
-    } else if ((ticks - since) % (REMINDER * detectionTicks) == detectionTicks) {
-      why = text(waiting, voters);
-      config.logger().error("{}", why);
+      lastHealthyTick = ticks;
+      errorMessage = null;
+    } else if ((ticks - lastHealthyTick) % (REPEAT_INTERVAL * detectionTicks) == detectionTicks) {
+      errorMessage = formatError(waiting, voters);
+      config.logger().error("{}", errorMessage);
     }
   }
 
-  private boolean isSilent(NodeId peer) {
+  private boolean isInactive(NodeId peer) {
     return ticks - lastActive.getOrDefault(peer, Long.MIN_VALUE / 2) > detectionTicks;
   }
 
-  private String text(long waiting, int voters) {
+  private String formatError(long waiting, int voters) {
     return String.format(
         Locale.ROOT,
         "%d of the %d voters of group %d have lost their data directories and are waiting to"
@@ -117,7 +118,7 @@ final class QuorumLoss {
    * Returns an error message with recovery instructions if the quorum is lost, or null if it is
    * not.
    */
-  @Nullable String why() {
-    return why;
+  @Nullable String errorMessage() {
+    return errorMessage;
   }
 }

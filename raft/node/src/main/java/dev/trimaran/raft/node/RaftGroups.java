@@ -52,7 +52,7 @@ public final class RaftGroups implements AutoCloseable {
   private final Loops.Loop loop;
   private final Map<Long, RaftNode> nodes = new TreeMap<>();
 
-  private BiFunction<Long, ConsensusFactory, ConsensusFactory> decorator = (_, given) -> given;
+  private BiFunction<Long, ConsensusFactory, ConsensusFactory> decorator = (_, factory) -> factory;
 
   private RaftGroups(World world, SharedNetwork network, Loops.Loop loop) {
     this.world = world;
@@ -123,9 +123,10 @@ public final class RaftGroups implements AutoCloseable {
   /** Starts this node's member of a group with a custom consensus implementation. */
   public synchronized RaftNode start(
       RaftNodeConfig config, StateMachine machine, ConsensusFactory consensus) throws IOException {
-    RaftNode before = nodes.get(config.group());
+    RaftNode previous = nodes.get(config.group());
     Checks.argument(
-        before == null || before.stopped().isDone(), "the group is already running on this node");
+        previous == null || previous.stopped().isDone(),
+        "the group is already running on this node");
     ConsensusFactory decorated = decorator.apply(config.group(), consensus);
     RaftNode node =
         new RunningNode(
@@ -146,14 +147,14 @@ public final class RaftGroups implements AutoCloseable {
   public static CompletableFuture<Long> importLog(
       World world, RaftNodeConfig config, StateMachine machine, EntrySource source)
       throws IOException {
-    World own =
+    World groupWorld =
         new World(
             world.clock(),
             world.randomness(),
             diskOf(world.disk(), config.group()),
             world.network(),
             world.loops());
-    return LogImport.start(own, config, machine, source);
+    return LogImport.start(groupWorld, config, machine, source);
   }
 
   /**
@@ -208,7 +209,7 @@ public final class RaftGroups implements AutoCloseable {
         world.clock(),
         world.randomness(),
         diskOf(world.disk(), group),
-        network.of(group),
+        network.forGroup(group),
         world.loops());
   }
 

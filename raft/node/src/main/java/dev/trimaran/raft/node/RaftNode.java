@@ -106,12 +106,12 @@ public interface RaftNode extends AutoCloseable {
   /**
    * Replays the log into another state machine, starting at the first entry and skipping duplicate
    * commands, exactly as this node applied it. The replay stops at this node's commit index or when
-   * {@code enough} returns true. This method blocks.
+   * {@code shouldStop} returns true. This method blocks.
    *
    * @throws IOException if an entry is corrupt, the disk fails or the thread is interrupted
    * @throws IllegalStateException in the same case as {@link #log}
    */
-  default void replay(StateMachine other, BooleanSupplier enough) throws IOException {
+  default void replay(StateMachine other, BooleanSupplier shouldStop) throws IOException {
     throw new IllegalStateException(
         "this group compacts its log after snapshots; use Retention.KEEP to keep it");
   }
@@ -138,7 +138,7 @@ public interface RaftNode extends AutoCloseable {
    * Sends a request to a peer, or to this node, without going through the log. The response is
    * produced by the handler that the receiving node has set with {@link #onAsk}.
    */
-  CompletableFuture<byte[]> ask(NodeId peer, byte[] question, Duration timeout);
+  CompletableFuture<byte[]> ask(NodeId peer, byte[] request, Duration timeout);
 
   /** Sets the handler for requests that are sent to this node with {@link #ask}. */
   void onAsk(AskHandler handler);
@@ -192,6 +192,6 @@ public interface RaftNode extends AutoCloseable {
   /** A handler for requests from peers. See {@link #onAsk}. */
   @FunctionalInterface
   interface AskHandler {
-    CompletableFuture<byte[]> answer(NodeId from, byte[] question);
+    CompletableFuture<byte[]> answer(NodeId from, byte[] request);
   }
 }

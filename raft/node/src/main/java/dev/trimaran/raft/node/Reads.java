@@ -30,8 +30,8 @@ final class Reads {
   private final NodeLimits limits;
   private final Clock clock;
   private final AtomicInteger inFlight = new AtomicInteger();
-  private final Map<Long, List<Call>> asked = new LinkedHashMap<>();
-  private List<Call> gathered = new ArrayList<>();
+  private final Map<Long, List<Call>> submitted = new LinkedHashMap<>();
+  private List<Call> waiting = new ArrayList<>();
   private List<Call> retries = new ArrayList<>();
   private long lastId;
 
@@ -53,7 +53,7 @@ final class Reads {
   void add(Call call) {
     call.deadlineNanos = clock.nanoTime() + Durations.nanos(limits.proposalTimeout());
     accepted.add(1);
-    gathered.add(call);
+    waiting.add(call);
   }
 
   /**
@@ -61,11 +61,11 @@ final class Reads {
    * waiting.
    */
   long takeNext() {
-    if (gathered.isEmpty()) {
+    if (waiting.isEmpty()) {
       return 0;
     }
-    asked.put(++lastId, gathered);
-    gathered = new ArrayList<>();
+    submitted.put(++lastId, waiting);
+    waiting = new ArrayList<>();
     return lastId;
   }
 
@@ -73,13 +73,13 @@ final class Reads {
    * Removes and returns the batch with the given ID, once the core has determined the index that
    * must be applied first. Returns null if the batch has already failed.
    */
-  @Nullable List<Call> ready(long id) {
-    return asked.remove(id);
+  @Nullable List<Call> takeReady(long id) {
+    return submitted.remove(id);
   }
 
   /** Schedules a rejected batch for a retry at the next tick. */
   void refused(long id) {
-    List<Call> calls = asked.remove(id);
+    List<Call> calls = submitted.remove(id);
     if (calls != null) {
       calls.forEach(call -> call.refused = true);
       retries.addAll(calls);
@@ -90,13 +90,13 @@ final class Reads {
     long now = clock.nanoTime();
     for (Call call : retries) {
       if (now - call.deadlineNanos < 0) {
-        gathered.add(call);
+        waiting.add(call);
       } else {
         fail(call, Reason.NO_LEADER, "no leader confirmed the read in time");
       }
     }
     retries = new ArrayList<>();
-    Iterator<List<Call>> oldest = asked.values().iterator();
+    Iterator<List<Call>> oldest = submitted.values().iterator();
     while (oldest.hasNext()) {
       List<Call> calls = oldest.next();
       if (now - calls.getLast().deadlineNanos < 0) {
@@ -111,12 +111,12 @@ final class Reads {
    * Fails the calls if they have timed out while waiting for the state machine. Returns true if the
    * calls were failed.
    */
-  boolean isOverdue(List<Call> calls) {
+  boolean failIfOverdue(List<Call> calls) {
     if (clock.nanoTime() - calls.getLast().deadlineNanos < 0) {
       return false;
     }
-    String why = "the read timed out while this node was applying committed entries";
-    calls.forEach(call -> fail(call, Reason.TIMEOUT, why));
+    String message = "the read timed out while this node was applying committed entries";
+    calls.forEach(call -> fail(call, Reason.TIMEOUT, message));
     return true;
   }
 
@@ -131,11 +131,11 @@ final class Reads {
     }
   }
 
-  void stop(String why) {
-    gathered.forEach(call -> fail(call, Reason.STOPPED, why));
-    retries.forEach(call -> fail(call, Reason.STOPPED, why));
-    asked.values().forEach(calls -> calls.forEach(call -> fail(call, Reason.STOPPED, why)));
-    asked.clear();
+  void stop(String message) {
+    waiting.forEach(call -> fail(call, Reason.STOPPED, message));
+    retries.forEach(call -> fail(call, Reason.STOPPED, message));
+    submitted.values().forEach(calls -> calls.forEach(call -> fail(call, Reason.STOPPED, message)));
+    submitted.clear();
   }
 
   void fail(Call call, Reason reason, String message) {

@@ -5,16 +5,16 @@ import dev.trimaran.raft.node.RaftException.Reason;
 /**
  * Rejects the requests that remain in the inbox of a stopped node.
  *
- * @param why the error message for the clients
+ * @param message the error message for the clients
  */
-record RejectingHandler(NodeContext context, String why) implements Inbox.Handler<Event> {
+record RejectingHandler(NodeContext context, String message) implements Inbox.Handler<Event> {
 
   @Override
   public void event(Event event) {
     switch (event) {
       case Event.Propose propose ->
-          context.proposals().fail(propose.pending(), Reason.STOPPED, why);
-      case Event.Read read -> context.reads().fail(read.call(), Reason.STOPPED, why);
+          context.proposals().fail(propose.pending(), Reason.STOPPED, message);
+      case Event.Read read -> context.reads().fail(read.call(), Reason.STOPPED, message);
       case Event.Received _, Event.Unreachable _ -> {}
     }
   }

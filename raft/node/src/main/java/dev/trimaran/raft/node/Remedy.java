@@ -14,7 +14,7 @@ final class Remedy {
 
   /** Returns a copy of the exception with the file's full path and recovery instructions. */
   static DamagedFileException of(DamagedFileException damage, RaftNodeConfig config, Disk disk) {
-    return damage.on(disk).withRemedy(steps(config, disk));
+    return damage.on(disk).withRemedy(instructions(config, disk));
   }
 
   /**
@@ -27,28 +27,28 @@ final class Remedy {
     return damage
         .on(disk)
         .withRemedy(
-            steps(config, disk)
+            instructions(config, disk)
                 + ". As a last resort, the node can start without the acknowledged writes that"
                 + " follow the damage, which may be all of them: save a copy of the directory, then"
                 + " delete "
                 + quoted(disk.describe("wal/end")));
   }
 
-  private static String steps(RaftNodeConfig config, Disk disk) {
+  private static String instructions(RaftNodeConfig config, Disk disk) {
     String directory = dataDirectory(config, disk);
-    String found = "Nothing was changed in " + directory + ". ";
+    String preamble = "Nothing was changed in " + directory + ". ";
     String restore =
         "keep the directory. Put an undamaged copy of the whole directory in its place, or restore"
             + " a backup into a new one";
     return switch (config.voters().size()) {
-      case 1 -> found + "No other node has this data, so " + restore;
+      case 1 -> preamble + "No other node has this data, so " + restore;
       case 2 ->
-          found
+          preamble
               + "This node cannot rejoin, because the only other voter cannot elect a leader alone."
               + " Instead, "
               + restore;
       default ->
-          found
+          preamble
               + "The other nodes have the same data. Check that they are running and have a leader."
               + " Then rename this node's directory (mv "
               + quoted(directory)
@@ -64,9 +64,11 @@ final class Remedy {
    * this directory because a node can rejoin only with all of its groups at once.
    */
   private static String dataDirectory(RaftNodeConfig config, Disk disk) {
-    String place = disk.place();
-    String own = "/" + RaftGroups.directoryOf(config.group());
-    return place.endsWith(own) ? place.substring(0, place.length() - own.length()) : place;
+    String path = disk.place();
+    String groupSuffix = "/" + RaftGroups.directoryOf(config.group());
+    return path.endsWith(groupSuffix)
+        ? path.substring(0, path.length() - groupSuffix.length())
+        : path;
   }
 
   private static String quoted(String path) {

@@ -57,7 +57,7 @@ final class RunningNode implements RaftNode {
     }
     Pending pending = new Pending(command);
     context.inbox().add(new Event.Propose(pending));
-    return whenStillRunning(pending.future);
+    return failIfStopped(pending.future);
   }
 
   @Override
@@ -75,7 +75,7 @@ final class RunningNode implements RaftNode {
     }
     Reads.Call call = new Reads.Call();
     context.inbox().add(new Event.Read(call));
-    return whenStillRunning(call.future);
+    return failIfStopped(call.future);
   }
 
   @Override
@@ -91,7 +91,7 @@ final class RunningNode implements RaftNode {
   public CompletableFuture<Void> transferLeadership(NodeId target) {
     CompletableFuture<Void> future = new CompletableFuture<>();
     context.inbox().execute(() -> runtime.shutdown().transfer(target, future));
-    return whenStillRunning(future);
+    return failIfStopped(future);
   }
 
   @Override
@@ -108,7 +108,7 @@ final class RunningNode implements RaftNode {
   public CompletableFuture<Long> takeSnapshot() {
     CompletableFuture<Long> future = new CompletableFuture<>();
     runtime.applier().takeSnapshot(future);
-    return whenStillRunning(future);
+    return failIfStopped(future);
   }
 
   @Override
@@ -118,12 +118,13 @@ final class RunningNode implements RaftNode {
   }
 
   @Override
-  public void replay(StateMachine other, BooleanSupplier enough) throws IOException {
+  public void replay(StateMachine other, BooleanSupplier shouldStop) throws IOException {
     CommittedLog log = runtime.log();
     if (log == null) {
-      RaftNode.super.replay(other, enough);
+      RaftNode.super.replay(other, shouldStop);
     } else {
-      log.replay(new ReplicatedState(other, Configuration.of(context.config().voters())), enough);
+      log.replay(
+          new ReplicatedState(other, Configuration.of(context.config().voters())), shouldStop);
     }
   }
 
@@ -150,9 +151,9 @@ final class RunningNode implements RaftNode {
               question.length,
               limits.maxAskBytes()));
     }
-    PeerRequests.Request asked = PeerRequests.Request.of(peer, question, timeout);
-    context.inbox().execute(() -> runtime.peerRequests().ask(asked));
-    return whenStillRunning(asked.answer());
+    PeerRequests.Request request = PeerRequests.Request.of(peer, question, timeout);
+    context.inbox().execute(() -> runtime.peerRequests().ask(request));
+    return failIfStopped(request.answer());
   }
 
   @Override
@@ -210,7 +211,7 @@ final class RunningNode implements RaftNode {
   }
 
   /** Fails the future if the node has stopped, because its inbox is no longer processed. */
-  private <T> CompletableFuture<T> whenStillRunning(CompletableFuture<T> future) {
+  private <T> CompletableFuture<T> failIfStopped(CompletableFuture<T> future) {
     if (runtime.isStopped()) {
       future.completeExceptionally(new RaftException(Reason.STOPPED, "the node has stopped"));
     }

@@ -30,7 +30,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     void written(SnapshotMeta meta);
 
     /** Called when a local snapshot has failed because the disk is full. */
-    void refused(IOException cause);
+    void onAbandoned(IOException cause);
 
     /** Called when a snapshot from the leader is durable. */
     void received(SnapshotMeta meta, String path);
@@ -38,7 +38,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     void failed(IOException cause);
 
     /** Requests a new snapshot because the stored snapshot has become unreadable. */
-    void renew(CompletableFuture<Long> call);
+    void requestNewSnapshot(CompletableFuture<Long> call);
   }
 
   private final Inbox<Runnable> inbox = new Inbox<>(Integer.MAX_VALUE);
@@ -50,7 +50,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
    * The chunk requests that cannot be served because the snapshot is unreadable, by follower. These
    * requests wait until a new snapshot is available.
    */
-  private final Map<NodeId, Effect.ReadSnapshotChunk> unanswered = new TreeMap<>();
+  private final Map<NodeId, Effect.ReadSnapshotChunk> waitingRequests = new TreeMap<>();
 
   private CompletableFuture<Long> renewal = CompletableFuture.completedFuture(0L);
   final Counter taken = new Counter();
@@ -71,11 +71,11 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     inbox.execute(() -> store.write(capture.meta(), capture.sessions(), capture.machine()));
   }
 
-  void read(Effect.ReadSnapshotChunk wanted) {
+  void read(Effect.ReadSnapshotChunk request) {
     inbox.execute(() -> {
-      Input chunk = chunk(wanted);
+      Input chunk = chunk(request);
       if (chunk == null) {
-        unanswered.put(wanted.to(), wanted);
+        waitingRequests.put(request.to(), request);
       } else {
         listener.input(chunk);
       }
@@ -94,16 +94,16 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   void checkSpace() {
     inbox.execute(() -> {
       store.checkSpace();
-      if (!unanswered.isEmpty()) {
-        renew(); // the disk may have been full at the last attempt
+      if (!waitingRequests.isEmpty()) {
+        requestNewSnapshot(); // the disk may have been full at the last attempt
       }
     });
   }
 
-  private void renew() {
+  private void requestNewSnapshot() {
     if (renewal.isDone()) {
       renewal = new CompletableFuture<>();
-      listener.renew(renewal);
+      listener.requestNewSnapshot(renewal);
     }
   }
 
@@ -122,15 +122,15 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   public void taken(SnapshotMeta meta) {
     taken.add(1);
     listener.written(meta);
-    for (Effect.ReadSnapshotChunk wanted : unanswered.values()) {
-      listener.input(new Input.SnapshotChunkFailed(wanted.to(), wanted.snapshotIndex()));
+    for (Effect.ReadSnapshotChunk request : waitingRequests.values()) {
+      listener.input(new Input.SnapshotChunkFailed(request.to(), request.snapshotIndex()));
     }
-    unanswered.clear();
+    waitingRequests.clear();
   }
 
   @Override
-  public void refused(IOException cause) {
-    listener.refused(cause);
+  public void onAbandoned(IOException cause) {
+    listener.onAbandoned(cause);
   }
 
   @Override
@@ -153,22 +153,22 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
    * Reads a snapshot chunk and returns the outcome as an input for the consensus core. Returns null
    * if the request must wait for a new snapshot.
    */
-  private @Nullable Input chunk(Effect.ReadSnapshotChunk wanted) {
-    NodeId to = wanted.to();
+  private @Nullable Input chunk(Effect.ReadSnapshotChunk request) {
+    NodeId to = request.to();
     try {
       SnapshotStore.Chunk chunk =
-          store.read(wanted.snapshotIndex(), wanted.offset(), wanted.maxBytes());
+          store.read(request.snapshotIndex(), request.offset(), request.maxBytes());
       if (chunk != null) {
         return new Input.SnapshotChunkRead(
-            to, chunk.meta(), wanted.offset(), chunk.data(), chunk.last());
+            to, chunk.meta(), request.offset(), chunk.data(), chunk.last());
       }
     } catch (IOException e) {
       logger.error("cannot send the snapshot because it is unreadable; taking a new one", e);
-      renew();
+      requestNewSnapshot();
       return null;
     }
-    return unanswered.isEmpty()
-        ? new Input.SnapshotChunkFailed(to, wanted.snapshotIndex())
+    return waitingRequests.isEmpty()
+        ? new Input.SnapshotChunkFailed(to, request.snapshotIndex())
         : null; // the request may be for the unreadable snapshot
   }
 }

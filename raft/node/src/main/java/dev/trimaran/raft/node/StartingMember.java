@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param now the record to start with. It differs from {@code stored} if the file was missing or
  *     the node has lost data.
  */
-record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
+record StartingMember(@Nullable MemberRecord stored, MemberRecord initial) {
 
   /**
    * Reads the member file, or creates a new record if the file is missing or damaged. Peers
@@ -29,9 +29,10 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
    */
   static StartingMember read(World world, RaftNodeConfig config, StoredState stored)
       throws IOException {
-    boolean votes = config.voters().contains(config.self()) && config.voters().size() > 1;
+    boolean isVoterWithPeers =
+        config.voters().contains(config.self()) && config.voters().size() > 1;
     Checks.argument(
-        !config.rejoin() || votes,
+        !config.rejoin() || isVoterWithPeers,
         "only one of several voters can rejoin, but this node has no other voter to get its data"
             + " from. Start the node on its old directory or on a restored backup, without"
             + " --initial-cluster-state rejoin (RaftNodeConfig.withRejoin in Java)");
@@ -39,23 +40,24 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
     try {
       MemberRecord found = MemberFile.read(world.disk(), config.identity());
       if (found == null) {
-        return new StartingMember(null, begin(config, stored.isEmpty() && votes, newStorageId));
+        return new StartingMember(
+            null, newRecord(config, stored.isEmpty() && isVoterWithPeers, newStorageId));
       }
-      if (!votes && stored.isEmpty()) {
+      if (!isVoterWithPeers && stored.isEmpty()) {
         config
             .logger()
             .warn(
                 "{} was used before but contains no log; this node starts with no data",
                 world.disk().place());
       }
-      DamagedFileException shorter = stored.log().shorter();
-      if (shorter != null && votes) {
+      DamagedFileException truncation = stored.log().truncation();
+      if (truncation != null && isVoterWithPeers) {
         config
             .logger()
             .warn(
                 "{} The other nodes have the missing entries, and this node will catch up from"
                     + " them",
-                shorter.on(world.disk()).getMessage());
+                truncation.on(world.disk()).getMessage());
         MemberRecord replacement =
             new MemberRecord(newStorageId, MemberState.REJOINING, found.known());
         return new StartingMember(found, replacement);
@@ -68,7 +70,7 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
           .warn(
               "{} The file will be recreated; no data is affected",
               e.on(world.disk()).getMessage());
-      MemberState replacement = votes ? MemberState.REJOINING : MemberState.MEMBER;
+      MemberState replacement = isVoterWithPeers ? MemberState.REJOINING : MemberState.MEMBER;
       return new StartingMember(null, new MemberRecord(newStorageId, replacement, Map.of()));
     }
   }
@@ -78,7 +80,7 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
    * directory is empty and the group has other voters, so the node must be admitted by its peers
    * first. Otherwise the node starts as a full member.
    */
-  private static MemberRecord begin(RaftNodeConfig config, boolean isNew, long newStorageId) {
+  private static MemberRecord newRecord(RaftNodeConfig config, boolean isNew, long newStorageId) {
     MemberState first = config.rejoin() ? MemberState.REJOINING : MemberState.NEWBORN;
     return new MemberRecord(newStorageId, isNew ? first : MemberState.MEMBER, Map.of());
   }

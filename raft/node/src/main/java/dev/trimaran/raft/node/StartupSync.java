@@ -25,7 +25,7 @@ final class StartupSync {
   /** The subdirectories that hold Raft state and must therefore be synced. */
   private static final List<String> DIRECTORIES = List.of("wal", "snapshot", "member");
 
-  private final Runnable settled;
+  private final Runnable onFinished;
   private final Consumer<IOException> stop;
   private final AtomicInteger pending = new AtomicInteger(1);
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
@@ -34,36 +34,36 @@ final class StartupSync {
    * Starts the sync.
    *
    * @param end the last batch of the log, or null if the log is empty
-   * @param settled called, possibly on a disk thread, when all operations have finished
+   * @param onFinished called, possibly on a disk thread, when all operations have finished
    * @param stop stops the node; called on the node's main event loop
    */
   StartupSync(
-      Disk disk, RecoveredLog.@Nullable End end, Runnable settled, Consumer<IOException> stop)
+      Disk disk, RecoveredLog.@Nullable End end, Runnable onFinished, Consumer<IOException> stop)
       throws IOException {
-    this.settled = settled;
+    this.onFinished = onFinished;
     this.stop = stop;
     if (end != null) {
       DiskFile file = disk.open(end.path(), Disk.IoQueue.LOG);
       pending.addAndGet(2);
-      file.writeAgain(end.position(), end.length(), this::done);
-      file.sync(this::done);
+      file.writeAgain(end.position(), end.length(), this::onComplete);
+      file.sync(this::onComplete);
       file.close();
     }
     for (String directory : DIRECTORIES) {
       if (!disk.list(directory).isEmpty()) {
         pending.incrementAndGet();
-        disk.syncDirectory(directory, Disk.IoQueue.LOG, this::done);
+        disk.syncDirectory(directory, Disk.IoQueue.LOG, this::onComplete);
       }
     }
-    done(null);
+    onComplete(null);
   }
 
-  private void done(@Nullable IOException outcome) {
+  private void onComplete(@Nullable IOException outcome) {
     if (outcome != null) {
       failure.compareAndSet(null, outcome);
     }
     if (pending.decrementAndGet() == 0) {
-      settled.run();
+      onFinished.run();
     }
   }
 
@@ -75,10 +75,10 @@ final class StartupSync {
     if (pending.get() > 0) {
       return false;
     }
-    IOException why = failure.get();
-    if (why != null) {
-      stop.accept(why);
+    IOException cause = failure.get();
+    if (cause != null) {
+      stop.accept(cause);
     }
-    return why == null;
+    return cause == null;
   }
 }

@@ -46,15 +46,15 @@ record StoredState(
       found = FoundSnapshot.read(world.disk(), config.identity());
       stored =
           switch (config.retention()) {
-            case COMPACT -> compacted(world, config.identity(), found, bugs);
-            case KEEP -> kept(world, config, found);
+            case COMPACT -> readCompacted(world, config.identity(), found, bugs);
+            case KEEP -> readKept(world, config, found);
           };
     } catch (DamagedFileException e) {
       throw Remedy.of(e, config, world.disk());
     }
-    DamagedFileException shorter = stored.log().shorter();
-    if (shorter != null && config.voters().size() == 1) {
-      throw Remedy.ofLostEnd(shorter, config, world.disk());
+    DamagedFileException truncation = stored.log().truncation();
+    if (truncation != null && config.voters().size() == 1) {
+      throw Remedy.ofLostEnd(truncation, config, world.disk());
     }
     FoundSnapshot.Damaged damaged = found.damaged();
     if (damaged != null) {
@@ -73,15 +73,15 @@ record StoredState(
    * loaded into memory. If the snapshot is damaged, its index and term are taken from its file
    * name, and the state is later rebuilt from the log.
    */
-  private static StoredState kept(World world, RaftNodeConfig config, FoundSnapshot found)
+  private static StoredState readKept(World world, RaftNodeConfig config, FoundSnapshot found)
       throws IOException {
     FoundSnapshot.Damaged damaged = found.damaged();
     SnapshotStore.Stored snapshot = found.intact();
     boolean intact = snapshot != null || damaged == null;
     if (snapshot == null && damaged != null) {
       Configuration initial = Configuration.of(config.voters());
-      SnapshotMeta named = new SnapshotMeta(damaged.index(), damaged.term(), initial);
-      snapshot = new SnapshotStore.Stored(named, damaged.path());
+      SnapshotMeta metaFromName = new SnapshotMeta(damaged.index(), damaged.term(), initial);
+      snapshot = new SnapshotStore.Stored(metaFromName, damaged.path());
     }
     SnapshotMeta meta = snapshot == null ? null : snapshot.meta();
     long from = meta == null ? 1 : meta.index();
@@ -101,7 +101,7 @@ record StoredState(
     return new StoredState(snapshot, intact, log, restored, null);
   }
 
-  private static StoredState compacted(
+  private static StoredState readCompacted(
       World world, StorageIdentity identity, FoundSnapshot found, Set<PlantedBug> bugs)
       throws IOException {
     SnapshotStore.Stored snapshot = found.intact();

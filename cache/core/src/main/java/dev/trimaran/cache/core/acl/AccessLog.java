@@ -33,10 +33,10 @@ final class AccessLog {
   }
 
   private final Deque<Entry> entries = new ArrayDeque<>();
-  private int max = 128;
+  private int capacity = 128;
 
-  void length(int maxEntries) {
-    max = maxEntries;
+  void setMaxEntries(int maxEntries) {
+    capacity = maxEntries;
     trim();
   }
 
@@ -44,8 +44,8 @@ final class AccessLog {
   void add(Denial denial, String user, Session session, boolean inTransaction, long nowMs) {
     String context = session.inScript() ? "lua" : inTransaction ? "multi" : "toplevel";
     String client = ClientLine.of(session, nowMs);
-    for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
-      Entry entry = all.next();
+    for (Iterator<Entry> iterator = entries.iterator(); iterator.hasNext(); ) {
+      Entry entry = iterator.next();
       if (entry.denial.equals(denial)
           && entry.user.equals(user)
           && entry.context.equals(context)
@@ -53,7 +53,7 @@ final class AccessLog {
         entry.count++;
         entry.atMs = nowMs;
         entry.client = client;
-        all.remove();
+        iterator.remove();
         entries.addFirst(entry);
         return;
       }
@@ -63,7 +63,7 @@ final class AccessLog {
   }
 
   private void trim() {
-    while (entries.size() > max) {
+    while (entries.size() > capacity) {
       entries.removeLast();
     }
   }

@@ -49,25 +49,25 @@ public final class AclCommands {
 
   public static void register(
       CommandTable table, Users users, Revocation revocation, HostProcess process) {
-    AclCommands all = new AclCommands(table, users, revocation, process);
+    AclCommands commands = new AclCommands(table, users, revocation, process);
     CommandSpec.Builder acl =
         CommandSpec.named("acl")
             .arity(-2)
             .group(Group.SERVER, "6.0.0")
             .does("Shows and changes users.", "");
     acl.with(sub("whoami", 2, "", call -> call.reply().bulk(call.session().identity().name())));
-    acl.with(sub("cat", -2, "[category]", all::categories));
-    acl.with(sub("genpass", -2, "[bits]", AclCommands::generate));
-    acl.with(sub("list", 2, "", all::list, ADMIN));
-    acl.with(sub("users", 2, "", all::names, ADMIN));
-    acl.with(sub("getuser", 3, "username", all::get, ADMIN));
-    acl.with(sub("setuser", -3, "username [rule [rule ...]]", all::set, ADMIN));
-    acl.with(sub("deluser", -3, "username [username ...]", all::remove, ADMIN));
-    acl.with(sub("dryrun", -4, "username command [arg [arg ...]]", all::dryRun, ADMIN));
-    acl.with(sub("log", -2, "[count|RESET]", all::log, ADMIN));
-    acl.with(sub("save", 2, "", all::save, ADMIN));
-    acl.with(sub("load", 2, "", all::load, ADMIN));
-    table.add(acl.contains());
+    acl.with(sub("cat", -2, "[category]", commands::categories));
+    acl.with(sub("genpass", -2, "[bits]", AclCommands::generatePassword));
+    acl.with(sub("list", 2, "", commands::list, ADMIN));
+    acl.with(sub("users", 2, "", commands::names, ADMIN));
+    acl.with(sub("getuser", 3, "username", commands::get, ADMIN));
+    acl.with(sub("setuser", -3, "username [rule [rule ...]]", commands::set, ADMIN));
+    acl.with(sub("deluser", -3, "username [username ...]", commands::remove, ADMIN));
+    acl.with(sub("dryrun", -4, "username command [arg [arg ...]]", commands::dryRun, ADMIN));
+    acl.with(sub("log", -2, "[count|RESET]", commands::log, ADMIN));
+    acl.with(sub("save", 2, "", commands::save, ADMIN));
+    acl.with(sub("load", 2, "", commands::load, ADMIN));
+    table.add(acl.container());
   }
 
   private static CommandSpec sub(
@@ -109,7 +109,7 @@ public final class AclCommands {
     }
   }
 
-  private static void generate(Call call) {
+  private static void generatePassword(Call call) {
     long bits = call.count() == 3 ? call.integer(2, BAD_BITS) : 256;
     if (call.count() > 3 || bits < 1 || bits > 4096) {
       throw BAD_BITS;
@@ -140,9 +140,9 @@ public final class AclCommands {
     }
     reply.map(6);
     reply.bulk("flags");
-    reply.set(user.withoutPassword() ? 2 : 1);
+    reply.set(user.noPassword() ? 2 : 1);
     reply.bulk(user.enabled() ? "on" : "off");
-    if (user.withoutPassword()) {
+    if (user.noPassword()) {
       reply.bulk("nopass");
     }
     reply.bulk("passwords");
@@ -175,8 +175,8 @@ public final class AclCommands {
     for (int i = 3; i < call.count(); i++) {
       rules.add(call.arguments().text(i));
     }
-    if (users.set(name, Rules.joined(rules))) {
-      revocation.narrowed(name);
+    if (users.set(name, Rules.joinSelectors(rules))) {
+      revocation.onChannelsRevoked(name);
     }
     call.reply().ok();
   }
@@ -192,7 +192,7 @@ public final class AclCommands {
       String name = call.arguments().text(i);
       if (users.remove(name)) {
         removed++;
-        revocation.removed(name);
+        revocation.onUserRemoved(name);
       }
     }
     call.reply().integer(removed);
@@ -235,16 +235,16 @@ public final class AclCommands {
     if (spec == null) {
       throw new CommandException("ERR Command '" + request.text(0) + "' not found");
     }
-    String full = request.count() > 1 ? spec.name() + "|" + request.text(1) : "";
-    CommandSpec meant =
+    String fullName = request.count() > 1 ? spec.name() + "|" + request.text(1) : "";
+    CommandSpec resolved =
         spec.subcommands().stream()
-            .filter(sub -> sub.name().equalsIgnoreCase(full))
+            .filter(sub -> sub.name().equalsIgnoreCase(fullName))
             .findFirst()
             .orElse(spec);
-    if (!meant.takes(request.count())) {
-      throw CommandErrors.wrongNumberOfArguments(meant.name());
+    if (!resolved.acceptsCount(request.count())) {
+      throw CommandErrors.wrongNumberOfArguments(resolved.name());
     }
-    Denial denial = Users.denial(user, meant, request);
+    Denial denial = Users.denial(user, resolved, request);
     if (denial == null) {
       call.reply().ok();
     } else {

@@ -51,7 +51,7 @@ record Denial(Reason reason, String target) {
   }
 
   /** Returns the error for a request sent by a script. */
-  String inScript() {
+  String scriptErrorReply() {
     return "ERR The user executing the script can't "
         + switch (reason) {
           case COMMAND, AUTH -> "run this command or subcommand";

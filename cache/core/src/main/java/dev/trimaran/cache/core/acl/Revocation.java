@@ -7,8 +7,8 @@ package dev.trimaran.cache.core.acl;
 public interface Revocation {
 
   /** Called after a user has been deleted. */
-  void removed(String user);
+  void onUserRemoved(String user);
 
   /** Called after a user has lost access to some channels. */
-  void narrowed(String user);
+  void onChannelsRevoked(String user);
 }

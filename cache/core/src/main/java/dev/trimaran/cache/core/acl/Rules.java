@@ -9,7 +9,7 @@ final class Rules {
   private Rules() {}
 
   /** Converts words to rules. The words of a parenthesized selector are joined into one rule. */
-  static List<String> joined(List<String> words) {
+  static List<String> joinSelectors(List<String> words) {
     List<String> rules = new ArrayList<>();
     for (String word : words) {
       int last = rules.size() - 1;

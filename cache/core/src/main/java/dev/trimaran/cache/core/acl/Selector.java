@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class Selector {
 
   /** A key pattern and the kind of access that is allowed to matching keys. */
-  record Keys(String pattern, boolean read, boolean write) {
-    Keys and(Keys more) {
-      return new Keys(pattern, read || more.read, write || more.write);
+  record KeyPattern(String pattern, boolean read, boolean write) {
+    KeyPattern union(KeyPattern other) {
+      return new KeyPattern(pattern, read || other.read, write || other.write);
     }
 
     String text() {
@@ -41,9 +41,9 @@ final class Selector {
   private final Set<String> commands = new HashSet<>();
   private final Map<String, Set<String>> firstArguments = new HashMap<>();
   private final List<String> rules = new ArrayList<>();
-  private final List<Keys> keys = new ArrayList<>();
+  private final List<KeyPattern> keys = new ArrayList<>();
   private final List<String> channels = new ArrayList<>();
-  private boolean all;
+  private boolean allCommands;
 
   Selector(CommandTable table) {
     this.table = table;
@@ -59,13 +59,13 @@ final class Selector {
     copy.rules.addAll(rules);
     copy.keys.addAll(keys);
     copy.channels.addAll(channels);
-    copy.all = all;
+    copy.allCommands = allCommands;
     return copy;
   }
 
   /** Returns whether this selector allows all commands, keys and channels. */
-  boolean unlimited() {
-    return all && allKeys() && channels.contains("*");
+  boolean isUnrestricted() {
+    return allCommands && allKeys() && channels.contains("*");
   }
 
   private boolean allKeys() {
@@ -73,7 +73,7 @@ final class Selector {
   }
 
   boolean allows(CommandSpec spec, Arguments request) {
-    if (all || commands.contains(spec.name())) {
+    if (allCommands || commands.contains(spec.name())) {
       return true;
     }
     Set<String> first = firstArguments.get(spec.name());
@@ -84,9 +84,9 @@ final class Selector {
 
   /** Returns whether a key pattern allows the given kind of access to the key. */
   boolean allowsKey(byte[] key, KeyUse use) {
-    for (Keys each : keys) {
-      boolean enough = (each.read || !use.reads()) && (each.write || !use.writes());
-      if (enough && matches(each.pattern, key)) {
+    for (KeyPattern each : keys) {
+      boolean sufficient = (each.read || !use.reads()) && (each.write || !use.writes());
+      if (sufficient && matches(each.pattern, key)) {
         return true;
       }
     }
@@ -95,7 +95,7 @@ final class Selector {
 
   /** Returns whether the command is allowed and may read every key. */
   boolean readsAllKeys(String command) {
-    return (all || commands.contains(command) || firstArguments.containsKey(command))
+    return (allCommands || commands.contains(command) || firstArguments.containsKey(command))
         && keys.stream().anyMatch(key -> key.pattern.equals("*") && key.read);
   }
 
@@ -127,21 +127,21 @@ final class Selector {
   void apply(String rule) {
     String lower = rule.toLowerCase(Locale.ROOT);
     switch (lower) {
-      case "allkeys" -> key(new Keys("*", true, true));
+      case "allkeys" -> key(new KeyPattern("*", true, true));
       case "resetkeys" -> keys.clear();
       case "allchannels" -> channel("*");
       case "resetchannels" -> channels.clear();
-      case "allcommands", "+@all" -> everything(true);
-      case "nocommands", "-@all" -> everything(false);
+      case "allcommands", "+@all" -> setAllCommands(true);
+      case "nocommands", "-@all" -> setAllCommands(false);
       default -> applyPrefixed(rule, lower);
     }
   }
 
   private void applyPrefixed(String rule, String lower) {
     if (rule.startsWith("~")) {
-      key(new Keys(rule.substring(1), true, true));
+      key(new KeyPattern(rule.substring(1), true, true));
     } else if (rule.startsWith("%")) {
-      key(limitedKeys(rule));
+      key(parseKeyPattern(rule));
     } else if (rule.startsWith("&")) {
       channel(rule.substring(1));
     } else if (rule.length() > 1 && (rule.startsWith("+") || rule.startsWith("-"))) {
@@ -151,16 +151,16 @@ final class Selector {
     }
   }
 
-  private static Keys limitedKeys(String rule) {
+  private static KeyPattern parseKeyPattern(String rule) {
     int tilde = rule.indexOf('~');
     String use = tilde < 0 ? "" : rule.substring(1, tilde).toUpperCase(Locale.ROOT);
     if (use.isEmpty() || !use.chars().allMatch(letter -> letter == 'R' || letter == 'W')) {
       throw new IllegalArgumentException("Syntax error");
     }
-    return new Keys(rule.substring(tilde + 1), use.contains("R"), use.contains("W"));
+    return new KeyPattern(rule.substring(tilde + 1), use.contains("R"), use.contains("W"));
   }
 
-  private void key(Keys added) {
+  private void key(KeyPattern added) {
     if (allKeys() && !added.pattern.equals("*")) {
       throw new IllegalArgumentException(
           "Adding a pattern after the * pattern (or the 'allkeys' flag) is not valid and does not"
@@ -170,9 +170,9 @@ final class Selector {
       keys.clear();
     }
     for (int i = 0; i < keys.size(); i++) {
-      Keys before = keys.get(i);
-      if (before.pattern.equals(added.pattern)) {
-        keys.set(i, before.and(added));
+      KeyPattern existing = keys.get(i);
+      if (existing.pattern.equals(added.pattern)) {
+        keys.set(i, existing.union(added));
         return;
       }
     }
@@ -193,8 +193,8 @@ final class Selector {
     }
   }
 
-  private void everything(boolean allowed) {
-    all = allowed;
+  private void setAllCommands(boolean allowed) {
+    allCommands = allowed;
     commands.clear();
     firstArguments.clear();
     rules.clear();
@@ -205,7 +205,7 @@ final class Selector {
    * Applies a rule such as {@code +select|0}, which allows a command only with the given first
    * argument. Returns false if the rule has a different form.
    */
-  private boolean firstArgument(String name) {
+  private boolean applyFirstArgumentRule(String name) {
     String[] parts = name.split("\\|", -1);
     CommandSpec spec = parts.length == 2 ? named(parts[0]) : null;
     if (spec == null || !spec.subcommands().isEmpty()) {
@@ -214,7 +214,7 @@ final class Selector {
     if (parts[1].isEmpty()) {
       throw new IllegalArgumentException("Syntax error");
     }
-    if (!all
+    if (!allCommands
         && !commands.contains(spec.name())
         && firstArguments.computeIfAbsent(spec.name(), _ -> new HashSet<>()).add(parts[1])) {
       rules.add("+" + name);
@@ -228,7 +228,7 @@ final class Selector {
   }
 
   private void command(String name, boolean allowed) {
-    if (allowed && firstArgument(name)) {
+    if (allowed && applyFirstArgumentRule(name)) {
       return;
     }
     Set<String> named = new HashSet<>();
@@ -242,8 +242,8 @@ final class Selector {
     if (named.isEmpty() && !(name.startsWith("@") && Categories.ALL.contains(name.substring(1)))) {
       throw UNKNOWN;
     }
-    if (all) {
-      listAll();
+    if (allCommands) {
+      expandAllCommands();
     }
     boolean changed = allowed ? commands.addAll(named) : commands.removeAll(named);
     changed |= firstArguments.keySet().removeAll(named);
@@ -258,8 +258,8 @@ final class Selector {
     return earlier.equals(name) || earlier.startsWith(name + "|");
   }
 
-  private void listAll() {
-    all = false;
+  private void expandAllCommands() {
+    allCommands = false;
     for (CommandSpec spec : table.all()) {
       commands.add(spec.name());
       spec.subcommands().forEach(sub -> commands.add(sub.name()));
@@ -278,7 +278,7 @@ final class Selector {
   }
 
   String keyText() {
-    return String.join(" ", keys.stream().map(Keys::text).toList());
+    return String.join(" ", keys.stream().map(KeyPattern::text).toList());
   }
 
   List<String> channels() {

@@ -27,7 +27,7 @@ final class Sha256 {
   }
 
   /** Compares two strings in constant time, so that timing does not reveal where they differ. */
-  static boolean same(String one, String other) {
+  static boolean constantTimeEquals(String one, String other) {
     byte[] first = one.getBytes(StandardCharsets.US_ASCII);
     byte[] second = other.getBytes(StandardCharsets.US_ASCII);
     int difference = first.length ^ second.length;
@@ -45,7 +45,7 @@ final class Sha256 {
     for (int i = 0; i < 8; i++) {
       padded[padded.length - 1 - i] = (byte) (bits >>> (8 * i));
     }
-    int[] hash = roots();
+    int[] hash = initialHash();
     int[] words = new int[64];
     for (int block = 0; block < blocks; block++) {
       schedule(padded, block * BLOCK, words);
@@ -99,7 +99,7 @@ final class Sha256 {
    * Returns the initial hash value: the fractional parts of the square roots of the first eight
    * primes.
    */
-  private static int[] roots() {
+  private static int[] initialHash() {
     return new int[] {
       0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a,
       0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19
@@ -111,15 +111,15 @@ final class Sha256 {
    * first 64 primes.
    */
   private static int[] constants() {
-    int[] found = new int[64];
+    int[] values = new int[64];
     int count = 0;
-    for (int number = 2; count < found.length; number++) {
+    for (int number = 2; count < values.length; number++) {
       if (isPrime(number)) {
         double root = Math.cbrt(number);
-        found[count++] = (int) (long) ((root - Math.floor(root)) * 0x1p32);
+        values[count++] = (int) (long) ((root - Math.floor(root)) * 0x1p32);
       }
     }
-    return found;
+    return values;
   }
 
   private static boolean isPrime(int number) {

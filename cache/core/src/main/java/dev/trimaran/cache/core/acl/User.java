@@ -22,7 +22,7 @@ public final class User implements Identity {
   private final List<Selector> selectors = new ArrayList<>();
   private Selector root;
   private boolean enabled;
-  private boolean withoutPassword;
+  private boolean noPassword;
   private boolean unlimited;
 
   /** Creates a user without permissions or passwords. */
@@ -38,7 +38,7 @@ public final class User implements Identity {
   }
 
   @Override
-  public boolean unlimited() {
+  public boolean isUnrestricted() {
     return unlimited;
   }
 
@@ -67,8 +67,8 @@ public final class User implements Identity {
     return enabled;
   }
 
-  boolean withoutPassword() {
-    return withoutPassword;
+  boolean noPassword() {
+    return noPassword;
   }
 
   Set<String> hashes() {
@@ -100,7 +100,7 @@ public final class User implements Identity {
     other.selectors.forEach(selector -> selectors.add(selector.copy()));
     root = other.root.copy();
     enabled = other.enabled;
-    withoutPassword = other.withoutPassword;
+    noPassword = other.noPassword;
     unlimited = other.unlimited;
   }
 
@@ -110,9 +110,9 @@ public final class User implements Identity {
       return false;
     }
     String hash = Sha256.hex(password);
-    boolean found = withoutPassword;
+    boolean found = noPassword;
     for (String each : hashes) {
-      found |= Sha256.same(each, hash);
+      found |= Sha256.constantTimeEquals(each, hash);
     }
     return found;
   }
@@ -127,11 +127,11 @@ public final class User implements Identity {
       case "on" -> enabled = true;
       case "off" -> enabled = false;
       case "nopass" -> {
-        withoutPassword = true;
+        noPassword = true;
         hashes.clear();
       }
       case "resetpass" -> {
-        withoutPassword = false;
+        noPassword = false;
         hashes.clear();
       }
       case "sanitize-payload", "skip-sanitize-payload" -> {}
@@ -139,7 +139,7 @@ public final class User implements Identity {
       case "reset" -> copyFrom(new User(name, table));
       default -> applyOther(rule);
     }
-    unlimited = root.unlimited();
+    unlimited = root.isUnrestricted();
   }
 
   private void applyOther(String rule) {
@@ -152,11 +152,11 @@ public final class User implements Identity {
     } else if (rule.startsWith(">")) {
       password(Sha256.hex(rule.substring(1).getBytes(StandardCharsets.UTF_8)));
     } else if (rule.startsWith("#")) {
-      password(checked(rule.substring(1)));
+      password(validateHash(rule.substring(1)));
     } else if (rule.startsWith("<")) {
-      drop(Sha256.hex(rule.substring(1).getBytes(StandardCharsets.UTF_8)));
+      removePassword(Sha256.hex(rule.substring(1).getBytes(StandardCharsets.UTF_8)));
     } else if (rule.startsWith("!")) {
-      drop(checked(rule.substring(1)));
+      removePassword(validateHash(rule.substring(1)));
     } else {
       root.apply(rule);
     }
@@ -164,16 +164,16 @@ public final class User implements Identity {
 
   void password(String hash) {
     hashes.add(hash);
-    withoutPassword = false;
+    noPassword = false;
   }
 
-  private void drop(String hash) {
+  private void removePassword(String hash) {
     if (!hashes.remove(hash)) {
       throw new IllegalArgumentException(NO_SUCH_PASSWORD);
     }
   }
 
-  private static String checked(String hash) {
+  private static String validateHash(String hash) {
     if (hash.length() != 64 || !hash.chars().allMatch(User::isHex)) {
       throw new IllegalArgumentException(
           "The password hash must be exactly 64 characters and contain only lowercase"
@@ -190,7 +190,7 @@ public final class User implements Identity {
   String text() {
     StringBuilder text = new StringBuilder("user ").append(name);
     text.append(enabled ? " on" : " off");
-    text.append(withoutPassword ? " nopass" : "");
+    text.append(noPassword ? " nopass" : "");
     hashes.forEach(hash -> text.append(" #").append(hash));
     text.append(' ').append(root.text());
     selectors.forEach(selector -> text.append(" (").append(selector.text()).append(')'));

@@ -73,14 +73,14 @@ public final class Users {
    */
   public void load(String lines, Revocation revocation) {
     Map<String, User> loaded = new TreeMap<>(Map.of(DEFAULT, unrestrictedUser()));
-    Set<String> named = new HashSet<>();
+    Set<String> seenNames = new HashSet<>();
     int number = 0;
     for (String line : lines.split("\r?\n", -1)) {
       number++;
       String text = line.strip();
       if (!text.isEmpty() && !text.startsWith("#")) {
         User user = parseUser(text, number);
-        if (!named.add(user.name())) {
+        if (!seenNames.add(user.name())) {
           throw malformed(number, "Duplicate user '" + user.name() + "' found");
         }
         loaded.put(user.name(), user);
@@ -89,7 +89,7 @@ public final class Users {
     for (String name : List.copyOf(byName.keySet())) {
       if (!loaded.containsKey(name)) {
         byName.remove(name);
-        revocation.removed(name);
+        revocation.onUserRemoved(name);
       }
     }
     loaded.forEach((name, user) -> replace(name, user, revocation));
@@ -99,19 +99,19 @@ public final class Users {
    * Updates a user in place, so that the new permissions also apply to clients that are already
    * connected as that user.
    */
-  private void replace(String name, User by, Revocation revocation) {
-    User before = byName.putIfAbsent(name, by);
-    if (before != null) {
-      boolean narrowed = !by.maySubscribeToAllOf(before);
-      before.copyFrom(by);
+  private void replace(String name, User replacement, Revocation revocation) {
+    User existing = byName.putIfAbsent(name, replacement);
+    if (existing != null) {
+      boolean narrowed = !replacement.maySubscribeToAllOf(existing);
+      existing.copyFrom(replacement);
       if (narrowed) {
-        revocation.narrowed(name);
+        revocation.onChannelsRevoked(name);
       }
     }
   }
 
   private User parseUser(String line, int number) {
-    List<String> words = Rules.joined(List.of(line.split("[ \t]+")));
+    List<String> words = Rules.joinSelectors(List.of(line.split("[ \t]+")));
     if (words.size() < 2 || !words.getFirst().equals("user")) {
       throw malformed(number, "should start with user keyword followed by the username");
     }
@@ -126,8 +126,8 @@ public final class Users {
     return user;
   }
 
-  private static CommandException malformed(int line, String why) {
-    return new CommandException("ERR " + FILE + ":" + line + ": " + why);
+  private static CommandException malformed(int line, String reason) {
+    return new CommandException("ERR " + FILE + ":" + line + ": " + reason);
   }
 
   AccessLog log() {
@@ -135,8 +135,8 @@ public final class Users {
   }
 
   /** Sets the maximum number of entries in the ACL log ({@code acllog-max-len}). */
-  public void logLength(int max) {
-    log.length(max);
+  public void setMaxLogLength(int max) {
+    log.setMaxEntries(max);
   }
 
   /** Returns the user that new connections start as. */
@@ -145,8 +145,8 @@ public final class Users {
   }
 
   /** Returns whether new connections may send commands without authenticating. */
-  public boolean open() {
-    return defaultUser().enabled() && defaultUser().withoutPassword();
+  public boolean allowsAnonymous() {
+    return defaultUser().enabled() && defaultUser().noPassword();
   }
 
   /**
@@ -171,8 +171,8 @@ public final class Users {
    * user lost access to any channel.
    */
   boolean set(String name, List<String> rules) {
-    User before = byName.get(name);
-    User changed = before == null ? new User(name, table) : before.copy();
+    User existing = byName.get(name);
+    User changed = existing == null ? new User(name, table) : existing.copy();
     for (String rule : rules) {
       try {
         changed.apply(rule);
@@ -181,12 +181,12 @@ public final class Users {
             "ERR Error in ACL SETUSER modifier '%s': %s".formatted(rule, e.getMessage()));
       }
     }
-    if (before == null) {
+    if (existing == null) {
       byName.put(name, changed);
       return false;
     }
-    boolean narrowed = !changed.maySubscribeToAllOf(before);
-    before.copyFrom(changed);
+    boolean narrowed = !changed.maySubscribeToAllOf(existing);
+    existing.copyFrom(changed);
     return narrowed;
   }
 
@@ -209,7 +209,7 @@ public final class Users {
    * CommandException}.
    */
   public void check(Session session, CommandSpec spec, Arguments request, long nowMs) {
-    Denial denial = logged(session, spec, request, isQueueing(session), nowMs);
+    Denial denial = checkAndLog(session, spec, request, isQueueing(session), nowMs);
     if (denial != null) {
       throw new CommandException(denial.errorReply());
     }
@@ -219,8 +219,8 @@ public final class Users {
    * Repeats the permission check at {@code EXEC}, because permissions may have changed since the
    * request was queued.
    */
-  public void checkAgain(Session session, CommandSpec spec, Arguments request, long nowMs) {
-    Denial denial = logged(session, spec, request, true, nowMs);
+  public void checkAtExec(Session session, CommandSpec spec, Arguments request, long nowMs) {
+    Denial denial = checkAndLog(session, spec, request, true, nowMs);
     if (denial != null) {
       throw new CommandException(denial.execErrorReply());
     }
@@ -228,9 +228,9 @@ public final class Users {
 
   /** Checks the permissions for a request sent by a script. */
   public void checkInScript(Session session, CommandSpec spec, Arguments request, long nowMs) {
-    Denial denial = logged(session, spec, request, false, nowMs);
+    Denial denial = checkAndLog(session, spec, request, false, nowMs);
     if (denial != null) {
-      throw new CommandException(denial.inScript());
+      throw new CommandException(denial.scriptErrorReply());
     }
   }
 
@@ -241,7 +241,7 @@ public final class Users {
     }
     // Key positions can be determined only if the number of arguments is valid. Otherwise, check
     // only the permission for the command.
-    return spec.takes(request.count())
+    return spec.acceptsCount(request.count())
         ? denial(user, spec, request) == null
         : user.root().allows(spec, request);
   }
@@ -250,9 +250,9 @@ public final class Users {
     return session.clientState().queued() >= 0;
   }
 
-  private @Nullable Denial logged(
+  private @Nullable Denial checkAndLog(
       Session session, CommandSpec spec, Arguments request, boolean inTransaction, long nowMs) {
-    if (session.identity().unlimited() || !(session.identity() instanceof User user)) {
+    if (session.identity().isUnrestricted() || !(session.identity() instanceof User user)) {
       return null;
     }
     Denial denial = denial(user, spec, request);

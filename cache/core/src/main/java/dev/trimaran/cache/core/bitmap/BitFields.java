@@ -23,7 +23,7 @@ final class BitFields {
   private static final Word SET = Word.of("SET");
   private static final Word INCRBY = Word.of("INCRBY");
   private static final Word OVERFLOW = Word.of("OVERFLOW");
-  private static final CommandException NO_OVERFLOW =
+  private static final CommandException BAD_OVERFLOW =
       new CommandException("ERR Invalid OVERFLOW type specified");
   private static final CommandException READ_ONLY =
       new CommandException("ERR BITFIELD_RO only supports the GET subcommand");
@@ -40,7 +40,7 @@ final class BitFields {
   private record Set(IntegerType type, long bit, long value, Overflow overflow)
       implements Operation {}
 
-  private record Increment(IntegerType type, long bit, long by, Overflow overflow)
+  private record Increment(IntegerType type, long bit, long increment, Overflow overflow)
       implements Operation {}
 
   private final ValueLimits limits;
@@ -81,19 +81,19 @@ final class BitFields {
     Overflow overflow = Overflow.WRAP;
     int at = 2;
     while (at < call.count()) {
-      int left = call.count() - at - 1;
-      if (call.arguments().is(at, OVERFLOW) && left >= 1) {
+      int remaining = call.count() - at - 1;
+      if (call.arguments().is(at, OVERFLOW) && remaining >= 1) {
         overflow = overflow(call, at + 1);
         at += 2;
-      } else if (call.arguments().is(at, GET) && left >= 2) {
+      } else if (call.arguments().is(at, GET) && remaining >= 2) {
         IntegerType type = IntegerType.of(call, at + 1);
         operations.add(new Get(type, bit(call, at, type)));
         at += 3;
-      } else if (call.arguments().is(at, SET) && left >= 3) {
+      } else if (call.arguments().is(at, SET) && remaining >= 3) {
         IntegerType type = IntegerType.of(call, at + 1);
         operations.add(new Set(type, bit(call, at, type), call.integer(at + 3), overflow));
         at += 4;
-      } else if (call.arguments().is(at, INCRBY) && left >= 3) {
+      } else if (call.arguments().is(at, INCRBY) && remaining >= 3) {
         IntegerType type = IntegerType.of(call, at + 1);
         operations.add(new Increment(type, bit(call, at, type), call.integer(at + 3), overflow));
         at += 4;
@@ -114,7 +114,7 @@ final class BitFields {
         return overflow;
       }
     }
-    throw NO_OVERFLOW;
+    throw BAD_OVERFLOW;
   }
 
   private static void read(Call call, List<Operation> operations) {
@@ -171,19 +171,20 @@ final class BitFields {
   private static @Nullable Long after(Operation operation, long before) {
     return switch (operation) {
       case Get _ -> before;
-      case Set set -> fitted(set.type(), set.value(), 0, set.overflow());
-      case Increment more -> fitted(more.type(), before, more.by(), more.overflow());
+      case Set set -> applyOverflow(set.type(), set.value(), 0, set.overflow());
+      case Increment add -> applyOverflow(add.type(), before, add.increment(), add.overflow());
     };
   }
 
-  private static @Nullable Long fitted(IntegerType type, long value, long by, Overflow overflow) {
-    int beyond = Overflow.of(type, value, by);
-    if (beyond == 0) {
-      return value + by;
+  private static @Nullable Long applyOverflow(
+      IntegerType type, long value, long increment, Overflow overflow) {
+    int direction = Overflow.direction(type, value, increment);
+    if (direction == 0) {
+      return value + increment;
     }
     return switch (overflow) {
-      case WRAP -> type.wrap(value + by);
-      case SAT -> beyond > 0 ? type.highest() : type.lowest();
+      case WRAP -> type.wrap(value + increment);
+      case SAT -> direction > 0 ? type.maxValue() : type.minValue();
       case FAIL -> null;
     };
   }

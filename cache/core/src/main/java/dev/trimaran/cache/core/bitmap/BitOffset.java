@@ -16,22 +16,22 @@ final class BitOffset {
 
   /** Parses a bit offset, which must be within the maximum string length. */
   static long of(Call call, int index, ValueLimits limits) {
-    Arguments all = call.arguments();
-    return checked(all.array(), all.offset(index), all.length(index), 1, limits);
+    Arguments args = call.arguments();
+    return parse(args.array(), args.offset(index), args.length(index), 1, limits);
   }
 
   /** Parses a bit offset that may also have the form {@code #n}, meaning n times {@code width}. */
   static long of(Call call, int index, int width, ValueLimits limits) {
-    Arguments all = call.arguments();
-    int offset = all.offset(index);
-    int length = all.length(index);
-    boolean scaled = length > 0 && all.array()[offset] == '#';
+    Arguments args = call.arguments();
+    int offset = args.offset(index);
+    int length = args.length(index);
+    boolean scaled = length > 0 && args.array()[offset] == '#';
     return scaled
-        ? checked(all.array(), offset + 1, length - 1, width, limits)
-        : checked(all.array(), offset, length, 1, limits);
+        ? parse(args.array(), offset + 1, length - 1, width, limits)
+        : parse(args.array(), offset, length, 1, limits);
   }
 
-  private static long checked(byte[] array, int offset, int length, int width, ValueLimits limits) {
+  private static long parse(byte[] array, int offset, int length, int width, ValueLimits limits) {
     if (!Numbers.isInteger(array, offset, length)) {
       throw OUT_OF_RANGE;
     }

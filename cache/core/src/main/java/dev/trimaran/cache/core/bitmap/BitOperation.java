@@ -15,7 +15,7 @@ import dev.trimaran.cache.core.model.Word;
 /** {@code BITOP}, which combines strings bit by bit. Shorter strings are padded with zeros. */
 final class BitOperation {
 
-  private static final CommandException NOT_ONE =
+  private static final CommandException NOT_SINGLE_SOURCE =
       new CommandException("ERR BITOP NOT must be called with a single source key.");
   private static final byte[] EMPTY = new byte[0];
 
@@ -27,7 +27,7 @@ final class BitOperation {
 
     private final Word word = Word.of(name());
 
-    long of(long one, long other) {
+    long apply(long one, long other) {
       return switch (this) {
         case AND -> one & other;
         case OR -> one | other;
@@ -40,9 +40,9 @@ final class BitOperation {
   void run(Call call) {
     Kind kind = kind(call);
     if (kind == Kind.NOT && call.count() != 4) {
-      throw NOT_ONE;
+      throw NOT_SINGLE_SOURCE;
     }
-    byte[] result = new byte[longest(call)];
+    byte[] result = new byte[maxLength(call)];
     for (int i = 3; i < call.count(); i++) {
       combine(call, i, kind, result);
     }
@@ -59,13 +59,13 @@ final class BitOperation {
     throw CommandErrors.SYNTAX;
   }
 
-  private static int longest(Call call) {
-    int longest = 0;
+  private static int maxLength(Call call) {
+    int maxLength = 0;
     for (int i = 3; i < call.count(); i++) {
       long handle = call.find(i, Access.READ, ValueType.STRING);
-      longest = Math.max(longest, handle == Keyspace.ABSENT ? 0 : call.keys().length(handle));
+      maxLength = Math.max(maxLength, handle == Keyspace.ABSENT ? 0 : call.keys().length(handle));
     }
-    return longest;
+    return maxLength;
   }
 
   private static void combine(Call call, int index, Kind kind, byte[] result) {
@@ -85,22 +85,22 @@ final class BitOperation {
     int at = 0;
     for (; length - at >= Long.BYTES; at += Long.BYTES) {
       long other = LittleEndian.getLong(array, offset + at);
-      LittleEndian.putLong(result, at, kind.of(LittleEndian.getLong(result, at), other));
+      LittleEndian.putLong(result, at, kind.apply(LittleEndian.getLong(result, at), other));
     }
     for (; at < length; at++) {
-      result[at] = (byte) kind.of(result[at], array[offset + at]);
+      result[at] = (byte) kind.apply(result[at], array[offset + at]);
     }
     for (; at < result.length; at++) {
-      result[at] = (byte) kind.of(result[at], 0);
+      result[at] = (byte) kind.apply(result[at], 0);
     }
   }
 
   private static void store(Call call, byte[] result) {
     Keyspace keys = call.keys();
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     if (result.length > 0) {
       StringValue value = new StringValue().edited(result, 0, result.length);
-      keys.set(all.array(), all.offset(2), all.length(2), value, Keyspace.NO_EXPIRY);
+      keys.set(args.array(), args.offset(2), args.length(2), value, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.STRING, "set", 2);
       return;
     }

@@ -10,7 +10,7 @@ import dev.trimaran.cache.core.model.ValueType;
 /** {@code BITCOUNT} and {@code BITPOS}. */
 final class BitSearch {
 
-  private static final CommandException NO_BIT =
+  private static final CommandException INVALID_BIT =
       new CommandException("ERR The bit argument must be 1 or 0.");
 
   void count(Call call) {
@@ -47,7 +47,7 @@ final class BitSearch {
   void find(Call call) {
     long bit = call.integer(2);
     if (bit != 0 && bit != 1) {
-      throw NO_BIT;
+      throw INVALID_BIT;
     }
     long handle = call.find(1, Access.READ, ValueType.STRING);
     if (handle == Keyspace.ABSENT) {

@@ -16,7 +16,7 @@ final class BitString {
 
   private static final byte[] EMPTY = new byte[0];
 
-  private final StringValue none = new StringValue().edited(EMPTY, 0, 0);
+  private final StringValue emptyString = new StringValue().edited(EMPTY, 0, 0);
   private final ValueLimits limits;
   private boolean grown;
 
@@ -31,18 +31,19 @@ final class BitString {
   long ensureBit(Call call, long bit) {
     Keyspace keys = call.keys();
     long handle = call.find(1, Access.WRITE, ValueType.STRING);
-    int wanted = (int) (bit >>> 3) + 1;
-    int before = handle == Keyspace.ABSENT ? 0 : keys.length(handle);
-    limits.checkGrowth(before, wanted);
-    grown = before < wanted;
+    int newLength = (int) (bit >>> 3) + 1;
+    int oldLength = handle == Keyspace.ABSENT ? 0 : keys.length(handle);
+    limits.checkGrowth(oldLength, newLength);
+    grown = oldLength < newLength;
     if (handle == Keyspace.ABSENT) {
-      Arguments all = call.arguments();
-      handle = keys.set(all.array(), all.offset(1), all.length(1), none, Keyspace.NO_EXPIRY);
+      Arguments args = call.arguments();
+      handle =
+          keys.set(args.array(), args.offset(1), args.length(1), emptyString, Keyspace.NO_EXPIRY);
     }
     if (grown) {
-      return keys.resize(handle, wanted);
+      return keys.resize(handle, newLength);
     }
-    keys.edit(handle);
+    keys.markEdited(handle);
     return handle;
   }
 

@@ -35,23 +35,23 @@ final class Bits {
    * 1 (if {@code set} is true) or 0 (otherwise). Returns -1 if there is no such bit.
    */
   static long find(byte[] array, int offset, long from, long to, boolean set) {
-    int other = set ? 0 : 0xFF;
+    int flipMask = set ? 0 : 0xFF;
     int first = (int) (from >>> 3);
     int last = (int) (to >>> 3);
-    long word = set ? 0 : -1;
+    long skipWord = set ? 0 : -1;
     for (int at = first; at <= last; ) {
       if (at > first
           && last - at > Long.BYTES
-          && LittleEndian.getLong(array, offset + at) == word) {
+          && LittleEndian.getLong(array, offset + at) == skipWord) {
         at += Long.BYTES;
         continue;
       }
-      int wanted = (array[offset + at] ^ other) & 0xFF;
+      int matches = (array[offset + at] ^ flipMask) & 0xFF;
       if (at == first) {
-        wanted &= 0xFF >>> (from & 7);
+        matches &= 0xFF >>> (from & 7);
       }
-      if (wanted != 0) {
-        long found = ((long) at << 3) + Integer.numberOfLeadingZeros(wanted) - 24;
+      if (matches != 0) {
+        long found = ((long) at << 3) + Integer.numberOfLeadingZeros(matches) - 24;
         return found <= to ? found : -1;
       }
       at++;
@@ -66,14 +66,14 @@ final class Bits {
   static long read(byte[] array, int offset, int length, long from, int width) {
     long value = 0;
     long at = from;
-    for (int left = width; left > 0; ) {
-      int within = (int) (at & 7);
-      int taken = Math.min(left, 8 - within);
+    for (int remaining = width; remaining > 0; ) {
+      int bitInByte = (int) (at & 7);
+      int bitCount = Math.min(remaining, 8 - bitInByte);
       long index = at >>> 3;
       int octet = index < length ? array[offset + (int) index] & 0xFF : 0;
-      value = value << taken | octet >>> (8 - within - taken) & (1 << taken) - 1;
-      at += taken;
-      left -= taken;
+      value = value << bitCount | octet >>> (8 - bitInByte - bitCount) & (1 << bitCount) - 1;
+      at += bitCount;
+      remaining -= bitCount;
     }
     return value;
   }
@@ -83,16 +83,16 @@ final class Bits {
    */
   static void write(byte[] array, int offset, long from, int width, long value) {
     long at = from;
-    for (int left = width; left > 0; ) {
-      int within = (int) (at & 7);
-      int taken = Math.min(left, 8 - within);
-      int shift = 8 - within - taken;
-      int mask = (1 << taken) - 1 << shift;
+    for (int remaining = width; remaining > 0; ) {
+      int bitInByte = (int) (at & 7);
+      int bitCount = Math.min(remaining, 8 - bitInByte);
+      int shift = 8 - bitInByte - bitCount;
+      int mask = (1 << bitCount) - 1 << shift;
       int index = offset + (int) (at >>> 3);
-      int bits = (int) (value >>> (left - taken)) << shift & mask;
+      int bits = (int) (value >>> (remaining - bitCount)) << shift & mask;
       array[index] = (byte) (array[index] & ~mask | bits);
-      at += taken;
-      left -= taken;
+      at += bitCount;
+      remaining -= bitCount;
     }
   }
 }

@@ -19,10 +19,10 @@ record IntegerType(boolean signed, int width) {
               + " i64 is.");
 
   static IntegerType of(Call call, int index) {
-    Arguments all = call.arguments();
-    byte[] array = all.array();
-    int offset = all.offset(index);
-    int length = all.length(index);
+    Arguments args = call.arguments();
+    byte[] array = args.array();
+    int offset = args.offset(index);
+    int length = args.length(index);
     boolean signed = length > 0 && array[offset] == 'i';
     boolean unsigned = length > 0 && array[offset] == 'u';
     if ((!signed && !unsigned) || !Numbers.isInteger(array, offset + 1, length - 1)) {
@@ -35,17 +35,17 @@ record IntegerType(boolean signed, int width) {
     return new IntegerType(signed, (int) width);
   }
 
-  long lowest() {
+  long minValue() {
     return signed ? -1L << (width - 1) : 0;
   }
 
-  long highest() {
-    return signed ? ~lowest() : (1L << width) - 1;
+  long maxValue() {
+    return signed ? ~minValue() : (1L << width) - 1;
   }
 
   /** Interprets the low {@code width} bits as a number of this type, ignoring all higher bits. */
   long wrap(long bits) {
-    int spare = Long.SIZE - width;
-    return signed ? bits << spare >> spare : bits & highest();
+    int unusedBits = Long.SIZE - width;
+    return signed ? bits << unusedBits >> unusedBits : bits & maxValue();
   }
 }

@@ -14,26 +14,26 @@ enum Overflow {
   final Word word = Word.of(name());
 
   /**
-   * Returns 1 if {@code value + by} exceeds the maximum of the type, -1 if it is below the minimum,
-   * and 0 otherwise.
+   * Returns 1 if {@code value + increment} exceeds the maximum of the type, -1 if it is below the
+   * minimum, and 0 otherwise.
    */
-  static int of(IntegerType type, long value, long by) {
+  static int direction(IntegerType type, long value, long increment) {
     if (!type.signed() && value < 0) {
       return 1; // Interpreted as unsigned, a negative value is too large.
     }
-    long low = type.lowest();
-    long high = type.highest();
+    long low = type.minValue();
+    long high = type.maxValue();
     if (value > high) {
       return 1;
     }
     if (value < low) {
       return -1;
     }
-    boolean whole = type.width() == Long.SIZE;
-    if (by > 0 && !(whole && value < 0) && by > high - value) {
+    boolean isFullWidth = type.width() == Long.SIZE;
+    if (increment > 0 && !(isFullWidth && value < 0) && increment > high - value) {
       return 1;
     }
-    if (by < 0 && !(whole && value >= 0) && by < low - value) {
+    if (increment < 0 && !(isFullWidth && value >= 0) && increment < low - value) {
       return -1;
     }
     return 0;

@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.packed.ValueLimits;
 /** {@code GETBIT} and {@code SETBIT}. */
 final class SingleBits {
 
-  private static final CommandException NO_BIT =
+  private static final CommandException INVALID_BIT =
       new CommandException("ERR bit is not an integer or out of range");
 
   private final ValueLimits limits;
@@ -35,9 +35,9 @@ final class SingleBits {
 
   void set(Call call) {
     long bit = BitOffset.of(call, 2, limits);
-    long value = call.integer(3, NO_BIT);
+    long value = call.integer(3, INVALID_BIT);
     if (value != 0 && value != 1) {
-      throw NO_BIT;
+      throw INVALID_BIT;
     }
     long handle = string.ensureBit(call, bit);
     Keyspace keys = call.keys();

@@ -114,7 +114,7 @@ public final class ClusterCommands {
                 throw BY_RING;
               }));
     }
-    table.add(cluster.contains());
+    table.add(cluster.container());
     table.add(new RingCommands(ring).container());
   }
 

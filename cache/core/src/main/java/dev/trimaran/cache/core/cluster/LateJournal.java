@@ -43,17 +43,17 @@ final class LateJournal implements Journal {
   }
 
   @Override
-  public void changing(CommandSpec spec, int database, Arguments request) {
-    units().changing(spec, database, request);
+  public void beforeChange(CommandSpec spec, int database, Arguments request) {
+    units().beforeChange(spec, database, request);
   }
 
   @Override
-  public void changing(Keyspace keys, byte[] key, int offset, int length) {
-    units().changing(keys, key, offset, length);
+  public void beforeChange(Keyspace keys, byte[] key, int offset, int length) {
+    units().beforeChange(keys, key, offset, length);
   }
 
   @Override
-  public void emptied(int database) {
-    units().emptied(database);
+  public void beforeFlush(int database) {
+    units().beforeFlush(database);
   }
 }

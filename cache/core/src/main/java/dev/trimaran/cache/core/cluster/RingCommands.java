@@ -76,7 +76,7 @@ final class RingCommands {
                     "Moves all data off a node. LOST abandons data that only that node has.",
                     "node [LOST]")
                 .runs(call -> remove(call, view())))
-        .contains();
+        .container();
   }
 
   private static CommandSpec.Builder spec(String name, int arity) {

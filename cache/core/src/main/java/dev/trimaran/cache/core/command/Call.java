@@ -130,21 +130,21 @@ public final class Call {
     return integer(index, CommandErrors.NOT_AN_INTEGER);
   }
 
-  public long integer(int index, CommandException otherwise) {
+  public long integer(int index, CommandException error) {
     byte[] array = arguments.array();
     int offset = arguments.offset(index);
     int length = arguments.length(index);
     if (!Numbers.isInteger(array, offset, length)) {
-      throw otherwise;
+      throw error;
     }
     return Numbers.parse(array, offset, length);
   }
 
   /** Parses an argument as a 32-bit integer, or throws a {@link CommandException}. */
-  public int smallInteger(int index) {
+  public int intArgument(int index) {
     long number = integer(index);
     if (number < Integer.MIN_VALUE || number > Integer.MAX_VALUE) {
-      throw CommandErrors.NOT_A_SMALL_INTEGER;
+      throw CommandErrors.NOT_A_32_BIT_INTEGER;
     }
     return (int) number;
   }
@@ -162,11 +162,11 @@ public final class Call {
     return number(index, CommandErrors.NOT_A_FLOAT);
   }
 
-  public double number(int index, CommandException otherwise) {
+  public double number(int index, CommandException error) {
     double parsed =
         Doubles.parse(arguments.array(), arguments.offset(index), arguments.length(index));
     if (Double.isNaN(parsed)) {
-      throw otherwise;
+      throw error;
     }
     return parsed;
   }
@@ -216,22 +216,22 @@ public final class Call {
     changed(keys, kind, event, key);
   }
 
-  public void changed(Keyspace where, KeyEvent kind, String event, int key) {
-    effects.changed(where, kind, event, eventKey.of(arguments, key));
+  public void changed(Keyspace database, KeyEvent kind, String event, int key) {
+    effects.changed(database, kind, event, eventKey.of(arguments, key));
     dirty++;
   }
 
   /** Publishes an additional event for a change that has already been reported. */
-  public void event(Keyspace where, KeyEvent kind, String event, int key) {
-    effects.event(where, kind, event, eventKey.of(arguments, key));
+  public void event(Keyspace database, KeyEvent kind, String event, int key) {
+    effects.event(database, kind, event, eventKey.of(arguments, key));
   }
 
   /**
    * Completes an in-place change of a collection. Updates the memory accounting and the entry's
    * version, or deletes the key if the collection is now empty. Call this after {@link #changed}.
    */
-  public void settle(int key, long handle, CollectionValue collection) {
-    if (collection.keepsItsKey()) {
+  public void finishUpdate(int key, long handle, CollectionValue collection) {
+    if (collection.shouldKeepKey()) {
       keys.touch(handle);
       return;
     }

@@ -34,7 +34,8 @@ public final class Categories {
 
   private static final Set<String> DANGEROUS =
       Set.of("keys", "flushall", "flushdb", "info", "sort", "sort_ro", "restore", "swapdb");
-  private static final Set<String> WHOLES = Set.of("dbsize", "flushall", "flushdb", "swapdb");
+  private static final Set<String> DATABASE_WIDE =
+      Set.of("dbsize", "flushall", "flushdb", "swapdb");
   private static final Set<String> CONNECTION =
       Set.of("command", "wait", "asking", "readonly", "readwrite");
   private static final Set<String> ADMINISTRATION = Set.of("lastsave", "role");
@@ -44,38 +45,38 @@ public final class Categories {
 
   /** Returns the categories of a command. */
   public static Set<String> of(CommandSpec spec) {
-    Set<String> found = new LinkedHashSet<>();
+    Set<String> categories = new LinkedHashSet<>();
     String container = spec.name().split("\\|", 2)[0];
     if (spec.is(Flag.WRITE)) {
-      found.add("write");
+      categories.add("write");
     } else if (spec.is(Flag.READONLY) && spec.group() != Group.SCRIPTING) {
-      found.add("read");
+      categories.add("read");
     }
     String group = group(spec.group());
     if (SORTING.contains(container)) {
-      found.addAll(List.of("set", "sortedset", "list"));
+      categories.addAll(List.of("set", "sortedset", "list"));
     } else if (!group.isEmpty()
         && !(CONNECTION.contains(container) || (group.equals("pubsub") && !spec.is(Flag.PUBSUB)))) {
-      found.add(group);
+      categories.add(group);
     }
-    if (WHOLES.contains(container)) {
-      found.add("keyspace");
+    if (DATABASE_WIDE.contains(container)) {
+      categories.add("keyspace");
     }
     if (CONNECTION.contains(container)) {
-      found.add("connection");
+      categories.add("connection");
     }
-    boolean administrates = spec.is(Flag.ADMIN) || ADMINISTRATION.contains(container);
-    if (administrates) {
-      found.add("admin");
+    boolean isAdmin = spec.is(Flag.ADMIN) || ADMINISTRATION.contains(container);
+    if (isAdmin) {
+      categories.add("admin");
     }
-    if (administrates || DANGEROUS.contains(container)) {
-      found.add("dangerous");
+    if (isAdmin || DANGEROUS.contains(container)) {
+      categories.add("dangerous");
     }
     if (spec.is(Flag.BLOCKING)) {
-      found.add("blocking");
+      categories.add("blocking");
     }
-    found.add(spec.is(Flag.FAST) ? "fast" : "slow");
-    return found;
+    categories.add(spec.is(Flag.FAST) ? "fast" : "slow");
+    return categories;
   }
 
   private static String group(Group group) {

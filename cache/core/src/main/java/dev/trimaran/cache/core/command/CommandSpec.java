@@ -39,11 +39,11 @@ public record CommandSpec(
     CommandStats stats) {
 
   public CommandSpec {
-    EnumSet<Flag> own = EnumSet.noneOf(Flag.class);
-    own.addAll(flags);
+    EnumSet<Flag> copy = EnumSet.noneOf(Flag.class);
+    copy.addAll(flags);
     // The set is not wrapped in an unmodifiable view, which would slow down the several flag tests
     // that every request makes.
-    flags = own;
+    flags = copy;
     keys = List.copyOf(keys);
     subcommands = List.copyOf(subcommands);
   }
@@ -54,12 +54,12 @@ public record CommandSpec(
   }
 
   /** Returns whether the command accepts this number of arguments, including the name. */
-  public boolean takes(int arguments) {
+  public boolean acceptsCount(int arguments) {
     return arity >= 0 ? arguments == arity : arguments >= -arity;
   }
 
   /** Returns whether this is a subcommand of the given container command. */
-  public boolean inside(String container) {
+  public boolean isSubcommandOf(String container) {
     return name.length() > container.length()
         && name.charAt(container.length()) == '|'
         && name.startsWith(container);
@@ -136,15 +136,15 @@ public record CommandSpec(
       return this;
     }
 
-    public Builder group(Group which, String version) {
-      group = which;
+    public Builder group(Group value, String version) {
+      group = value;
       since = version;
       return this;
     }
 
     /** Sets the one-sentence summary and the argument syntax. */
-    public Builder does(String sentence, String arguments) {
-      summary = sentence;
+    public Builder does(String description, String arguments) {
+      summary = description;
       syntax = arguments;
       return this;
     }
@@ -160,7 +160,7 @@ public record CommandSpec(
     }
 
     /** Builds a container command, which consists only of subcommands. */
-    public CommandSpec contains() {
+    public CommandSpec container() {
       return build(null);
     }
 

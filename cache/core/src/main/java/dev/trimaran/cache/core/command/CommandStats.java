@@ -17,7 +17,7 @@ public final class CommandStats {
   private long[] buckets = new long[0];
 
   /** Records one execution and its duration. */
-  public void ran(long durationNanos) {
+  public void recordCall(long durationNanos) {
     calls++;
     nanos += durationNanos;
     if (buckets.length == 0) {
@@ -64,7 +64,7 @@ public final class CommandStats {
   }
 
   /** Returns the number of calls that took at most 2<sup>exponent</sup> microseconds. */
-  public long atMost(int exponent) {
+  public long countAtMost(int exponent) {
     long sum = 0;
     for (int i = 0; i <= exponent && i < buckets.length; i++) {
       sum += buckets[i];
@@ -74,9 +74,9 @@ public final class CommandStats {
 
   /** Returns the given latency percentile in microseconds. */
   public double percentile(double percent) {
-    long wanted = Math.max(1, (long) Math.ceil(calls * percent / 100));
+    long rank = Math.max(1, (long) Math.ceil(calls * percent / 100));
     for (int i = 0; i < buckets.length - 1; i++) {
-      if (atMost(i) >= wanted) {
+      if (countAtMost(i) >= rank) {
         return 1L << i;
       }
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommandTable {
 
   private final List<CommandSpec> all = new ArrayList<>();
-  private final List<PeriodicTask> periodics = new ArrayList<>();
+  private final List<PeriodicTask> periodicTasks = new ArrayList<>();
   private @Nullable CommandSpec[] slots = new CommandSpec[1024];
   private byte[][] names = new byte[1024][];
 
@@ -33,26 +33,26 @@ public final class CommandTable {
   }
 
   /** Adds a background task, which the engine runs on each tick of its timer. */
-  public void add(PeriodicTask periodic) {
-    periodics.add(periodic);
+  public void add(PeriodicTask task) {
+    periodicTasks.add(task);
   }
 
   /** Returns all periodic tasks. */
-  public List<PeriodicTask> periodics() {
-    return periodics;
+  public List<PeriodicTask> periodicTasks() {
+    return periodicTasks;
   }
 
   /** Passes a keyspace event to all periodic tasks. */
-  public void happened(Keyspace keys, KeyEvent kind, String event, View key) {
-    for (int i = 0; i < periodics.size(); i++) {
-      periodics.get(i).happened(keys, kind, event, key);
+  public void onEvent(Keyspace keys, KeyEvent kind, String event, View key) {
+    for (int i = 0; i < periodicTasks.size(); i++) {
+      periodicTasks.get(i).onEvent(keys, kind, event, key);
     }
   }
 
   /** Notifies all periodic tasks that a database is about to be flushed or swapped. */
-  public void emptied(Keyspace keys, Keyspace by) {
-    for (PeriodicTask periodic : periodics) {
-      periodic.emptied(keys, by);
+  public void beforeFlush(Keyspace keys, Keyspace replacement) {
+    for (PeriodicTask task : periodicTasks) {
+      task.beforeFlush(keys, replacement);
     }
   }
 
@@ -60,7 +60,7 @@ public final class CommandTable {
   public @Nullable CommandSpec find(byte[] array, int offset, int length) {
     int slot = hash(array, offset, length) & (slots.length - 1);
     while (slots[slot] != null) {
-      if (same(names[slot], array, offset, length)) {
+      if (nameEquals(names[slot], array, offset, length)) {
         return slots[slot];
       }
       slot = (slot + 1) & (slots.length - 1);
@@ -79,7 +79,7 @@ public final class CommandTable {
     return List.copyOf(all);
   }
 
-  private static boolean same(byte[] name, byte[] array, int offset, int length) {
+  private static boolean nameEquals(byte[] name, byte[] array, int offset, int length) {
     if (name.length != length) {
       return false;
     }

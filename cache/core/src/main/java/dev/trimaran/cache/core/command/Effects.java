@@ -31,7 +31,7 @@ public interface Effects {
    * Reports that a key is about to be changed by a read-only command or by expiry. Write commands
    * do not need to call this method, because the engine reports their keys before it runs them.
    */
-  default void changing(Keyspace keys, byte[] key, int offset, int length) {}
+  default void beforeChange(Keyspace keys, byte[] key, int offset, int length) {}
 
   /** Publishes a keyspace event for a key. */
   void event(Keyspace keys, KeyEvent kind, String event, View key);
@@ -39,12 +39,12 @@ public interface Effects {
   /**
    * Reports that a database is about to be flushed or swapped with another database.
    *
-   * @param by the other database of a swap, or {@code keys} itself for a flush
+   * @param replacement the other database of a swap, or {@code keys} itself for a flush
    */
-  void emptied(Keyspace keys, Keyspace by);
+  void beforeFlush(Keyspace keys, Keyspace replacement);
 
   /**
-   * Reports that a client has flushed databases. Called once, after {@link #emptied} has been
+   * Reports that a client has flushed databases. Called once, after {@link #beforeFlush} has been
    * called for each database.
    */
   default void flushed() {}
@@ -54,7 +54,7 @@ public interface Effects {
    * client may be loading a value for the key from the backing database, and the deletion means
    * that this value is out of date.
    */
-  default void missed(Keyspace keys, byte[] key, int offset, int length) {}
+  default void deletedMissingKey(Keyspace keys, byte[] key, int offset, int length) {}
 
   /** Retries the requests that are blocked on a key, even though the key has not changed. */
   default void wake(Keyspace keys, byte[] key, int offset, int length) {}

@@ -13,8 +13,9 @@ final class Help {
   private Help() {}
 
   /** Returns a {@code HELP} subcommand that describes the given subcommands. */
-  static CommandSpec of(String container, Group group, String since, List<CommandSpec> others) {
-    List<String> lines = lines(container, others);
+  static CommandSpec of(
+      String container, Group group, String since, List<CommandSpec> subcommands) {
+    List<String> lines = lines(container, subcommands);
     return CommandSpec.named(container + "|help")
         .arity(2)
         .flags(Flag.LOADING, Flag.STALE)
@@ -26,12 +27,12 @@ final class Help {
         });
   }
 
-  private static List<String> lines(String container, List<CommandSpec> others) {
+  private static List<String> lines(String container, List<CommandSpec> subcommands) {
     List<String> lines = new ArrayList<>();
     lines.add(
         container.toUpperCase(Locale.ROOT)
             + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");
-    for (CommandSpec each : others) {
+    for (CommandSpec each : subcommands) {
       String name = each.name().substring(each.name().indexOf('|') + 1);
       lines.add((name.toUpperCase(Locale.ROOT) + " " + each.syntax()).strip());
       lines.add("    " + each.summary());

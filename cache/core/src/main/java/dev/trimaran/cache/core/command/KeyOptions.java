@@ -52,11 +52,11 @@ final class KeyOptions {
   private static KeyUse bitField(Arguments request) {
     int i = 2;
     while (i < request.count()) {
-      int follow = request.is(i, GET) ? 2 : request.is(i, OVERFLOW) ? 1 : 0;
-      if (follow == 0 || i + follow >= request.count()) {
+      int operands = request.is(i, GET) ? 2 : request.is(i, OVERFLOW) ? 1 : 0;
+      if (operands == 0 || i + operands >= request.count()) {
         return KeyUse.READ_AND_UPDATE;
       }
-      i += 1 + follow;
+      i += 1 + operands;
     }
     return KeyUse.READ;
   }

@@ -18,16 +18,18 @@ public final class KeyPositions {
     if (spec.keys().isEmpty()) {
       return 0;
     }
-    KeySpec one = spec.keys().getFirst();
-    if (one.isRange() && one.use() != KeyUse.CHANNEL && one.at() < request.count()) {
-      return one.at();
+    KeySpec firstSpec = spec.keys().getFirst();
+    if (firstSpec.isRange()
+        && firstSpec.use() != KeyUse.CHANNEL
+        && firstSpec.at() < request.count()) {
+      return firstSpec.at();
     }
-    List<KeyArgument> all = of(spec, request);
-    return all.isEmpty() ? 0 : all.getFirst().index();
+    List<KeyArgument> keys = of(spec, request);
+    return keys.isEmpty() ? 0 : keys.getFirst().index();
   }
 
   /** Returns whether the command never has more than one key. */
-  public static boolean hasOne(CommandSpec spec) {
+  public static boolean hasSingleKey(CommandSpec spec) {
     return spec.keys().size() == 1
         && spec.keys().getFirst().isRange()
         && spec.keys().getFirst().at() == spec.keys().getFirst().last();
@@ -37,7 +39,7 @@ public final class KeyPositions {
   public static List<KeyArgument> of(CommandSpec spec, Arguments request) {
     List<KeyArgument> found = new ArrayList<>();
     for (KeySpec each : spec.keys()) {
-      if (!each.isComplete()) {
+      if (!each.isIndependentOfOptions()) {
         return KeyOptions.of(spec, request);
       }
       if (each.use() != KeyUse.CHANNEL && !add(each, request, found)) {

@@ -45,7 +45,7 @@ public record KeySpec(int at, int last, int step, boolean counted, String keywor
   }
 
   /** Returns whether the key positions are independent of the request's options. */
-  boolean isComplete() {
+  boolean isIndependentOfOptions() {
     return at > 0 && keyword.isEmpty() && use != KeyUse.BY_OPTIONS;
   }
 

@@ -10,10 +10,10 @@ import java.util.List;
  */
 public enum KeyUse {
   /** Returns metadata about the key, but none of its contents. */
-  ABOUT("RO"),
+  METADATA("RO"),
   READ("RO", "access"),
   /** Reads the value, and may cache a computed result in it. */
-  READ_AND_NOTE("RW", "access"),
+  READ_AND_CACHE("RW", "access"),
   INSERT("RW", "insert"),
   UPDATE("RW", "update"),
   DELETE("RW", "delete"),

@@ -27,10 +27,10 @@ public interface PeriodicTask {
    * Called for each keyspace event from a command or the store (see {@link Effects#event}). A task
    * needs these events because a change to a key may add or remove work for the task.
    */
-  default void happened(Keyspace keys, KeyEvent kind, String event, View key) {}
+  default void onEvent(Keyspace keys, KeyEvent kind, String event, View key) {}
 
-  /** Called before a database is flushed or swapped; see {@link Effects#emptied}. */
-  default void emptied(Keyspace keys, Keyspace by) {}
+  /** Called before a database is flushed or swapped; see {@link Effects#beforeFlush}. */
+  default void beforeFlush(Keyspace keys, Keyspace replacement) {}
 
   /** Returns the earlier of two times, either of which may be {@link Keyspace#NO_EXPIRY}. */
   static long earlier(long one, long other) {

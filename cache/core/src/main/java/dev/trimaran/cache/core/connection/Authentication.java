@@ -29,11 +29,11 @@ final class Authentication {
       new CommandException(
           "ERR AUTH <password> called without any password configured for the default user. Are"
               + " you sure your configuration is correct?");
-  private static final CommandException WRONG =
+  private static final CommandException WRONG_PASSWORD =
       new CommandException("WRONGPASS invalid username-password pair or user is disabled.");
-  private static final CommandException NO_PROTOCOL =
+  private static final CommandException UNSUPPORTED_PROTOCOL =
       new CommandException("NOPROTO unsupported protocol version");
-  private static final CommandException NO_NUMBER =
+  private static final CommandException INVALID_VERSION =
       new CommandException("ERR Protocol version is not an integer or out of range");
   private static final CommandException NOT_AUTHENTICATED =
       new CommandException(
@@ -48,26 +48,26 @@ final class Authentication {
   }
 
   static void register(CommandTable table, Clients clients) {
-    Authentication all = new Authentication(clients);
+    Authentication commands = new Authentication(clients);
     table.add(
         ConnectionCommands.spec(
                 "auth", -2, "1.0.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
             .does("Authenticates the connection.", "[username] password")
-            .runs(all::auth));
+            .runs(commands::auth));
     table.add(
         ConnectionCommands.spec(
                 "hello", -1, "6.0.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
             .does(
                 "Selects the protocol version and describes the server.",
                 "[protover [AUTH username password] [SETNAME clientname]]")
-            .runs(all::hello));
+            .runs(commands::hello));
   }
 
   private void auth(Call call) {
     if (call.count() > 3) {
       throw CommandErrors.SYNTAX;
     }
-    if (call.count() == 2 && clients.open()) {
+    if (call.count() == 2 && clients.allowsAnonymous()) {
       throw NO_PASSWORD;
     }
     String user = call.count() == 3 ? call.arguments().text(1) : "default";
@@ -78,7 +78,7 @@ final class Authentication {
   private Identity identify(Call call, String user, int password) {
     Identity identity = clients.authenticate(user, call.arguments().copy(password), call.session());
     if (identity == null) {
-      throw WRONG;
+      throw WRONG_PASSWORD;
     }
     return identity;
   }
@@ -93,9 +93,9 @@ final class Authentication {
     @Nullable Identity identity = null;
     @Nullable String name = null;
     if (call.count() > 1) {
-      version = call.integer(1, NO_NUMBER);
+      version = call.integer(1, INVALID_VERSION);
       if (version != 2 && version != 3) {
-        throw NO_PROTOCOL;
+        throw UNSUPPORTED_PROTOCOL;
       }
     }
     for (int i = 2; i < call.count(); i++) {
@@ -103,7 +103,7 @@ final class Authentication {
         identity = identify(call, call.arguments().text(i + 1), i + 2);
         i += 2;
       } else if (call.arguments().is(i, SETNAME) && i + 1 < call.count()) {
-        name = ClientCommands.checkedName(call.arguments().text(i + 1));
+        name = ClientCommands.validateName(call.arguments().text(i + 1));
         i++;
       } else {
         throw new CommandException(
@@ -120,10 +120,10 @@ final class Authentication {
       call.session().name(name);
     }
     call.reply().resp3(version == 3);
-    greet(call, version);
+    writeHello(call, version);
   }
 
-  private static void greet(Call call, long version) {
+  private static void writeHello(Call call, long version) {
     Reply reply = call.reply();
     reply.map(7);
     reply.bulk("server");

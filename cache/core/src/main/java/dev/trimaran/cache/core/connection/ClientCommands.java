@@ -46,13 +46,13 @@ final class ClientCommands {
   }
 
   static void register(
-      CommandTable table, Clients clients, Sessions sessions, List<CommandSpec> more) {
-    ClientCommands all = new ClientCommands(clients, sessions);
+      CommandTable table, Clients clients, Sessions sessions, List<CommandSpec> extraSubcommands) {
+    ClientCommands commands = new ClientCommands(clients, sessions);
     ClientFilters filters = new ClientFilters(sessions, clients);
     CommandSpec.Builder client =
         ConnectionCommands.spec("client", -2, "2.4.0").does("Shows and changes connections.", "");
-    all.about(client);
-    all.control(client);
+    commands.addInfoCommands(client);
+    commands.addControlCommands(client);
     client.with(
         spec("list", -2, ADMIN)
             .does(
@@ -66,8 +66,8 @@ final class ClientCommands {
                 "ip:port|[ID client-id] [TYPE NORMAL|MASTER|SLAVE|REPLICA|PUBSUB]"
                     + " [USER username] [ADDR ip:port] [LADDR ip:port] [SKIPME yes/no]")
             .runs(filters::kill));
-    more.forEach(client::with);
-    table.add(client.contains());
+    extraSubcommands.forEach(client::with);
+    table.add(client.container());
   }
 
   private static CommandSpec.Builder spec(String name, int arity, Flag... flags) {
@@ -75,7 +75,7 @@ final class ClientCommands {
         .flags(flags);
   }
 
-  private void about(CommandSpec.Builder client) {
+  private void addInfoCommands(CommandSpec.Builder client) {
     client.with(
         spec("id", 2)
             .does("Returns the ID of this connection.", "")
@@ -117,7 +117,7 @@ final class ClientCommands {
             }));
   }
 
-  private void control(CommandSpec.Builder client) {
+  private void addControlCommands(CommandSpec.Builder client) {
     client.with(
         spec("consistency", -2)
             .does(
@@ -159,7 +159,7 @@ final class ClientCommands {
   }
 
   private void setName(Call call) {
-    call.session().name(checkedName(call.arguments().text(2)));
+    call.session().name(validateName(call.arguments().text(2)));
     call.reply().ok();
   }
 
@@ -191,7 +191,7 @@ final class ClientCommands {
    * spaces, because it appears in the output of {@code CLIENT LIST}. An empty name is valid and
    * clears the client's name.
    */
-  static String checkedName(String name) {
+  static String validateName(String name) {
     if (!isPrintable(name)) {
       throw BAD_NAME;
     }

@@ -44,14 +44,14 @@ final class ClientFilters {
 
   /** Returns the sessions in the order of the ID arguments, including duplicates. */
   private List<Session> byIds(Call call) {
-    List<Session> named = new ArrayList<>();
+    List<Session> result = new ArrayList<>();
     for (int i = 3; i < call.count(); i++) {
       Session session = sessions.byId(call.integer(i, INVALID_ID));
       if (session != null) {
-        named.add(session);
+        result.add(session);
       }
     }
-    return named;
+    return result;
   }
 
   private static Predicate<Session> ofType(String type) {
@@ -77,7 +77,7 @@ final class ClientFilters {
       String value = call.arguments().text(i + 1);
       String option = call.arguments().text(i).toLowerCase(Locale.ROOT);
       if (option.equals("skipme")) {
-        skipMe = yes(value);
+        skipMe = parseYesNo(value);
       } else {
         selected = selected.and(filter(call, option, i + 1));
       }
@@ -92,7 +92,7 @@ final class ClientFilters {
     killed.forEach(Session::close);
   }
 
-  private static boolean yes(String value) {
+  private static boolean parseYesNo(String value) {
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "yes" -> true;
       case "no" -> false;
@@ -115,7 +115,7 @@ final class ClientFilters {
       case "addr" -> session -> session.outbox().remoteAddress().equals(value);
       case "laddr" -> session -> session.outbox().localAddress().equals(value);
       case "user" -> {
-        if (!clients.knowsUser(value)) {
+        if (!clients.hasUser(value)) {
           throw new CommandException("ERR No such user '" + value + "'");
         }
         yield session -> session.authenticated() && session.identity().name().equals(value);

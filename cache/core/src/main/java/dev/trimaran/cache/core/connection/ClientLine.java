@@ -26,7 +26,7 @@ public final class ClientLine {
         outbox.localAddress(),
         session.id() + 7,
         session.name(),
-        Math.max(0, nowMs - session.sinceMs()) / 1000,
+        Math.max(0, nowMs - session.connectedAtMs()) / 1000,
         Math.max(0, nowMs - session.lastRequestMs()) / 1000,
         flags(session, clientState),
         session.database(),

@@ -26,13 +26,13 @@ public interface Clients {
    * Returns whether the default user has no password, so that new clients are already
    * authenticated.
    */
-  boolean open();
+  boolean allowsAnonymous();
 
   /** Returns the user that new connections start as. */
   Identity defaultUser();
 
   /** Returns whether a user with this name exists. */
-  boolean knowsUser(String name);
+  boolean hasUser(String name);
 
   /** Returns the consistency levels for clients that have not set their own. */
   Consistency defaultConsistency();

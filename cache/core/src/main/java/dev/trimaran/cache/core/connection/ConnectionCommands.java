@@ -37,9 +37,9 @@ public final class ConnectionCommands {
    */
   public static void register(
       CommandTable table, Clients clients, Sessions sessions, List<CommandSpec> clientSubcommands) {
-    ConnectionCommands all = new ConnectionCommands(clients);
-    all.registerBasics(table);
-    all.clientState(table);
+    ConnectionCommands commands = new ConnectionCommands(clients);
+    commands.registerBasics(table);
+    commands.registerStateCommands(table);
     Authentication.register(table, clients);
     ClientCommands.register(table, clients, sessions, clientSubcommands);
   }
@@ -56,7 +56,7 @@ public final class ConnectionCommands {
     table.add(
         spec("echo", 2, "1.0.0", LOADING, STALE, FAST)
             .does("Returns the given message.", "message")
-            .runs(call -> argument(call, 1)));
+            .runs(call -> echoArgument(call, 1)));
     table.add(
         spec("quit", -1, "1.0.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
             .does("Closes the connection.", "")
@@ -66,7 +66,7 @@ public final class ConnectionCommands {
             }));
   }
 
-  private void clientState(CommandTable table) {
+  private void registerStateCommands(CommandTable table) {
     table.add(
         spec("select", 2, "1.0.0", LOADING, STALE, FAST)
             .does("Selects a database.", "index")
@@ -82,7 +82,7 @@ public final class ConnectionCommands {
               .flags(LOADING, STALE, FAST)
               .group(Group.CLUSTER, "3.0.0")
               .does("Has no effect. Accepted only on the cluster port.", "")
-              .runs(ConnectionCommands::ofClusterClients));
+              .runs(ConnectionCommands::clusterNoOp));
     }
     table.add(
         CommandSpec.named("asking")
@@ -90,10 +90,10 @@ public final class ConnectionCommands {
             .flags(FAST)
             .group(Group.CLUSTER, "3.0.0")
             .does("Has no effect. Accepted only on the cluster port.", "")
-            .runs(ConnectionCommands::ofClusterClients));
+            .runs(ConnectionCommands::clusterNoOp));
   }
 
-  private static void argument(Call call, int index) {
+  private static void echoArgument(Call call, int index) {
     call.reply()
         .bulk(
             call.arguments().array(),
@@ -105,23 +105,23 @@ public final class ConnectionCommands {
     if (call.count() > 2) {
       throw new CommandException("ERR wrong number of arguments for 'ping' command");
     }
-    if (SubscribedMode.limits(call.session(), call.reply())) {
+    if (SubscribedMode.isActive(call.session(), call.reply())) {
       call.reply().array(2);
       call.reply().bulk("pong");
       if (call.count() == 2) {
-        argument(call, 1);
+        echoArgument(call, 1);
       } else {
         call.reply().bulk("");
       }
     } else if (call.count() == 1) {
       call.reply().simple("PONG");
     } else {
-      argument(call, 1);
+      echoArgument(call, 1);
     }
   }
 
   private void select(Call call) {
-    call.session().database(call.database(call.smallInteger(1)).number());
+    call.session().database(call.database(call.intArgument(1)).number());
     call.reply().ok();
   }
 
@@ -135,12 +135,12 @@ public final class ConnectionCommands {
     session.consistency(null);
     session.replyMode(ReplyMode.ON);
     session.identity(clients.defaultUser());
-    session.authenticated(clients.open());
+    session.authenticated(clients.allowsAnonymous());
     call.reply().resp3(false);
     call.reply().simple("RESET");
   }
 
-  private static void ofClusterClients(Call call) {
+  private static void clusterNoOp(Call call) {
     if (call.session().port() != Session.Port.CLUSTER) {
       throw NO_CLUSTER;
     }

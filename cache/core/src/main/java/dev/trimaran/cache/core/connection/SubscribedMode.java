@@ -13,7 +13,7 @@ public final class SubscribedMode {
   private SubscribedMode() {}
 
   /** Returns whether the client is in subscribed mode. */
-  public static boolean limits(Session session, Reply reply) {
+  public static boolean isActive(Session session, Reply reply) {
     ClientState clientState = session.clientState();
     return !reply.resp3()
         && clientState.channels() + clientState.patterns() + clientState.shards() > 0;

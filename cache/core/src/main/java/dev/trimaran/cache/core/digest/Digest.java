@@ -41,7 +41,7 @@ public final class Digest {
       long cursor = 0;
       do {
         cursor =
-            keys.scanHeld(
+            keys.scanAll(
                 cursor,
                 VISITED_AT_ONCE,
                 place -> {

@@ -45,8 +45,8 @@ final class Deserializer {
       case RdbType.HASH_LISTPACK -> hash(pack(in, CompactEncodings::listpack));
       case RdbType.LIST -> list(strings(in, in.length()));
       case RdbType.LIST_ZIPLIST -> list(pack(in, CompactEncodings::ziplist));
-      case RdbType.LIST_ZIPLISTS -> list(packs(in, false));
-      case RdbType.LIST_LISTPACKS -> list(packs(in, true));
+      case RdbType.LIST_ZIPLISTS -> list(readListNodes(in, false));
+      case RdbType.LIST_LISTPACKS -> list(readListNodes(in, true));
       case RdbType.SORTED_SET -> sortedSet(in, false);
       case RdbType.SORTED_SET_TEXT -> sortedSet(in, true);
       case RdbType.SORTED_SET_ZIPLIST -> sortedSet(pack(in, CompactEncodings::ziplist));
@@ -65,9 +65,9 @@ final class Deserializer {
     return strings;
   }
 
-  private static List<byte[]> pack(RdbInput in, Unpacking unpacking) {
+  private static List<byte[]> pack(RdbInput in, Unpacker unpacker) {
     List<byte[]> strings = new ArrayList<>();
-    unpacking.unpack(in.string(), strings::add);
+    unpacker.unpack(in.string(), strings::add);
     return strings;
   }
 
@@ -76,7 +76,7 @@ final class Deserializer {
    * listpack (Redis's two compact encodings). In the listpack variant, a node may instead be a
    * single large element.
    */
-  private static List<byte[]> packs(RdbInput in, boolean listpacks) {
+  private static List<byte[]> readListNodes(RdbInput in, boolean listpacks) {
     List<byte[]> elements = new ArrayList<>();
     int nodes = in.length();
     for (int i = 0; i < nodes; i++) {
@@ -124,14 +124,14 @@ final class Deserializer {
     if (Double.isNaN(score)) {
       throw new BadPayloadException("invalid score");
     }
-    unique(set.put(member, score, limits));
+    checkUnique(set.put(member, score, limits));
   }
 
   private SetValue set(List<byte[]> members) {
     SetValue set = new SetValue(seed);
     View member = new View();
     for (byte[] each : members) {
-      unique(set.add(member.of(each), limits));
+      checkUnique(set.add(member.of(each), limits));
     }
     return set;
   }
@@ -141,7 +141,7 @@ final class Deserializer {
     View field = new View();
     View value = new View();
     for (int i = 0; i + 1 < pairs.size(); i += 2) {
-      unique(hash.put(field.of(pairs.get(i)), value.of(pairs.get(i + 1)), limits));
+      checkUnique(hash.put(field.of(pairs.get(i)), value.of(pairs.get(i + 1)), limits));
     }
     return hash;
   }
@@ -153,24 +153,24 @@ final class Deserializer {
     long earliest = in.time();
     int fields = in.length();
     for (int i = 0; i < fields; i++) {
-      long later = in.longLength();
+      long relativeExpiry = in.longLength();
       field.of(in.string());
-      unique(hash.put(field, value.of(in.string()), limits));
-      if (later > 0) {
-        hash.expiryTime(field, earliest + later - 1);
+      checkUnique(hash.put(field, value.of(in.string()), limits));
+      if (relativeExpiry > 0) {
+        hash.expiryTime(field, earliest + relativeExpiry - 1);
       }
     }
     return hash;
   }
 
-  private static void unique(boolean added) {
+  private static void checkUnique(boolean added) {
     if (!added) {
       throw new BadPayloadException("duplicate element");
     }
   }
 
   @FunctionalInterface
-  private interface Unpacking {
+  private interface Unpacker {
     void unpack(byte[] pack, Consumer<byte[]> element);
   }
 }

@@ -55,7 +55,7 @@ public final class EntryRequests {
       sink.argument(PXAT);
       sink.argument(decimal(expiryTime));
     }
-    long soft = keys.soft().get(handle);
+    long soft = keys.softTtls().get(handle);
     if (soft != Keyspace.NO_EXPIRY) {
       begin(SOFTEXPIREAT, 3, keys, handle, sink);
       sink.argument(decimal(soft));

@@ -25,7 +25,7 @@ final class Restore implements Handler {
   private static final Word ABSTTL = Word.of("ABSTTL");
   private static final Word IDLETIME = Word.of("IDLETIME");
   private static final Word FREQ = Word.of("FREQ");
-  private static final CommandException BUSY =
+  private static final CommandException KEY_EXISTS =
       new CommandException("BUSYKEY Target key name already exists.");
   private static final CommandException BAD_TTL =
       new CommandException("ERR Invalid TTL value, must be >= 0");
@@ -48,14 +48,14 @@ final class Restore implements Handler {
   public void run(Call call) {
     Options options = Options.read(call);
     if (!options.replace && call.find(1, Access.PEEK) != Keyspace.ABSENT) {
-      throw BUSY;
+      throw KEY_EXISTS;
     }
     long ttl = call.integer(2);
     if (ttl < 0) {
       throw BAD_TTL;
     }
-    Arguments all = call.arguments();
-    if (!RdbInput.hasValidFooter(all.array(), all.offset(3), all.length(3))) {
+    Arguments args = call.arguments();
+    if (!RdbInput.hasValidFooter(args.array(), args.offset(3), args.length(3))) {
       throw BAD_CHECKSUM;
     }
     Object value = value(call);
@@ -67,13 +67,13 @@ final class Restore implements Handler {
     if (ttl != 0 && expiryTime <= call.now()) {
       if (existing != Keyspace.ABSENT) {
         call.changed(KeyEvent.GENERIC, "del", 1);
-        call.journal(Arguments.of("DEL".getBytes(US_ASCII), all.copy(1)));
+        call.journal(Arguments.of("DEL".getBytes(US_ASCII), args.copy(1)));
       }
     } else {
       store(call, value, expiryTime);
       long handle = call.find(1, Access.PEEK);
       if (handle != Keyspace.ABSENT) {
-        call.keys().restoreUse(handle, options.idleSeconds, options.frequency);
+        call.keys().restoreAccessStats(handle, options.idleSeconds, options.frequency);
       }
       call.changed(KeyEvent.GENERIC, "restore", 1);
       journal(call, Math.max(0, expiryTime));
@@ -83,15 +83,16 @@ final class Restore implements Handler {
 
   /** Decodes the payload into a byte array for a string, or into a collection. */
   private Object value(Call call) {
-    Arguments all = call.arguments();
-    RdbInput in = new RdbInput(all.array(), all.offset(3), all.length(3));
+    Arguments args = call.arguments();
+    RdbInput in = new RdbInput(args.array(), args.offset(3), args.length(3));
     try {
       int type = in.type();
       Object value =
           type == RdbType.STRING
               ? in.string()
               : new Deserializer(limits, call.randomness().nextLong()).collection(type, in);
-      if (!in.atEnd() || value instanceof CollectionValue collection && !collection.keepsItsKey()) {
+      if (!in.atEnd()
+          || value instanceof CollectionValue collection && !collection.shouldKeepKey()) {
         throw BAD_DATA;
       }
       return value;
@@ -101,13 +102,13 @@ final class Restore implements Handler {
   }
 
   private static void store(Call call, Object value, long expiryTime) {
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     if (value instanceof CollectionValue collection) {
       call.put(1, collection, expiryTime);
     } else {
       byte[] bytes = (byte[]) value;
       StringValue string = new StringValue().of(bytes, 0, bytes.length);
-      call.keys().set(all.array(), all.offset(1), all.length(1), string, expiryTime);
+      call.keys().set(args.array(), args.offset(1), args.length(1), string, expiryTime);
     }
   }
 
@@ -116,13 +117,13 @@ final class Restore implements Handler {
    * would restart each time the log is replayed.
    */
   private static void journal(Call call, long expiryTime) {
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     call.journal(
         Arguments.of(
             "RESTORE".getBytes(US_ASCII),
-            all.copy(1),
+            args.copy(1),
             Long.toString(expiryTime).getBytes(US_ASCII),
-            all.copy(3),
+            args.copy(3),
             "REPLACE".getBytes(US_ASCII),
             "ABSTTL".getBytes(US_ASCII)));
   }

@@ -23,7 +23,7 @@ record BlockedRequest(
     Handler onTimeout,
     Handler onChange) {
 
-  BlockedRequest until(long ms) {
+  BlockedRequest withDeadline(long ms) {
     return new BlockedRequest(client, spec, request, keys, order, ms, onTimeout, onChange);
   }
 }

@@ -44,7 +44,7 @@ final class BlockedRequests {
     if (waiting.deadlineMs() > 0) {
       byDeadline.add(waiting);
     }
-    waiting.client().waiting = waiting;
+    waiting.client().blockedRequest = waiting;
   }
 
   void remove(BlockedRequest waiting) {
@@ -56,7 +56,7 @@ final class BlockedRequests {
     }
     byDeadline.remove(waiting);
     ready.remove(waiting);
-    waiting.client().waiting = null;
+    waiting.client().blockedRequest = null;
   }
 
   /** Marks the requests that are blocked on a changed key as ready to run again. */
@@ -71,7 +71,7 @@ final class BlockedRequests {
     }
   }
 
-  void emptied(int database) {
+  void beforeFlush(int database) {
     byKey.forEach((key, waiting) -> {
       if (key.database() == database) {
         ready.addAll(waiting);
@@ -91,7 +91,7 @@ final class BlockedRequests {
   }
 
   /** Returns a request that has timed out, if there is one. */
-  java.util.Optional<BlockedRequest> overdue(long nowMs) {
+  java.util.Optional<BlockedRequest> firstTimedOut(long nowMs) {
     return byDeadline.isEmpty() || byDeadline.first().deadlineMs() > nowMs
         ? java.util.Optional.empty()
         : java.util.Optional.of(byDeadline.first());

@@ -164,14 +164,14 @@ public final class CacheEngine {
       return false;
     }
     CommandSpec spec = table.find(request.array(), request.offset(0), request.length(0));
-    return spec != null && client.includes(spec, CommandSpec::runsScript);
+    return spec != null && client.runsMatching(spec, CommandSpec::runsScript);
   }
 
   /**
    * Returns whether a script is running and has already executed a write. In that state, the data
    * contains only some of the script's changes.
    */
-  public boolean isHalfWritten() {
+  public boolean hasPartialScriptWrites() {
     return scriptRun.hasWritten();
   }
 
@@ -194,8 +194,8 @@ public final class CacheEngine {
   public Client open(Outbox outbox) {
     Client client = new Client(nextClient++, outbox);
     client.session.identity(users.defaultUser());
-    client.session.authenticated(users.open());
-    client.session.since(databases.now());
+    client.session.authenticated(users.allowsAnonymous());
+    client.session.connectedAt(databases.now());
     sessions.add(client.session);
     return client;
   }
@@ -205,9 +205,9 @@ public final class CacheEngine {
     reset(client);
     tracking.close(client.tracker);
     sessions.remove(client.session);
-    pauses.forget(client);
-    if (client.waiting != null) {
-      runner.blocking().remove(client.waiting);
+    pauses.remove(client);
+    if (client.blockedRequest != null) {
+      runner.blocking().remove(client.blockedRequest);
     }
   }
 
@@ -243,15 +243,15 @@ public final class CacheEngine {
    */
   public void request(Client client, Arguments request, Reply reply, long nowMs) {
     if (scriptRun.isBusy()) {
-      Client scripting = current;
-      answer(client, request, reply, nowMs);
-      current = scripting;
+      Client scriptClient = current;
+      process(client, request, reply, nowMs);
+      current = scriptClient;
       return;
     }
     advance(nowMs);
     tracking.begin(client.tracker);
-    CommandSpec spec = answer(client, request, reply, nowMs);
-    observer.monitors.answered();
+    CommandSpec spec = process(client, request, reply, nowMs);
+    observer.monitors.flushDeferred();
     tracking.end(client.tracker, client.queueing || client.postponed, spec);
     runner.serveReady();
     databases.frozen(pauses.isActive(nowMs)); // The request may have started or ended a pause.
@@ -266,7 +266,7 @@ public final class CacheEngine {
    * Checks a request and then runs, queues or postpones it. Returns the request's command, or null
    * if the command is unknown.
    */
-  private @Nullable CommandSpec answer(Client client, Arguments request, Reply reply, long nowMs) {
+  private @Nullable CommandSpec process(Client client, Arguments request, Reply reply, long nowMs) {
     int mark = reply.length();
     current = client;
     CommandSpec spec = null;
@@ -276,12 +276,12 @@ public final class CacheEngine {
       Dispatcher.check(spec, request);
       client.session.recordRequest(nowMs, spec.name());
       checks.checkUser(client, spec, request, scriptRun.busyError());
-      if (!client.queuesForElsewhere(spec)) {
+      if (!client.queuesForRemote(spec)) {
         checks.checkNode(client, spec, request);
       }
       checks.checkConnection(client, spec, request, reply);
-      if (pauses.stops(client, spec, request, nowMs)) {
-        pauses.hold(client, request.detached());
+      if (pauses.shouldPostpone(client, spec, request, nowMs)) {
+        pauses.postpone(client, request.detached());
         return spec;
       }
       admitted = true;
@@ -292,13 +292,13 @@ public final class CacheEngine {
       } else {
         runner.run(client, spec, request, reply, true);
       }
-    } catch (CommandException refused) {
+    } catch (CommandException rejection) {
       reply.rewind(mark);
-      CommandException error = admitted ? refused : rejected(client, spec, request, refused);
+      CommandException error = admitted ? rejection : onRejected(client, spec, request, rejection);
       observer.counters.error(error.text());
       reply.refused(error);
     }
-    client.answered(spec, reply, mark);
+    client.finishRequest(spec, reply, mark);
     return spec;
   }
 
@@ -307,7 +307,7 @@ public final class CacheEngine {
    * rejected with that error. Returns whether the request passed the checks and may run on another
    * node.
    */
-  boolean divert(
+  boolean handleRemote(
       Client client, Arguments request, Reply reply, long nowMs, @Nullable CommandException error) {
     CommandSpec spec = dispatcher.find(request);
     int mark = reply.length();
@@ -326,15 +326,15 @@ public final class CacheEngine {
         client.queue.forEach(queued -> track(client, queued.spec(), queued.request()));
         Transactions.end(client, watches);
       }
-    } catch (CommandException refused) {
-      CommandException aborted = rejected(client, spec, request, refused);
+    } catch (CommandException rejection) {
+      CommandException aborted = onRejected(client, spec, request, rejection);
       // Send a redirection such as MOVED unchanged, rather than wrapped in EXECABORT, because
       // cluster clients must recognize it.
-      CommandException answer = refused == error ? refused : aborted;
-      observer.counters.error(answer.text());
-      reply.refused(answer);
+      CommandException process = rejection == error ? rejection : aborted;
+      observer.counters.error(process.text());
+      reply.refused(process);
     }
-    client.answered(spec, reply, mark);
+    client.finishRequest(spec, reply, mark);
     tracking.end(client.tracker, client.queueing, spec);
     return admitted;
   }
@@ -350,18 +350,18 @@ public final class CacheEngine {
    * transaction is open, it is marked to fail at {@code EXEC}. If the rejected request is {@code
    * EXEC} itself, the transaction is discarded.
    */
-  private CommandException rejected(
-      Client client, @Nullable CommandSpec spec, Arguments request, CommandException refused) {
+  private CommandException onRejected(
+      Client client, @Nullable CommandSpec spec, Arguments request, CommandException rejection) {
     client.queueingFailed |= client.queueing;
-    if (refused == Dispatcher.HTTP) {
+    if (rejection == Dispatcher.HTTP) {
       client.session.close();
     }
     if (spec != null) {
       spec.stats().reject();
     }
     return request.is(0, Transactions.EXEC)
-        ? Transactions.abort(client, watches, refused)
-        : refused;
+        ? Transactions.abort(client, watches, rejection)
+        : rejection;
   }
 
   Runner runner() {
@@ -385,21 +385,21 @@ public final class CacheEngine {
     advance(nowMs);
     databases.expire(MAX_EXPIRED_PER_TICK);
     databases.shrink(MAX_EVICTION_STEPS);
-    for (PeriodicTask periodic : periodics()) {
-      periodic.run(databases, changes, MAX_EXPIRED_PER_TICK);
+    for (PeriodicTask task : periodicTasks()) {
+      task.run(databases, changes, MAX_EXPIRED_PER_TICK);
     }
     runner.timeOut(nowMs);
     runner.serveReady();
     resume(nowMs);
-    burstEnds();
+    endBatch();
   }
 
   /**
    * Marks the end of a batch of requests, and sends the invalidation messages that client tracking
    * has collected during the batch.
    */
-  public void burstEnds() {
-    tracking.burstEnds();
+  public void endBatch() {
+    tracking.endBatch();
   }
 
   /** Runs the requests that {@code CLIENT PAUSE} has delayed. */
@@ -421,10 +421,10 @@ public final class CacheEngine {
       return databases.now();
     }
     long pauseEnd = pauses.nextDeadline(databases.frozen());
-    long waits = PeriodicTask.earlier(runner.blocking().nextDeadline(), pauseEnd);
-    long next = PeriodicTask.earlier(databases.nextDeadline(), waits);
-    for (PeriodicTask periodic : periodics()) {
-      next = PeriodicTask.earlier(next, periodic.nextDeadline());
+    long waitDeadline = PeriodicTask.earlier(runner.blocking().nextDeadline(), pauseEnd);
+    long next = PeriodicTask.earlier(databases.nextDeadline(), waitDeadline);
+    for (PeriodicTask task : periodicTasks()) {
+      next = PeriodicTask.earlier(next, task.nextDeadline());
     }
     return next;
   }
@@ -433,8 +433,8 @@ public final class CacheEngine {
    * Returns the periodic tasks that may run. The list is empty during {@code CLIENT PAUSE}, because
    * the tasks modify data.
    */
-  private List<PeriodicTask> periodics() {
-    return databases.frozen() ? List.of() : table.periodics();
+  private List<PeriodicTask> periodicTasks() {
+    return databases.frozen() ? List.of() : table.periodicTasks();
   }
 
   /** Returns the publisher of keyspace events. */
@@ -471,8 +471,8 @@ public final class CacheEngine {
     return pubSub;
   }
 
-  OtherNodes others() {
-    return changes.others;
+  OtherNodes otherNodes() {
+    return changes.otherNodes;
   }
 
   CommandObserver observer() {

@@ -47,7 +47,7 @@ final class Changes implements Effects, StoreListener {
   private final Change storeChange;
 
   private @Nullable CommandObserver observer;
-  OtherNodes others = OtherNodes.NONE;
+  OtherNodes otherNodes = OtherNodes.NONE;
 
   /**
    * Whether the current changes are being replicated from a primary on another node. If so, clients
@@ -71,8 +71,8 @@ final class Changes implements Effects, StoreListener {
     storeChange = new Change(databases.database(0));
   }
 
-  void observe(CommandObserver by) {
-    observer = by;
+  void observe(CommandObserver other) {
+    observer = other;
   }
 
   private void dispatch(Change change) {
@@ -80,7 +80,7 @@ final class Changes implements Effects, StoreListener {
     View key = change.key;
     KeyEvent kind = change.kind;
     if (kind != null) {
-      table.happened(keys, kind, change.event, key);
+      table.onEvent(keys, kind, change.event, key);
     }
     if (replicating) {
       return;
@@ -93,12 +93,12 @@ final class Changes implements Effects, StoreListener {
       }
       watches.modified(keys, key.array(), key.offset(), key.length());
       tracking.modified(key.array(), key.offset(), key.length());
-      others.modified(key);
+      otherNodes.modified(key);
       blocked.modified(keys, key.array(), key.offset(), key.length());
     }
     if (kind != null) {
-      events.happened(keys.number(), kind, change.event, key);
-      keyChanges.happened(keys, kind, change.event, key);
+      events.publish(keys.number(), kind, change.event, key);
+      keyChanges.onEvent(keys, kind, change.event, key);
     }
     if (change.cause != Change.Cause.COMMAND) {
       journal.removed(keys.number(), Arguments.of(DEL, key.copy()));
@@ -124,12 +124,12 @@ final class Changes implements Effects, StoreListener {
   }
 
   @Override
-  public void changing(Keyspace keys, byte[] key, int offset, int length) {
-    journal.changing(keys, key, offset, length);
+  public void beforeChange(Keyspace keys, byte[] key, int offset, int length) {
+    journal.beforeChange(keys, key, offset, length);
   }
 
   @Override
-  public void missed(Keyspace keys, byte[] key, int offset, int length) {
+  public void deletedMissingKey(Keyspace keys, byte[] key, int offset, int length) {
     leases.invalidate(keys, key, offset, length);
     blocked.modified(keys, key, offset, length);
   }
@@ -140,17 +140,17 @@ final class Changes implements Effects, StoreListener {
   }
 
   @Override
-  public void emptied(Keyspace keys, Keyspace by) {
-    if (!others.isSharded()) {
+  public void beforeFlush(Keyspace keys, Keyspace other) {
+    if (!otherNodes.isSharded()) {
       // Skipped in a sharded cluster, where only part of the database is removed.
-      table.emptied(keys, by);
+      table.beforeFlush(keys, other);
     }
-    journal.emptied(keys.number());
+    journal.beforeFlush(keys.number());
     if (!replicating) {
       leases.invalidateAll(keys.number());
-      keyChanges.emptied(keys.number());
-      watches.emptied(keys, by);
-      blocked.emptied(keys.number());
+      keyChanges.onFlush(keys.number());
+      watches.beforeFlush(keys, other);
+      blocked.beforeFlush(keys.number());
     }
   }
 
@@ -158,7 +158,7 @@ final class Changes implements Effects, StoreListener {
   public void flushed() {
     if (!replicating) {
       tracking.flushed();
-      others.flushed();
+      otherNodes.flushed();
     }
   }
 
@@ -195,7 +195,7 @@ final class Changes implements Effects, StoreListener {
   }
 
   @Override
-  public void absent(Keyspace keys, byte[] key, int offset, int length) {
+  public void readMissed(Keyspace keys, byte[] key, int offset, int length) {
     if (!replicating) {
       events.missed(keys, key, offset, length);
     }

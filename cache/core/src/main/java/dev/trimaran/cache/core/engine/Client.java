@@ -45,7 +45,7 @@ public final class Client implements Subscriber, ClientState {
    */
   private @Nullable Reply pushes;
 
-  @Nullable BlockedRequest waiting;
+  @Nullable BlockedRequest blockedRequest;
 
   Client(long id, Outbox outbox) {
     session = new Session(id, this, outbox);
@@ -62,13 +62,13 @@ public final class Client implements Subscriber, ClientState {
     if (!inRequest || !dropsReply()) {
       return outbox.reply();
     }
-    Reply kept = pushes;
-    if (kept == null) {
-      kept = new Reply();
-      kept.resp3(outbox.reply().resp3());
-      pushes = kept;
+    Reply buffer = pushes;
+    if (buffer == null) {
+      buffer = new Reply();
+      buffer.resp3(outbox.reply().resp3());
+      pushes = buffer;
     }
-    return kept;
+    return buffer;
   }
 
   boolean dropsReply() {
@@ -79,7 +79,7 @@ public final class Client implements Subscriber, ClientState {
   }
 
   /** Returns whether the request is queued in a transaction that may run on another node. */
-  boolean queuesForElsewhere(CommandSpec spec) {
+  boolean queuesForRemote(CommandSpec spec) {
     return queueing
         && session.port() != Session.Port.STANDALONE
         && !Transactions.runsImmediately(spec);
@@ -140,13 +140,13 @@ public final class Client implements Subscriber, ClientState {
    * Returns whether the command matches the predicate. For {@code EXEC}, also returns true if any
    * queued command matches.
    */
-  boolean includes(CommandSpec spec, Predicate<CommandSpec> kind) {
-    if (kind.test(spec)) {
+  boolean runsMatching(CommandSpec spec, Predicate<CommandSpec> predicate) {
+    if (predicate.test(spec)) {
       return true;
     }
     return queueing
         && spec.name().equals("exec")
-        && queue.stream().map(Queued::spec).anyMatch(kind);
+        && queue.stream().map(Queued::spec).anyMatch(predicate);
   }
 
   /** Estimates the memory that a queued request uses, in bytes. */
@@ -173,12 +173,12 @@ public final class Client implements Subscriber, ClientState {
 
   @Override
   public boolean blocked() {
-    return waiting != null || postponed;
+    return blockedRequest != null || postponed;
   }
 
   @Override
-  public boolean timesOut() {
-    return waiting != null && waiting.deadlineMs() > 0;
+  public boolean hasTimeout() {
+    return blockedRequest != null && blockedRequest.deadlineMs() > 0;
   }
 
   /**
@@ -204,27 +204,27 @@ public final class Client implements Subscriber, ClientState {
    * replies off, the reply is discarded but published messages are kept. After a pub/sub command,
    * also updates the outbox's subscription status.
    */
-  void answered(@Nullable CommandSpec spec, Reply reply, int mark) {
+  void finishRequest(@Nullable CommandSpec spec, Reply reply, int mark) {
     inRequest = false;
     switch (session.replyMode()) {
       case ON -> {}
-      case OFF -> drop(reply, mark);
+      case OFF -> discardReply(reply, mark);
       case SKIP_NEXT -> session.replyMode(ReplyMode.SKIPPING);
       case SKIPPING -> {
-        drop(reply, mark);
+        discardReply(reply, mark);
         session.replyMode(ReplyMode.ON);
       }
     }
     if (spec != null && spec.is(Flag.PUBSUB)) {
-      outbox.listening(subscriptions.any() || session.monitor());
+      outbox.listening(subscriptions.hasAny() || session.monitor());
     }
   }
 
-  private void drop(Reply reply, int mark) {
+  private void discardReply(Reply reply, int mark) {
     reply.rewind(mark);
-    Reply kept = pushes;
-    if (kept != null) {
-      reply.append(kept);
+    Reply buffer = pushes;
+    if (buffer != null) {
+      reply.append(buffer);
       pushes = null;
     }
   }

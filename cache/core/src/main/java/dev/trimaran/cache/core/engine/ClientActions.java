@@ -30,7 +30,7 @@ final class ClientActions implements Clients {
   @Override
   public boolean unblock(Session session, boolean asError) {
     return session.clientState() instanceof Client client
-        && (engine.runner().unblock(client, asError) || session.outbox().unblockElsewhere(asError));
+        && (engine.runner().unblock(client, asError) || session.outbox().unblockRemote(asError));
   }
 
   @Override
@@ -48,8 +48,8 @@ final class ClientActions implements Clients {
   }
 
   @Override
-  public boolean open() {
-    return users.open();
+  public boolean allowsAnonymous() {
+    return users.allowsAnonymous();
   }
 
   @Override
@@ -58,12 +58,12 @@ final class ClientActions implements Clients {
   }
 
   @Override
-  public boolean knowsUser(String name) {
+  public boolean hasUser(String name) {
     return users.byName(name) != null;
   }
 
   @Override
   public Consistency defaultConsistency() {
-    return engine.others().defaultConsistency();
+    return engine.otherNodes().defaultConsistency();
   }
 }

@@ -27,7 +27,7 @@ final class CommandChecks {
       new CommandException("NOAUTH Authentication required.");
   private static final CommandException NOT_IN_TRANSACTION =
       new CommandException("ERR Command not allowed inside a transaction");
-  private static final CommandException TOO_MUCH_QUEUED =
+  private static final CommandException QUEUE_TOO_LARGE =
       new CommandException("OOM the transaction is larger than 'client-query-buffer-limit' allows");
   private static final CommandException MONITOR_ONLY =
       new CommandException("ERR Replica can't interact with the keyspace");
@@ -70,10 +70,10 @@ final class CommandChecks {
    * be queued. While a script is busy (running longer than {@code busy-reply-threshold}), also
    * checks that the command may run during the script. Throws the error reply on failure.
    *
-   * @param busy the error to throw while a script is busy, or null if no script is busy
+   * @param busyError the error to throw while a script is busy, or null if no script is busy
    */
   void checkUser(
-      Client client, CommandSpec spec, Arguments request, @Nullable CommandException busy) {
+      Client client, CommandSpec spec, Arguments request, @Nullable CommandException busyError) {
     Session session = client.session;
     if (!session.authenticated() && !spec.is(Flag.NO_AUTH)) {
       throw NOT_AUTHENTICATED;
@@ -81,11 +81,11 @@ final class CommandChecks {
     if (client.queueing && spec.is(Flag.NO_MULTI)) {
       throw NOT_IN_TRANSACTION;
     }
-    if (!session.identity().unlimited()) {
+    if (!session.identity().isUnrestricted()) {
       users.check(session, spec, request, databases.now());
     }
-    if (busy != null && !isAllowedWhileBusy(spec, request)) {
-      throw busy;
+    if (busyError != null && !isAllowedWhileBusy(spec, request)) {
+      throw busyError;
     }
   }
 
@@ -94,20 +94,21 @@ final class CommandChecks {
    * reply if not.
    */
   void checkNode(Client client, CommandSpec spec, Arguments request) {
-    boolean stores = client.includes(spec, each -> each.is(Flag.DENYOOM));
-    if (stores) {
+    boolean mayGrowMemory = client.runsMatching(spec, each -> each.is(Flag.DENYOOM));
+    if (mayGrowMemory) {
       checkSize(request);
     }
     // Nothing is evicted during CLIENT PAUSE. Writes are postponed and checked again afterward.
-    if (!databases.frozen() && (stores || client.includes(spec, CommandSpec::runsScript))) {
+    if (!databases.frozen()
+        && (mayGrowMemory || client.runsMatching(spec, CommandSpec::runsScript))) {
       wasFull = !databases.makeRoom(largeBytes(client, request));
-      if (wasFull && stores) {
+      if (wasFull && mayGrowMemory) {
         throw outOfMemory();
       }
     }
     CommandException writeError = writeError();
     if (writeError != null
-        && (client.includes(spec, each -> each.is(Flag.WRITE)) || spec.name().equals("ping"))) {
+        && (client.runsMatching(spec, each -> each.is(Flag.WRITE)) || spec.name().equals("ping"))) {
       throw writeError;
     }
   }
@@ -139,17 +140,17 @@ final class CommandChecks {
     Session session = client.session;
     if (client.queueing
         && !Transactions.runsImmediately(spec)
-        && isTooMuch(client, Client.bytes(request))) {
+        && exceedsQueueLimit(client, Client.bytes(request))) {
       client.takeQueue(); // Free the queued requests, because the transaction will fail anyway.
-      throw TOO_MUCH_QUEUED;
+      throw QUEUE_TOO_LARGE;
     }
-    if (SubscribedMode.limits(session, reply) && !WHILE_SUBSCRIBED.contains(spec.name())) {
+    if (SubscribedMode.isActive(session, reply) && !WHILE_SUBSCRIBED.contains(spec.name())) {
       throw new CommandException(
           "ERR Can't execute '%s': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are"
                   .formatted(spec.name())
               + " allowed in this context");
     }
-    if (session.monitor() && concernsKeys(spec)) {
+    if (session.monitor() && accessesKeyspace(spec)) {
       throw MONITOR_ONLY;
     }
   }
@@ -176,8 +177,8 @@ final class CommandChecks {
     }
   }
 
-  private boolean isTooMuch(Client client, long more) {
-    return client.queuedBytes() + more > limits.queuedBytes() || !limits.hasRoom(more);
+  private boolean exceedsQueueLimit(Client client, long extraBytes) {
+    return client.queuedBytes() + extraBytes > limits.queuedBytes() || !limits.hasRoom(extraBytes);
   }
 
   /**
@@ -206,11 +207,11 @@ final class CommandChecks {
    * writes are allowed.
    */
   private @Nullable CommandException writeError() {
-    return switch (process.danger()) {
+    return switch (process.diskProblem()) {
       case NONE -> null;
       case SNAPSHOT_FAILED -> stopsWritesOnError() ? CommandErrors.CANNOT_SAVE : null;
-      case LITTLE_ROOM -> stopsWritesOnError() ? CommandErrors.CANNOT_LOG : null;
-      case NO_ROOM -> CommandErrors.CANNOT_LOG;
+      case ALMOST_FULL -> stopsWritesOnError() ? CommandErrors.CANNOT_LOG : null;
+      case FULL -> CommandErrors.CANNOT_LOG;
     };
   }
 
@@ -219,7 +220,7 @@ final class CommandChecks {
   }
 
   /** Returns whether the command reads keys, writes keys or publishes. */
-  private static boolean concernsKeys(CommandSpec spec) {
+  private static boolean accessesKeyspace(CommandSpec spec) {
     return spec.is(Flag.READONLY) || spec.is(Flag.WRITE) || publishes(spec);
   }
 

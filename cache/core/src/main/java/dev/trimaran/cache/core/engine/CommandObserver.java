@@ -39,25 +39,25 @@ final class CommandObserver {
   }
 
   long begin(Session session, CommandSpec spec, Arguments request, long nowMs) {
-    if (hotKeys.isDue()) {
+    if (hotKeys.shouldSample()) {
       hotKeys.record(spec, request, session.database(), nowMs);
       bigKeys.refreshIfDue(nowMs);
     }
     return nanoTime.getAsLong();
   }
 
-  void end(Session session, CommandSpec spec, Arguments request, long began) {
-    long nanos = nanoTime.getAsLong() - began;
-    spec.stats().ran(nanos);
-    counters.ran();
+  void end(Session session, CommandSpec spec, Arguments request, long startNanos) {
+    long nanos = nanoTime.getAsLong() - startNanos;
+    spec.stats().recordCall(nanos);
+    counters.countCommand();
     long micros = nanos / 1000;
     boolean slow = slowlog.shouldLog(micros) && !spec.is(Flag.SKIP_SLOWLOG);
     if (slow || !monitors.isEmpty()) {
-      Arguments shown = Secrets.redacted(spec, request);
+      Arguments redacted = Secrets.redacted(spec, request);
       if (slow) {
-        slowlog.add(session, shown, micros);
+        slowlog.add(session, redacted, micros);
       }
-      monitors.send(session, spec, shown);
+      monitors.send(session, spec, redacted);
     }
     latencies.addSample(
         spec.is(Flag.FAST) ? "fast-command" : "command", micros, session.lastRequestMs());

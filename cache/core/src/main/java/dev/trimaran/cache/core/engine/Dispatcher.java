@@ -19,7 +19,7 @@ final class Dispatcher {
    * The maximum number of bytes that an error message quotes from a request. The limit applies
    * separately to the command name and to the arguments.
    */
-  private static final int SHOWN_BYTES = 128;
+  private static final int MAX_QUOTED_BYTES = 128;
 
   /**
    * The error for an HTTP request. A malicious web page can make a browser send an HTTP request to
@@ -44,7 +44,7 @@ final class Dispatcher {
     CommandSpec spec = table.find(request.array(), request.offset(0), request.length(0));
     if (spec == null) {
       boolean http = request.is(0, POST) || request.is(0, HOST);
-      throw http ? HTTP : new CommandException(unknown(request));
+      throw http ? HTTP : new CommandException(unknownCommandMessage(request));
     }
     if (!spec.subcommands().isEmpty() && request.count() > 1) {
       spec = subcommand(spec, request);
@@ -59,7 +59,7 @@ final class Dispatcher {
   @Nullable CommandSpec findValid(Arguments request) {
     try {
       CommandSpec spec = find(request);
-      return spec.takes(request.count()) && spec.handler() != null ? spec : null;
+      return spec.acceptsCount(request.count()) && spec.handler() != null ? spec : null;
     } catch (CommandException _) {
       return null;
     }
@@ -67,7 +67,7 @@ final class Dispatcher {
 
   /** Rejects a request with too few or too many arguments. */
   static void check(CommandSpec spec, Arguments request) {
-    if (!spec.takes(request.count()) || spec.handler() == null) {
+    if (!spec.acceptsCount(request.count()) || spec.handler() == null) {
       throw CommandErrors.wrongNumberOfArguments(spec.name());
     }
   }
@@ -81,7 +81,9 @@ final class Dispatcher {
     }
     throw new CommandException(
         "ERR unknown subcommand '%s'. Try %s HELP."
-            .formatted(shown(request, 1, SHOWN_BYTES), container.name().toUpperCase(Locale.ROOT)));
+            .formatted(
+                truncated(request, 1, MAX_QUOTED_BYTES),
+                container.name().toUpperCase(Locale.ROOT)));
   }
 
   /** Runs a command that was found and {@link #check checked}. */
@@ -89,18 +91,18 @@ final class Dispatcher {
     Objects.requireNonNull(spec.handler(), "the command has no handler").run(call);
   }
 
-  private static String unknown(Arguments request) {
+  private static String unknownCommandMessage(Arguments request) {
     StringBuilder text = new StringBuilder("ERR unknown command '");
-    text.append(shown(request, 0, SHOWN_BYTES)).append("', with args beginning with: ");
-    int room = SHOWN_BYTES;
-    for (int i = 1; i < request.count() && room > 0; i++) {
-      text.append('\'').append(shown(request, i, room)).append("' ");
-      room -= Math.min(room, request.length(i)) + 3;
+    text.append(truncated(request, 0, MAX_QUOTED_BYTES)).append("', with args beginning with: ");
+    int remaining = MAX_QUOTED_BYTES;
+    for (int i = 1; i < request.count() && remaining > 0; i++) {
+      text.append('\'').append(truncated(request, i, remaining)).append("' ");
+      remaining -= Math.min(remaining, request.length(i)) + 3;
     }
     return text.toString();
   }
 
-  private static String shown(Arguments request, int index, int maxBytes) {
+  private static String truncated(Arguments request, int index, int maxBytes) {
     int length = Math.min(maxBytes, request.length(index));
     return new String(request.array(), request.offset(index), length, StandardCharsets.UTF_8);
   }

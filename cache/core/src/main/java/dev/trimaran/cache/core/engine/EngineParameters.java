@@ -25,11 +25,11 @@ final class EngineParameters {
   static void register(Settings settings, KeyspaceEvents events, Users users) {
     settings.live(
         "notify-keyspace-events",
-        ParameterType.special(EngineParameters::letters),
+        ParameterType.custom(EngineParameters::validateEventClasses),
         () -> events.classes().text(),
         text -> events.classes(EventClasses.parse(text).orElse(EventClasses.NONE)));
     settings.add("requirepass", ParameterType.text(), "", users::requirePassword);
-    settings.watch("acllog-max-len", text -> users.logLength(Integer.parseInt(text)));
+    settings.watch("acllog-max-len", text -> users.setMaxLogLength(Integer.parseInt(text)));
   }
 
   static void register(Settings settings, Leases leases, Tracking tracking, HotKeys hotKeys) {
@@ -58,7 +58,7 @@ final class EngineParameters {
     settings.watch("script-max-memory", text -> interpreter.maxBytes(Long.parseLong(text)));
   }
 
-  private static String letters(String text) {
+  private static String validateEventClasses(String text) {
     if (EventClasses.parse(text).isEmpty()) {
       throw new IllegalArgumentException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 final class HotKeyInfo {
 
   private static final int MAX_KEYS = 5;
-  private static final int SHOWN_BYTES = 128;
+  private static final int MAX_QUOTED_BYTES = 128;
 
   private HotKeyInfo() {}
 
@@ -35,7 +35,7 @@ final class HotKeyInfo {
               each.database(),
               each.perSecond(),
               each.percent(),
-              shown(each.key())));
+              quote(each.key())));
     }
     int big = 0;
     for (BigKey each : observer.bigKeys.biggest(MAX_KEYS, false)) {
@@ -48,13 +48,13 @@ final class HotKeyInfo {
               each.type().text(),
               each.bytes(),
               each.elements(),
-              shown(each.key())));
+              quote(each.key())));
     }
     return lines;
   }
 
   /** Quotes a key, truncating it if it is long. */
-  private static String shown(byte[] key) {
-    return Quoted.of(key.length <= SHOWN_BYTES ? key : Arrays.copyOf(key, SHOWN_BYTES));
+  private static String quote(byte[] key) {
+    return Quoted.of(key.length <= MAX_QUOTED_BYTES ? key : Arrays.copyOf(key, MAX_QUOTED_BYTES));
   }
 }

@@ -28,11 +28,11 @@ public interface Journal {
   void end();
 
   /** Called before each execution of a write command, while its keys are still unchanged. */
-  default void changing(CommandSpec spec, int database, Arguments request) {}
+  default void beforeChange(CommandSpec spec, int database, Arguments request) {}
 
   /** Called before a key is changed by something other than a write command, such as expiry. */
-  default void changing(Keyspace keys, byte[] key, int offset, int length) {}
+  default void beforeChange(Keyspace keys, byte[] key, int offset, int length) {}
 
   /** Called when a database is flushed or swapped with another database. */
-  default void emptied(int database) {}
+  default void beforeFlush(int database) {}
 }

@@ -18,9 +18,9 @@ final class LeaseInfo {
     counters.info("leases_granted", counts::granted);
     counters.info("leases_filled", counts::filled);
     counters.info("leases_released", counts::released);
-    counters.info("leases_overtaken", counts::overtaken);
+    counters.info("leases_overtaken", counts::invalidated);
     counters.info("leases_expired", counts::expired);
-    counters.info("leases_refused", counts::refused);
+    counters.info("leases_refused", counts::rejected);
     counters.onReset(counts::reset);
   }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 /** The requests that {@code CLIENT PAUSE} has postponed, in order of arrival. */
 final class PausedRequests {
 
-  private final Map<Client, Arguments> held = new LinkedHashMap<>();
+  private final Map<Client, Arguments> postponed = new LinkedHashMap<>();
   private final ScriptCache scripts;
   private final Libraries libraries;
   private long untilMs;
@@ -31,9 +31,9 @@ final class PausedRequests {
    * mode apply.
    */
   void pause(long until, boolean writes, long nowMs) {
-    boolean holds = untilMs > nowMs;
-    writesOnly = writes && (!holds || writesOnly);
-    untilMs = holds ? Math.max(untilMs, until) : until;
+    boolean wasActive = untilMs > nowMs;
+    writesOnly = writes && (!wasActive || writesOnly);
+    untilMs = wasActive ? Math.max(untilMs, until) : until;
   }
 
   void end() {
@@ -45,7 +45,7 @@ final class PausedRequests {
   }
 
   /** Returns whether a request must wait for the end of the pause. */
-  boolean stops(Client client, CommandSpec spec, Arguments request, long nowMs) {
+  boolean shouldPostpone(Client client, CommandSpec spec, Arguments request, long nowMs) {
     if (!isActive(nowMs)) {
       return false;
     }
@@ -64,22 +64,22 @@ final class PausedRequests {
     return spec.is(Flag.WRITE) || CommandChecks.mayReplicate(spec);
   }
 
-  void hold(Client client, Arguments request) {
+  void postpone(Client client, Arguments request) {
     client.postponed = true;
-    held.put(client, request);
+    postponed.put(client, request);
   }
 
-  void forget(Client client) {
-    held.remove(client);
+  void remove(Client client) {
+    postponed.remove(client);
   }
 
   /** Removes and returns the postponed requests if the pause has ended. */
   List<Map.Entry<Client, Arguments>> takeReady(long nowMs) {
-    if (held.isEmpty() || untilMs > nowMs) {
+    if (postponed.isEmpty() || untilMs > nowMs) {
       return List.of();
     }
-    List<Map.Entry<Client, Arguments>> taken = new ArrayList<>(held.entrySet());
-    held.clear();
+    List<Map.Entry<Client, Arguments>> taken = new ArrayList<>(postponed.entrySet());
+    postponed.clear();
     return taken;
   }
 
@@ -88,6 +88,6 @@ final class PausedRequests {
    * Otherwise returns {@link Keyspace#NO_EXPIRY}.
    */
   long nextDeadline(boolean active) {
-    return held.isEmpty() && !active ? Keyspace.NO_EXPIRY : untilMs;
+    return postponed.isEmpty() && !active ? Keyspace.NO_EXPIRY : untilMs;
   }
 }

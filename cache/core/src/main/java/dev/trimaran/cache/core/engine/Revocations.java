@@ -13,17 +13,17 @@ import dev.trimaran.cache.core.session.Sessions;
 record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
 
   @Override
-  public void removed(String user) {
-    sessions.of(user).forEach(this::end);
+  public void onUserRemoved(String user) {
+    sessions.of(user).forEach(this::disconnect);
   }
 
   @Override
-  public void narrowed(String user) {
+  public void onChannelsRevoked(String user) {
     for (Session session : sessions.of(user)) {
-      if (session.identity() instanceof User now
+      if (session.identity() instanceof User current
           && session.clientState() instanceof Client client
-          && !client.subscriptions().areAllowed(now::maySubscribe)) {
-        end(session);
+          && !client.subscriptions().areAllowed(current::maySubscribe)) {
+        disconnect(session);
       }
     }
   }
@@ -32,7 +32,7 @@ record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
    * Closes a client after its pending replies have been sent. Sending them can take a long time, so
    * the client's subscriptions are canceled immediately.
    */
-  private void end(Session session) {
+  private void disconnect(Session session) {
     if (session.clientState() instanceof Client client) {
       pubSub.removeSubscriber(client);
     }

@@ -43,8 +43,8 @@ public final class RoutedEngine {
   }
 
   /** Connects the engine to a cluster. Must be called before the first client is opened. */
-  public void connect(OtherNodes others, PubSub.Relay relay) {
-    changes.others = others;
+  public void connect(OtherNodes otherNodes, PubSub.Relay relay) {
+    changes.otherNodes = otherNodes;
     engine.pubSub().relay(relay);
   }
 
@@ -61,7 +61,7 @@ public final class RoutedEngine {
    */
   public Client openProxy(long id, Outbox outbox) {
     Client proxy = new Client(id, outbox);
-    proxy.session.since(engine.databases().now());
+    proxy.session.connectedAt(engine.databases().now());
     return proxy;
   }
 
@@ -89,7 +89,7 @@ public final class RoutedEngine {
 
   /** Returns whether {@code CLIENT PAUSE} delays a request. */
   public boolean isPaused(Client client, CommandSpec spec, Arguments request, long nowMs) {
-    return engine.pauses().stops(client, spec, request, nowMs);
+    return engine.pauses().shouldPostpone(client, spec, request, nowMs);
   }
 
   /** Returns whether the client has turned off the reply to its next request. */
@@ -105,13 +105,13 @@ public final class RoutedEngine {
    * @return whether the request may run; if not, the error reply has been written
    */
   public boolean admit(Client client, Arguments request, Reply reply, long nowMs) {
-    return engine.divert(client, request, reply, nowMs, null);
+    return engine.handleRemote(client, request, reply, nowMs, null);
   }
 
   /** Replies to a request with an error. An open transaction will fail as a result. */
-  public void refuse(
+  public void reject(
       Client client, Arguments request, Reply reply, CommandException error, long nowMs) {
-    engine.divert(client, request, reply, nowMs, error);
+    engine.handleRemote(client, request, reply, nowMs, error);
   }
 
   /** Returns the requests queued in the client's open transaction. */
@@ -120,7 +120,7 @@ public final class RoutedEngine {
   }
 
   /** Returns whether the client's transaction is certain to abort at {@code EXEC}. */
-  public boolean isDoomed(Client client) {
+  public boolean willAbort(Client client) {
     return client.queueingFailed || client.watchedKeyChanged;
   }
 
@@ -141,10 +141,10 @@ public final class RoutedEngine {
 
   /** Subtracts {@code ms} milliseconds from the timeout of the client's blocked request. */
   public void shortenWait(Client client, long ms) {
-    BlockedRequest waiting = requireNonNull(client.waiting);
+    BlockedRequest waiting = requireNonNull(client.blockedRequest);
     if (waiting.deadlineMs() > 0) {
       changes.blocked.remove(waiting);
-      changes.blocked.add(waiting.until(Math.max(1, waiting.deadlineMs() - ms)));
+      changes.blocked.add(waiting.withDeadline(Math.max(1, waiting.deadlineMs() - ms)));
     }
   }
 
@@ -158,27 +158,27 @@ public final class RoutedEngine {
 
   /** Cancels a blocked request without a reply. */
   public void cancelWait(Client client) {
-    changes.blocked.remove(requireNonNull(client.waiting));
+    changes.blocked.remove(requireNonNull(client.blockedRequest));
   }
 
   // Notifications from other nodes.
 
   /** Returns whether any client has tracking enabled. */
-  public boolean tracks() {
+  public boolean hasTrackingClients() {
     return changes.tracking.clients() > 0;
   }
 
   /** Returns whether any client may be subscribed to keyspace events. */
-  public boolean listens() {
-    return !engine.pubSub().isSilent();
+  public boolean hasSubscribers() {
+    return !engine.pubSub().hasNoSubscribers();
   }
 
   /**
-   * Reports that a key changed on another node. {@code by} is the ID of the client that changed it,
-   * or 0.
+   * Reports that a key changed on another node. {@code clientId} is the ID of the client that
+   * changed it, or 0.
    */
-  public void modified(View key, long by) {
-    Session session = engine.sessions().byId(by);
+  public void modified(View key, long clientId) {
+    Session session = engine.sessions().byId(clientId);
     if (session != null && session.clientState() instanceof Client client) {
       changes.tracking.begin(client.tracker);
       changes.tracking.modified(key.array(), key.offset(), key.length());
@@ -192,7 +192,7 @@ public final class RoutedEngine {
    * Invalidates all keys of all tracking clients. Called when this node may have missed
    * notifications of changes on other nodes.
    */
-  public void forgetTracked() {
+  public void invalidateTracked() {
     changes.tracking.flushed();
   }
 
@@ -201,7 +201,7 @@ public final class RoutedEngine {
    * missing keys. Called when this node stops being a primary, because those values must then no
    * longer be stored.
    */
-  public void endLeases() {
+  public void invalidateLeases() {
     for (int database = 0; database < engine.databases().count(); database++) {
       changes.leases.invalidateAll(database);
     }

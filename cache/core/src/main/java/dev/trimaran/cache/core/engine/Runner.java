@@ -41,14 +41,14 @@ final class Runner {
   private int depth;
   private long changes;
 
-  Runner(EngineContext context, Changes reports, CommandObserver observer) {
-    databases = reports.databases;
-    blocking = reports.blocked;
+  Runner(EngineContext context, Changes changeSink, CommandObserver observer) {
+    databases = changeSink.databases;
+    blocking = changeSink.blocked;
     randomness = context.randomness();
     journal = context.journal();
-    effects = reports;
+    effects = changeSink;
     this.observer = observer;
-    tracking = reports.tracking;
+    tracking = changeSink.tracking;
     Arrays.setAll(calls, _ -> new Call(databases, randomness, effects));
   }
 
@@ -63,13 +63,13 @@ final class Runner {
 
   /** Runs a command and journals its changes. If the command blocks, saves its request. */
   void run(Client client, CommandSpec spec, Arguments request, Reply reply, boolean mayBlock) {
-    Call one = calls[depth];
+    Call call = calls[depth];
     if (spec.is(Flag.WRITE)) {
-      journal.changing(spec, client.session.database(), request);
+      journal.beforeChange(spec, client.session.database(), request);
     }
-    timed(client, spec, one.begin(client.session, request, reply, mayBlock));
-    keep(one);
-    if (one.blocked()) {
+    runTimed(client, spec, call.begin(client.session, request, reply, mayBlock));
+    recordChanges(call);
+    if (call.blocked()) {
       List<DatabaseKey> keys = BlockedRequests.keys(spec, request, client.session.database());
       blocking.add(
           new BlockedRequest(
@@ -78,9 +78,9 @@ final class Runner {
               request.detached(),
               keys,
               blocking.nextOrder(),
-              one.blockedUntil(),
-              one.onTimeout(),
-              Objects.requireNonNullElse(one.onChange(), spec.handler())));
+              call.blockedUntil(),
+              call.onTimeout(),
+              Objects.requireNonNullElse(call.onChange(), spec.handler())));
     }
   }
 
@@ -88,45 +88,45 @@ final class Runner {
    * Applies a request that was replicated from another node. The request is not journaled again.
    */
   void apply(Session session, CommandSpec spec, Arguments effect, Reply reply) {
-    journal.changing(spec, session.database(), effect);
-    Call one = calls[depth].begin(session, effect, reply, false);
-    Dispatcher.run(spec, one);
-    changes += one.dirty();
+    journal.beforeChange(spec, session.database(), effect);
+    Call call = calls[depth].begin(session, effect, reply, false);
+    Dispatcher.run(spec, call);
+    changes += call.dirty();
   }
 
   /** Counts and journals the changes of a completed call. */
-  private void keep(Call done) {
-    if (done.dirty() > 0) {
-      changes += done.dirty();
-      if (!done.journalled()) {
-        journal.append(done.session().database(), done.arguments());
+  private void recordChanges(Call call) {
+    if (call.dirty() > 0) {
+      changes += call.dirty();
+      if (!call.journalled()) {
+        journal.append(call.session().database(), call.arguments());
       }
     }
   }
 
-  private void timed(Client client, CommandSpec spec, Call one) {
-    Session session = one.session();
-    long began = observer.begin(session, spec, one.arguments(), databases.now());
-    databases.countsUses(!session.noTouch() || spec.name().equals("touch"));
+  private void runTimed(Client client, CommandSpec spec, Call call) {
+    Session session = call.session();
+    long startNanos = observer.begin(session, spec, call.arguments(), databases.now());
+    databases.trackAccesses(!session.noTouch() || spec.name().equals("touch"));
     depth++;
     try {
-      Dispatcher.run(spec, one);
-    } catch (CommandException refused) {
+      Dispatcher.run(spec, call);
+    } catch (CommandException error) {
       spec.stats().fail();
-      throw refused;
+      throw error;
     } finally {
       depth--;
-      databases.countsUses(true);
-      observer.end(session, spec, one.arguments(), began);
+      databases.trackAccesses(true);
+      observer.end(session, spec, call.arguments(), startNanos);
       if (client.tracker.isOn() && spec.is(Flag.READONLY) && !spec.runsScript()) {
-        tracking.read(client.tracker, spec, one.arguments());
+        tracking.read(client.tracker, spec, call.arguments());
       }
     }
   }
 
   /** Unblocks a client with a timeout reply or an error. Returns false if it is not blocked. */
   boolean unblock(Client client, boolean asError) {
-    BlockedRequest waiting = client.waiting;
+    BlockedRequest waiting = client.blockedRequest;
     if (waiting == null) {
       return false;
     }
@@ -155,7 +155,7 @@ final class Runner {
   void serveReady() {
     while (blocking.hasReady()) {
       for (BlockedRequest waiting : blocking.takeReady()) {
-        if (waiting.client().waiting == waiting) {
+        if (waiting.client().blockedRequest == waiting) {
           tracking.begin(waiting.client().tracker);
           serve(waiting);
           tracking.end(waiting.client().tracker, false, waiting.spec());
@@ -168,22 +168,22 @@ final class Runner {
     Client client = waiting.client();
     Reply reply = client.outbox.reply();
     int mark = reply.length();
-    Call again = new Call(databases, randomness, effects);
-    journal.changing(waiting.spec(), client.session.database(), waiting.request());
+    Call retryCall = new Call(databases, randomness, effects);
+    journal.beforeChange(waiting.spec(), client.session.database(), waiting.request());
     try {
-      waiting.onChange().run(again.begin(client.session, waiting.request(), reply, true));
-    } catch (CommandException refused) {
+      waiting.onChange().run(retryCall.begin(client.session, waiting.request(), reply, true));
+    } catch (CommandException error) {
       reply.rewind(mark);
-      if (refused == CommandErrors.WRONG_TYPE) {
+      if (error == CommandErrors.WRONG_TYPE) {
         return; // The key has a different type, so the request stays blocked.
       }
-      reply.refused(refused);
-      observer.counters.error(refused.text());
+      reply.refused(error);
+      observer.counters.error(error.text());
     }
-    if (again.blocked()) {
+    if (retryCall.blocked()) {
       return;
     }
-    keep(again);
+    recordChanges(retryCall);
     release(waiting);
   }
 
@@ -195,10 +195,10 @@ final class Runner {
 
   /** Replies to the blocked requests that have timed out. */
   void timeOut(long nowMs) {
-    Optional<BlockedRequest> overdue = blocking.overdue(nowMs);
-    while (overdue.isPresent()) {
-      timeOut(overdue.get());
-      overdue = blocking.overdue(nowMs);
+    Optional<BlockedRequest> timedOut = blocking.firstTimedOut(nowMs);
+    while (timedOut.isPresent()) {
+      timeOut(timedOut.get());
+      timedOut = blocking.firstTimedOut(nowMs);
     }
   }
 }

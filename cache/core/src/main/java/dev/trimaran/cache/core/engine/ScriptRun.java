@@ -122,15 +122,15 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   @Override
-  public void run(Call call, Script next, int keys, boolean askedReadOnly) {
-    checkDeclaration(next, askedReadOnly);
+  public void run(Call call, Script newScript, int keys, boolean readOnlyCommand) {
+    checkDeclaration(newScript, readOnlyCommand);
     Session session = call.session();
-    engine.observer().monitors.show(session, call.arguments());
-    script = next;
+    engine.observer().monitors.broadcast(session, call.arguments());
+    script = newScript;
     client = engine.current();
     request = call.arguments();
     startNanos = context.nanoTime().getAsLong();
-    readOnly = askedReadOnly || next.is(ScriptFlag.NO_WRITES);
+    readOnly = readOnlyCommand || newScript.is(ScriptFlag.NO_WRITES);
     written = false;
     writtenBytes = 0;
     killed = false;
@@ -140,7 +140,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     int mark = call.reply().length();
     session.inScript(true);
     context.journal().begin();
-    next.routine().run(this, request, keys, call.reply());
+    newScript.routine().run(this, request, keys, call.reply());
     context.journal().end();
     session.inScript(false);
     session.database(database);
@@ -158,15 +158,15 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
    * Checks whether a script with declared flags may run. Checking in advance makes the script fail
    * before it starts rather than partway through.
    */
-  private void checkDeclaration(Script next, boolean askedReadOnly) {
-    if (next.kind() == Script.Kind.PLAIN || next.is(ScriptFlag.NO_WRITES)) {
+  private void checkDeclaration(Script newScript, boolean readOnlyCommand) {
+    if (newScript.kind() == Script.Kind.PLAIN || newScript.is(ScriptFlag.NO_WRITES)) {
       return;
     }
     checks.checkWritable();
-    if (askedReadOnly) {
+    if (readOnlyCommand) {
       throw MAY_WRITE;
     }
-    if (checks.wasFull() && !next.is(ScriptFlag.ALLOW_OOM)) {
+    if (checks.wasFull() && !newScript.is(ScriptFlag.ALLOW_OOM)) {
       throw checks.outOfMemory();
     }
   }
@@ -198,10 +198,10 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
       if (replies.hasOverflowed()) {
         throw CommandErrors.OUT_OF_MEMORY;
       }
-    } catch (CommandException refused) {
+    } catch (CommandException error) {
       replies.clear();
-      replies.refused(refused);
-      lastError = refused.text();
+      replies.refused(error);
+      lastError = error.text();
       engine.counters().error(lastError);
     }
     return replies;
@@ -216,13 +216,13 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   private void check(Client caller, CommandSpec spec, Arguments inner) {
-    if (!spec.takes(inner.count()) || spec.handler() == null) {
+    if (!spec.acceptsCount(inner.count()) || spec.handler() == null) {
       throw WRONG_ARITY;
     }
     if (spec.is(Flag.NOSCRIPT)) {
       throw NOT_ALLOWED;
     }
-    engine.others().checkInScript(request, spec, inner);
+    engine.otherNodes().checkInScript(request, spec, inner);
     engine.users().checkInScript(caller.session, spec, inner, engine.databases().now());
     if (readOnly && (spec.is(Flag.WRITE) || CommandChecks.mayReplicate(spec))) {
       throw READ_ONLY;
@@ -274,10 +274,10 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
 
   @Override
   public boolean mayContinue() {
-    long ran = context.nanoTime().getAsLong() - startNanos;
+    long elapsed = context.nanoTime().getAsLong() - startNanos;
     busy |=
-        ran >= thresholdNanos
-            || (ran >= SHUTDOWN_TIMEOUT_NANOS && context.process().isShuttingDown());
+        elapsed >= thresholdNanos
+            || (elapsed >= SHUTDOWN_TIMEOUT_NANOS && context.process().isShuttingDown());
     if (busy && !killed && !context.process().serveOthers()) {
       killed = true;
     }
@@ -307,9 +307,9 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
 
   @Override
   public BooleanSupplier loadTimer() {
-    long began = context.nanoTime().getAsLong();
+    long loadStart = context.nanoTime().getAsLong();
     return () ->
         context.process().isReplaying()
-            || context.nanoTime().getAsLong() - began < LOAD_TIMEOUT_NANOS;
+            || context.nanoTime().getAsLong() - loadStart < LOAD_TIMEOUT_NANOS;
   }
 }

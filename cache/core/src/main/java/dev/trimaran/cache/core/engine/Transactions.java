@@ -52,25 +52,28 @@ final class Transactions {
   }
 
   static void register(CommandTable table, CacheEngine engine, Users users) {
-    Transactions all = new Transactions(engine, users);
+    Transactions target = new Transactions(engine, users);
     Flag[] flags = {NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY};
-    table.add(spec("multi", 1, "1.2.0", flags).does("Starts a transaction.", "").runs(all::multi));
+    table.add(
+        spec("multi", 1, "1.2.0", flags).does("Starts a transaction.", "").runs(target::multi));
     table.add(
         spec("exec", 1, "1.2.0", NOSCRIPT, LOADING, STALE, Flag.SKIP_SLOWLOG)
             .does("Runs the requests of the transaction.", "")
-            .runs(all::exec));
+            .runs(target::exec));
     table.add(
         spec("discard", 1, "2.0.0", flags)
             .does("Discards the transaction.", "")
-            .runs(all::discard));
+            .runs(target::discard));
     table.add(
         spec("watch", -2, "2.2.0", flags)
-            .keys(KeySpec.range(1, -1, 1, KeyUse.ABOUT))
+            .keys(KeySpec.range(1, -1, 1, KeyUse.METADATA))
             .does(
                 "Watches keys. The next transaction fails if any of them changes.", "key [key ...]")
-            .runs(all::watch));
+            .runs(target::watch));
     table.add(
-        spec("unwatch", 1, "2.2.0", flags).does("Stops watching all keys.", "").runs(all::unwatch));
+        spec("unwatch", 1, "2.2.0", flags)
+            .does("Stops watching all keys.", "")
+            .runs(target::unwatch));
   }
 
   private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
@@ -116,12 +119,12 @@ final class Transactions {
     int mark = reply.length();
     try {
       long nowMs = engine.databases().now();
-      users.checkAgain(client.session, queued.spec(), queued.request(), nowMs);
+      users.checkAtExec(client.session, queued.spec(), queued.request(), nowMs);
       engine.runner().run(client, queued.spec(), queued.request(), reply, false);
-    } catch (CommandException refused) {
+    } catch (CommandException error) {
       reply.rewind(mark);
-      reply.refused(refused);
-      engine.counters().error(refused.text());
+      reply.refused(error);
+      engine.counters().error(error.text());
     }
   }
 
@@ -163,9 +166,11 @@ final class Transactions {
     if (client.queueing) {
       throw WATCH_INSIDE;
     }
-    Arguments all = call.arguments();
-    for (int i = 1; i < all.count(); i++) {
-      engine.watches().watch(client, call.keys(), all.array(), all.offset(i), all.length(i));
+    Arguments target = call.arguments();
+    for (int i = 1; i < target.count(); i++) {
+      engine
+          .watches()
+          .watch(client, call.keys(), target.array(), target.offset(i), target.length(i));
     }
     call.reply().ok();
   }

@@ -48,9 +48,9 @@ final class Watches {
   }
 
   /** Called before a database is flushed or swapped with another database. */
-  void emptied(Keyspace keys, Keyspace by) {
+  void beforeFlush(Keyspace keys, Keyspace replacement) {
     watchers.forEach((key, clients) -> {
-      if (key.database() == keys.number() && (exists(keys, key) || exists(by, key))) {
+      if (key.database() == keys.number() && (exists(keys, key) || exists(replacement, key))) {
         clients.forEach(client -> client.watchedKeyChanged = true);
       }
     });

@@ -52,7 +52,7 @@ public final class TimerWheel {
    * timer.
    */
   private static final class Chunk {
-    final long[] dues = new long[CHUNK];
+    final long[] dueTimes = new long[CHUNK];
     final int[] nexts = new int[CHUNK];
     final int[] previous = new int[CHUNK];
     final short[] slots = new short[CHUNK];
@@ -89,18 +89,18 @@ public final class TimerWheel {
     if (chunk == null || chunk.slots[timer % CHUNK] == NONE) {
       return NEVER;
     }
-    return chunk.dues[timer % CHUNK];
+    return chunk.dueTimes[timer % CHUNK];
   }
 
   /** Arms or reschedules a timer. A timer with a due time in the past is due immediately. */
   public void arm(int timer, long due) {
     Chunk chunk = chunkOf(timer);
     if (chunk == null) {
-      chunk = open(timer / CHUNK);
+      chunk = allocateChunk(timer / CHUNK);
     } else if (chunk.slots[timer % CHUNK] != NONE) {
       unlink(chunk, timer);
     }
-    chunk.dues[timer % CHUNK] = due;
+    chunk.dueTimes[timer % CHUNK] = due;
     link(chunk, timer);
   }
 
@@ -137,22 +137,22 @@ public final class TimerWheel {
       rewind(now);
     }
     while (true) {
-      int level = lowest();
+      int level = lowestOccupiedLevel();
       if (level == LEVELS) {
         time = now;
         return NONE;
       }
       int slot = Long.numberOfTrailingZeros(occupied[level]);
-      long begins = begin(level, slot);
-      if (begins > now) {
+      long slotStart = startTime(level, slot);
+      if (slotStart > now) {
         time = now;
         return NONE;
       }
-      time = Math.max(time, begins);
+      time = Math.max(time, slotStart);
       int list = level * SLOTS + slot;
       if (level == 0) {
         int timer = heads[list];
-        unlink(linked(timer), timer);
+        unlink(requireChunk(timer), timer);
         return timer;
       }
       relink(list);
@@ -164,11 +164,11 @@ public final class TimerWheel {
    * timer is armed. The result is never later than the due time of any timer.
    */
   public long next() {
-    int level = lowest();
+    int level = lowestOccupiedLevel();
     if (level == LEVELS) {
       return NEVER;
     }
-    return begin(level, Long.numberOfTrailingZeros(occupied[level]));
+    return startTime(level, Long.numberOfTrailingZeros(occupied[level]));
   }
 
   /**
@@ -176,7 +176,7 @@ public final class TimerWheel {
    * stays armed.
    */
   public int peek() {
-    int level = lowest();
+    int level = lowestOccupiedLevel();
     return level == LEVELS
         ? NONE
         : heads[level * SLOTS + Long.numberOfTrailingZeros(occupied[level])];
@@ -198,27 +198,27 @@ public final class TimerWheel {
   }
 
   /** Returns the next timer in the same slot, or -1 if there is none. */
-  public int after(int timer) {
-    return linked(timer).nexts[timer % CHUNK];
+  public int nextInSlot(int timer) {
+    return requireChunk(timer).nexts[timer % CHUNK];
   }
 
   /** Moves the wheel's time backward and redistributes all timers relative to the new time. */
   public void rewind(long now) {
     time = now;
-    int all = NONE;
+    int pending = NONE;
     for (int list = 0; list < heads.length; list++) {
       int timer = heads[list];
       heads[list] = NONE;
       while (timer != NONE) {
-        Chunk chunk = linked(timer);
+        Chunk chunk = requireChunk(timer);
         int next = chunk.nexts[timer % CHUNK];
-        chunk.nexts[timer % CHUNK] = all;
-        all = timer;
+        chunk.nexts[timer % CHUNK] = pending;
+        pending = timer;
         timer = next;
       }
     }
     Arrays.fill(occupied, 0);
-    relinkAll(all);
+    relinkAll(pending);
   }
 
   private void relink(int list) {
@@ -231,7 +231,7 @@ public final class TimerWheel {
   private void relinkAll(int first) {
     int timer = first;
     while (timer != NONE) {
-      Chunk chunk = linked(timer);
+      Chunk chunk = requireChunk(timer);
       int next = chunk.nexts[timer % CHUNK];
       armed--;
       link(chunk, timer);
@@ -239,7 +239,7 @@ public final class TimerWheel {
     }
   }
 
-  private int lowest() {
+  private int lowestOccupiedLevel() {
     int level = 0;
     while (level < LEVELS && occupied[level] == 0) {
       level++;
@@ -251,15 +251,15 @@ public final class TimerWheel {
    * Returns the start time of a slot. The bits above the slot's level are taken from the wheel's
    * current time.
    */
-  private long begin(int level, int slot) {
+  private long startTime(int level, int slot) {
     int shift = level * BITS;
-    long above = shift + BITS < Long.SIZE ? (time >>> (shift + BITS)) << (shift + BITS) : 0;
-    return above + ((long) slot << shift);
+    long highBits = shift + BITS < Long.SIZE ? (time >>> (shift + BITS)) << (shift + BITS) : 0;
+    return highBits + ((long) slot << shift);
   }
 
   private void link(Chunk chunk, int timer) {
     int index = timer % CHUNK;
-    long at = Math.max(chunk.dues[index], time);
+    long at = Math.max(chunk.dueTimes[index], time);
     int level = (Long.SIZE - 1 - Long.numberOfLeadingZeros((at ^ time) | (SLOTS - 1))) / BITS;
     Checks.that(level < LEVELS, "a timer's due time must be within the range of the wheel");
     int slot = (int) (at >>> (level * BITS)) & (SLOTS - 1);
@@ -269,7 +269,7 @@ public final class TimerWheel {
     chunk.previous[index] = NONE;
     chunk.nexts[index] = head;
     if (head != NONE) {
-      linked(head).previous[head % CHUNK] = timer;
+      requireChunk(head).previous[head % CHUNK] = timer;
     }
     heads[list] = timer;
     occupied[level] |= 1L << slot;
@@ -282,10 +282,10 @@ public final class TimerWheel {
     int next = chunk.nexts[index];
     int before = chunk.previous[index];
     if (next != NONE) {
-      linked(next).previous[next % CHUNK] = before;
+      requireChunk(next).previous[next % CHUNK] = before;
     }
     if (before != NONE) {
-      linked(before).nexts[before % CHUNK] = next;
+      requireChunk(before).nexts[before % CHUNK] = next;
     } else {
       heads[list] = next;
       if (next == NONE) {
@@ -301,7 +301,7 @@ public final class TimerWheel {
     return number < chunks.length ? chunks[number] : null;
   }
 
-  private Chunk linked(int timer) {
+  private Chunk requireChunk(int timer) {
     Chunk chunk = chunkOf(timer);
     if (chunk == null) {
       throw new InvariantViolation("the chunk of an armed timer must be allocated");
@@ -309,13 +309,13 @@ public final class TimerWheel {
     return chunk;
   }
 
-  private Chunk open(int number) {
+  private Chunk allocateChunk(int number) {
     if (number >= chunks.length) {
       chunks = Arrays.copyOf(chunks, Math.max(number + 1, 2 * chunks.length));
     }
-    Chunk made = new Chunk();
-    chunks[number] = made;
+    Chunk chunk = new Chunk();
+    chunks[number] = chunk;
     chunkCount++;
-    return made;
+    return chunk;
   }
 }

@@ -65,12 +65,12 @@ final class FieldExpiry implements PeriodicTask {
   }
 
   @Override
-  public void happened(Keyspace keys, KeyEvent kind, String event, View key) {
+  public void onEvent(Keyspace keys, KeyEvent kind, String event, View key) {
     switch (kind) {
       case HASH, NEW, MISS -> {} // Hash commands update the index themselves.
       case GENERIC -> {
         switch (event) {
-          case "rename_to", "move_to", "copy_to", "restore" -> arrived(keys, key);
+          case "rename_to", "move_to", "copy_to", "restore" -> reindex(keys, key);
           case "del", "rename_from", "move_from" -> unschedule(keys.number(), key);
           default -> {}
         }
@@ -83,7 +83,7 @@ final class FieldExpiry implements PeriodicTask {
    * Updates the index after a command such as {@code RENAME} or {@code RESTORE} has stored a
    * complete value. The new value may be a hash with expiring fields.
    */
-  private void arrived(Keyspace keys, View key) {
+  private void reindex(Keyspace keys, View key) {
     long handle = keys.find(key.array(), key.offset(), key.length(), Access.PEEK);
     if (handle != Keyspace.ABSENT
         && keys.type(handle) == ValueType.HASH
@@ -96,19 +96,19 @@ final class FieldExpiry implements PeriodicTask {
   }
 
   @Override
-  public void emptied(Keyspace keys, Keyspace by) {
+  public void beforeFlush(Keyspace keys, Keyspace replacement) {
     int one = keys.number();
-    int other = by.number();
+    int other = replacement.number();
     if (one == other) {
       indexes.remove(one);
     } else if (one < other) { // SWAPDB calls this for both databases, so swap only once.
-      RankedMembers mine = indexes.remove(one);
-      RankedMembers others = indexes.remove(other);
-      if (mine != null) {
-        indexes.put(other, mine);
+      RankedMembers firstIndex = indexes.remove(one);
+      RankedMembers secondIndex = indexes.remove(other);
+      if (firstIndex != null) {
+        indexes.put(other, firstIndex);
       }
-      if (others != null) {
-        indexes.put(one, others);
+      if (secondIndex != null) {
+        indexes.put(one, secondIndex);
       }
     }
   }
@@ -152,7 +152,7 @@ final class FieldExpiry implements PeriodicTask {
 
   private void waitForPrimary(Databases databases, Keyspace keys, byte[] key) {
     View name = new View().of(key);
-    arrived(keys, name);
+    reindex(keys, name);
     RankedMembers index = indexes.get(keys.number());
     if (index != null && index.score(name) <= databases.now()) {
       index.put(name, databases.now() + REPLICA_RECHECK_MS);
@@ -183,30 +183,30 @@ final class FieldExpiry implements PeriodicTask {
     byte[] key = new byte[keys.keyLength(handle)];
     System.arraycopy(keys.keyArray(handle), from, key, 0, key.length);
     if (hash.hasTtls() && hash.nextExpiryTime() <= databases.now()) {
-      effects.changing(keys, key, 0, key.length);
+      effects.beforeChange(keys, key, 0, key.length);
     }
     int removed = 0;
     while (hash.hasTtls() && hash.nextExpiryTime() <= databases.now()) {
-      List<byte[]> words = new ArrayList<>();
-      words.add(HDEL);
-      words.add(key);
-      while (words.size() < MAX_ARGUMENTS_PER_REQUEST
+      List<byte[]> request = new ArrayList<>();
+      request.add(HDEL);
+      request.add(key);
+      while (request.size() < MAX_ARGUMENTS_PER_REQUEST
           && hash.hasTtls()
           && hash.nextExpiryTime() <= databases.now()) {
-        words.add(hash.removeNext());
+        request.add(hash.removeNext());
       }
-      removed += words.size() - 2;
-      effects.journal(keys.number(), Arguments.of(words.toArray(byte[][]::new)));
+      removed += request.size() - 2;
+      effects.journal(keys.number(), Arguments.of(request.toArray(byte[][]::new)));
     }
     if (removed > 0) {
       effects.modified(keys, key, 0, key.length);
       effects.event(keys, KeyEvent.HASH, "hexpired", new View().of(key));
-      settle(effects, keys, key, hash);
+      finishUpdate(effects, keys, key, hash);
     }
     return removed;
   }
 
-  private static void settle(Effects effects, Keyspace keys, byte[] key, HashValue hash) {
+  private static void finishUpdate(Effects effects, Keyspace keys, byte[] key, HashValue hash) {
     long handle = keys.find(key, 0, key.length, Access.PEEK);
     if (handle == Keyspace.ABSENT) {
       return;

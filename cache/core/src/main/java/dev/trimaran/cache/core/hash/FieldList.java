@@ -22,13 +22,13 @@ final class FieldList {
    * Validates the list that starts at argument {@code at}, and returns the index of the first
    * field.
    */
-  static int first(Call call, int at, CommandException noNumber) {
+  static int first(Call call, int at, CommandException invalidCount) {
     if (at + 1 >= call.count() || !call.arguments().is(at, FIELDS)) {
       throw MISSING;
     }
-    long fields = call.integer(at + 1, noNumber);
+    long fields = call.integer(at + 1, invalidCount);
     if (fields < 1) {
-      throw noNumber;
+      throw invalidCount;
     }
     if (fields != call.count() - at - 2) {
       throw MISMATCH;

@@ -19,25 +19,25 @@ final class FieldTtlReads {
     this.hashes = hashes;
   }
 
-  void left(Call call) {
+  void ttl(Call call) {
     long now = call.now();
     reply(call, expiryTime -> (expiryTime - now + 999) / 1000);
   }
 
-  void leftMs(Call call) {
+  void ttlMs(Call call) {
     long now = call.now();
     reply(call, expiryTime -> expiryTime - now);
   }
 
-  void at(Call call) {
+  void expireTime(Call call) {
     reply(call, expiryTime -> (expiryTime + 999) / 1000);
   }
 
-  void atMs(Call call) {
+  void expireTimeMs(Call call) {
     reply(call, expiryTime -> expiryTime);
   }
 
-  private void reply(Call call, LongUnaryOperator form) {
+  private void reply(Call call, LongUnaryOperator converter) {
     HashValue hash = hashes.read(call);
     int first = FieldList.first(call, 2, FieldList.NOT_POSITIVE);
     if (hash == null) {
@@ -52,7 +52,8 @@ final class FieldTtlReads {
       }
       long expiryTime = hash.expiryTime(field);
       call.reply()
-          .integer(expiryTime == Keyspace.NO_EXPIRY ? NO_EXPIRY : form.applyAsLong(expiryTime));
+          .integer(
+              expiryTime == Keyspace.NO_EXPIRY ? NO_EXPIRY : converter.applyAsLong(expiryTime));
     }
   }
 }

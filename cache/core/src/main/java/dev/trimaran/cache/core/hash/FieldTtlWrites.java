@@ -32,7 +32,7 @@ final class FieldTtlWrites {
 
   private static final long SECOND_MS = 1000;
   private static final int NO_FIELD = -2;
-  private static final int REFUSED = 0;
+  private static final int CONDITION_NOT_MET = 0;
   private static final int SET = 1;
   private static final int DELETED = 2;
   private static final CommandException NEGATIVE =
@@ -97,9 +97,9 @@ final class FieldTtlWrites {
       }
       call.reply().integer(code);
     }
-    reply(call, changed, deleted, expiryTime);
+    reportChanges(call, changed, deleted, expiryTime);
     if (!changed.isEmpty() || !deleted.isEmpty()) {
-      call.settle(1, handle, hash);
+      call.finishUpdate(1, handle, hash);
     }
     if (hash.hasTtls()) {
       hashes.scheduleExpiry(call, hash);
@@ -111,17 +111,17 @@ final class FieldTtlWrites {
       return NO_FIELD;
     }
     long before = hash.expiryTime(field);
-    boolean had = before != Keyspace.NO_EXPIRY;
+    boolean hadTtl = before != Keyspace.NO_EXPIRY;
     boolean allowed =
         switch (condition) {
           case ALWAYS -> true;
-          case NX -> !had;
-          case XX -> had;
-          case GT -> had && expiryTime > before;
-          case LT -> !had || expiryTime < before;
+          case NX -> !hadTtl;
+          case XX -> hadTtl;
+          case GT -> hadTtl && expiryTime > before;
+          case LT -> !hadTtl || expiryTime < before;
         };
     if (!allowed) {
-      return REFUSED;
+      return CONDITION_NOT_MET;
     }
     hash.expiryTime(field, expiryTime);
     return SET;
@@ -156,21 +156,21 @@ final class FieldTtlWrites {
    * logged as an absolute time. If that time is already in the past, a deletion of the field is
    * logged instead.
    */
-  private static void reply(
+  private static void reportChanges(
       Call call, List<byte[]> changed, List<byte[]> deleted, long expiryTime) {
     byte[] key = call.arguments().copy(1);
     if (!changed.isEmpty()) {
-      List<byte[]> words = new ArrayList<>(List.of(HPEXPIREAT, key, ascii(expiryTime), FIELDS));
-      words.add(ascii(changed.size()));
-      words.addAll(changed);
-      call.journal(Arguments.of(words.toArray(byte[][]::new)));
+      List<byte[]> request = new ArrayList<>(List.of(HPEXPIREAT, key, ascii(expiryTime), FIELDS));
+      request.add(ascii(changed.size()));
+      request.addAll(changed);
+      call.journal(Arguments.of(request.toArray(byte[][]::new)));
       call.changed(KeyEvent.HASH, "hexpire", 1);
       call.dirty(changed.size() - 1);
     }
     if (!deleted.isEmpty()) {
-      List<byte[]> words = new ArrayList<>(List.of(HDEL, key));
-      words.addAll(deleted);
-      call.journal(Arguments.of(words.toArray(byte[][]::new)));
+      List<byte[]> request = new ArrayList<>(List.of(HDEL, key));
+      request.addAll(deleted);
+      call.journal(Arguments.of(request.toArray(byte[][]::new)));
       call.changed(KeyEvent.HASH, "hdel", 1);
       call.dirty(deleted.size() - 1);
     }

@@ -71,17 +71,17 @@ public final class HashCommands {
         spec("hvals", 2, "2.0.0", READONLY).does("Returns all values.", "key").runs(reads::values));
     table.add(
         spec("hlen", 2, "2.0.0", READONLY, FAST)
-            .key(KeyUse.ABOUT)
+            .key(KeyUse.METADATA)
             .does("Returns the number of fields.", "key")
             .runs(reads::length));
     table.add(
         spec("hexists", 3, "2.0.0", READONLY, FAST)
-            .key(KeyUse.ABOUT)
+            .key(KeyUse.METADATA)
             .does("Returns whether a field exists.", "key field")
             .runs(reads::exists));
     table.add(
         spec("hstrlen", 3, "3.2.0", READONLY, FAST)
-            .key(KeyUse.ABOUT)
+            .key(KeyUse.METADATA)
             .does("Returns the length of a field's value.", "key field")
             .runs(reads::valueLength));
   }
@@ -174,20 +174,20 @@ public final class HashCommands {
     table.add(
         spec("httl", -5, "7.4.0", READONLY, FAST)
             .does("Returns the TTL of fields in seconds.", "key " + FIELDS)
-            .runs(times::left));
+            .runs(times::ttl));
     table.add(
         spec("hpttl", -5, "7.4.0", READONLY, FAST)
             .does("Returns the TTL of fields in milliseconds.", "key " + FIELDS)
-            .runs(times::leftMs));
+            .runs(times::ttlMs));
     table.add(
         spec("hexpiretime", -5, "7.4.0", READONLY, FAST)
             .does("Returns the expiry time of fields as a Unix time in seconds.", "key " + FIELDS)
-            .runs(times::at));
+            .runs(times::expireTime));
     table.add(
         spec("hpexpiretime", -5, "7.4.0", READONLY, FAST)
             .does(
                 "Returns the expiry time of fields as a Unix time in milliseconds.",
                 "key " + FIELDS)
-            .runs(times::atMs));
+            .runs(times::expireTimeMs));
   }
 }

@@ -96,13 +96,13 @@ final class HashNumbers {
   }
 
   private static BigDecimal decimal(
-      View text, CommandException otherwise, CommandException infinite) {
+      View text, CommandException invalidError, CommandException infiniteError) {
     if (LongDouble.isInfinite(text.array(), text.offset(), text.length())) {
-      throw infinite;
+      throw infiniteError;
     }
     BigDecimal number = LongDouble.parse(text.array(), text.offset(), text.length());
     if (number == null) {
-      throw otherwise;
+      throw invalidError;
     }
     return number;
   }

@@ -60,14 +60,14 @@ final class HashReads {
   }
 
   void fields(Call call) {
-    half(call, field);
+    replyWithEach(call, field);
   }
 
   void values(Call call) {
-    half(call, value);
+    replyWithEach(call, value);
   }
 
-  private void half(Call call, View shown) {
+  private void replyWithEach(Call call, View output) {
     HashValue hash = hashes.read(call);
     Reply reply = call.reply();
     if (hash == null) {
@@ -77,7 +77,7 @@ final class HashReads {
     reply.array(hash.size());
     HashValue.Cursor cursor = hash.cursor();
     while (cursor.next(field, value)) {
-      bulk(reply, shown);
+      bulk(reply, output);
     }
   }
 

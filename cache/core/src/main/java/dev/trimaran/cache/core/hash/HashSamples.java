@@ -45,7 +45,7 @@ final class HashSamples {
 
   void random(Call call) {
     if (call.count() == 2) {
-      one(call);
+      randomField(call);
       return;
     }
     long count = Sample.count(call, 2);
@@ -66,7 +66,7 @@ final class HashSamples {
     }
   }
 
-  private void one(Call call) {
+  private void randomField(Call call) {
     HashValue hash = hashes.read(call);
     if (hash == null) {
       call.reply().nil();
@@ -77,24 +77,25 @@ final class HashSamples {
   }
 
   private void repeated(Call call, HashValue hash, int draws, boolean withValues) {
-    head(call.reply(), draws, withValues);
+    writeHeader(call.reply(), draws, withValues);
     for (int i = 0; i < draws; i++) {
       hash.random(call.randomness(), field, value);
-      element(call.reply(), field, value, withValues);
+      writeElement(call.reply(), field, value, withValues);
     }
   }
 
   private static void distinct(Call call, HashValue hash, long count, boolean withValues) {
     Reply reply = call.reply();
-    head(reply, (int) Math.min(count, hash.size()), withValues);
-    Sample.distinct(hash, count, call.randomness(), (f, v) -> element(reply, f, v, withValues));
+    writeHeader(reply, (int) Math.min(count, hash.size()), withValues);
+    Sample.distinct(
+        hash, count, call.randomness(), (f, v) -> writeElement(reply, f, v, withValues));
   }
 
-  private static void head(Reply reply, int elements, boolean withValues) {
+  private static void writeHeader(Reply reply, int elements, boolean withValues) {
     reply.array(withValues && !reply.resp3() ? 2 * elements : elements);
   }
 
-  private static void element(Reply reply, View field, View value, boolean withValues) {
+  private static void writeElement(Reply reply, View field, View value, boolean withValues) {
     if (withValues && reply.resp3()) {
       reply.array(2);
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HashValue implements CollectionValue, Sampleable {
 
-  private static final int OWN_BYTES = Bytes.OBJECT + 24;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 24;
   private static final int LIST_FIELDS = 64;
   private static final int LIST_BYTES = 4096;
   private static final int PAIR = 2;
@@ -37,7 +37,7 @@ public final class HashValue implements CollectionValue, Sampleable {
   private final long seed;
   private PackedList list = new PackedList();
   private @Nullable PackedTable table;
-  private boolean listed = true;
+  private boolean reportsListpack = true;
   private @Nullable RankedMembers expiryTimes;
 
   /**
@@ -56,14 +56,14 @@ public final class HashValue implements CollectionValue, Sampleable {
 
   @Override
   public long bytes() {
-    return OWN_BYTES
+    return SHALLOW_BYTES
         + (table == null ? list.bytes() : table.bytes())
         + (expiryTimes == null ? 0 : expiryTimes.bytes());
   }
 
   @Override
   public String encoding() {
-    return !listed ? "hashtable" : expiryTimes == null ? "listpack" : "listpackex";
+    return !reportsListpack ? "hashtable" : expiryTimes == null ? "listpack" : "listpackex";
   }
 
   @Override
@@ -72,28 +72,28 @@ public final class HashValue implements CollectionValue, Sampleable {
   }
 
   @Override
-  public int warm(Arguments fields) {
+  public int prefetch(Arguments fields) {
     PackedTable large = table;
-    return large == null ? 0 : large.warm(fields);
+    return large == null ? 0 : large.prefetch(fields);
   }
 
   @Override
   public HashValue copy() {
-    HashValue made = new HashValue(seed);
-    made.listed = listed;
+    HashValue result = new HashValue(seed);
+    result.reportsListpack = reportsListpack;
     if (table == null) {
-      made.list = list.copy();
+      result.list = list.copy();
     } else {
       PackedTable copied = new PackedTable(seed);
-      made.table = copied;
+      result.table = copied;
       forEach(copied::put);
     }
     if (expiryTimes != null) {
       RankedMembers copied = new RankedMembers(seed);
       expiryTimes.forEach(copied::put);
-      made.expiryTimes = copied;
+      result.expiryTimes = copied;
     }
-    return made;
+    return result;
   }
 
   /** Points {@code value} at the value of a field. Returns whether the field exists. */
@@ -106,15 +106,16 @@ public final class HashValue implements CollectionValue, Sampleable {
     if (at < 0) {
       return false;
     }
-    list.show(list.next(at), value);
+    list.view(list.next(at), value);
     return true;
   }
 
   /** Sets the value of a field. Returns whether the field is new. */
   public boolean put(View field, View value, ValueLimits limits) {
-    if (listed && (field.length() > limits.hashValue() || value.length() > limits.hashValue())) {
-      listed = false;
-      widen(field.length() + value.length());
+    if (reportsListpack
+        && (field.length() > limits.hashValue() || value.length() > limits.hashValue())) {
+      reportsListpack = false;
+      convertIfTooLarge(field.length() + value.length());
     }
     PackedTable large = table;
     if (large != null) {
@@ -123,13 +124,13 @@ public final class HashValue implements CollectionValue, Sampleable {
     int at = list.find(field, PAIR);
     if (at >= 0) {
       list.replace(list.next(at), value);
-      widen(0);
+      convertIfTooLarge(0);
       return false;
     }
     list.add(field);
     list.add(value);
-    listed = listed && list.count() / PAIR <= limits.hashEntries();
-    widen(0);
+    reportsListpack = reportsListpack && list.count() / PAIR <= limits.hashEntries();
+    convertIfTooLarge(0);
     return true;
   }
 
@@ -149,16 +150,18 @@ public final class HashValue implements CollectionValue, Sampleable {
   }
 
   /**
-   * Converts the list to a table if the list would be too large after adding {@code more} bytes.
+   * Converts the list to a table if the list would be too large after adding {@code extraBytes}
+   * bytes.
    */
-  private void widen(int more) {
-    boolean small = list.count() / PAIR <= LIST_FIELDS && (long) list.end() + more <= LIST_BYTES;
-    if (listed || small || table != null) {
+  private void convertIfTooLarge(int extraBytes) {
+    boolean small =
+        list.count() / PAIR <= LIST_FIELDS && (long) list.end() + extraBytes <= LIST_BYTES;
+    if (reportsListpack || small || table != null) {
       return;
     }
-    PackedTable made = new PackedTable(seed);
-    forEach(made::put);
-    table = made;
+    PackedTable result = new PackedTable(seed);
+    forEach(result::put);
+    table = result;
     list = new PackedList();
   }
 
@@ -250,9 +253,9 @@ public final class HashValue implements CollectionValue, Sampleable {
       if (at >= list.end()) {
         return false;
       }
-      list.show(at, field);
+      list.view(at, field);
       at = list.next(at);
-      list.show(at, value);
+      list.view(at, value);
       at = list.next(at);
       return true;
     }
@@ -279,7 +282,7 @@ public final class HashValue implements CollectionValue, Sampleable {
       return;
     }
     int at = list.at(PAIR * randomness.nextInt(size()));
-    list.show(at, field);
-    list.show(list.next(at), value);
+    list.view(at, field);
+    list.view(list.next(at), value);
   }
 }

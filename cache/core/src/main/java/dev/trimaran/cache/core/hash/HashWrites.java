@@ -75,7 +75,7 @@ final class HashWrites {
     if (removed > 0) {
       call.changed(KeyEvent.HASH, "hdel", 1);
       call.dirty(removed - 1);
-      call.settle(1, handle, hash);
+      call.finishUpdate(1, handle, hash);
     }
     call.reply().integer(removed);
   }

@@ -12,52 +12,52 @@ final class Estimate {
    */
   static final int VALUES = 64;
 
-  private static final int HIGHEST = 50;
+  private static final int MAX_RANK = 50;
   private static final double ALPHA = 0.721347520444481703680;
 
   private Estimate() {}
 
   static long of(int[] histogram) {
-    double all = Registers.COUNT;
-    double sum = all * tau((all - histogram[HIGHEST + 1]) / all);
-    for (int value = HIGHEST; value >= 1; value--) {
+    double registers = Registers.COUNT;
+    double sum = registers * tau((registers - histogram[MAX_RANK + 1]) / registers);
+    for (int value = MAX_RANK; value >= 1; value--) {
       sum = (sum + histogram[value]) * 0.5;
     }
-    sum += all * sigma(histogram[0] / all);
-    return Math.round(ALPHA * all * all / sum);
+    sum += registers * sigma(histogram[0] / registers);
+    return Math.round(ALPHA * registers * registers / sum);
   }
 
-  private static double sigma(double share) {
-    if (share == 1) {
+  private static double sigma(double fraction) {
+    if (fraction == 1) {
       return Double.POSITIVE_INFINITY;
     }
-    double x = share;
+    double x = fraction;
     double factor = 1;
     double sum = x;
-    double before;
+    double previous;
     do {
       x *= x;
-      before = sum;
+      previous = sum;
       sum += x * factor;
       factor += factor;
-    } while (sum != before);
+    } while (sum != previous);
     return sum;
   }
 
-  private static double tau(double share) {
-    if (share == 0 || share == 1) {
+  private static double tau(double fraction) {
+    if (fraction == 0 || fraction == 1) {
       return 0;
     }
-    double x = share;
+    double x = fraction;
     double factor = 1;
     double sum = 1 - x;
-    double before;
+    double previous;
     do {
       x = Math.sqrt(x);
-      before = sum;
+      previous = sum;
       factor *= 0.5;
       sum -= (1 - x) * (1 - x) * factor;
-    } while (sum != before);
+    } while (sum != previous);
     return sum / 3;
   }
 }

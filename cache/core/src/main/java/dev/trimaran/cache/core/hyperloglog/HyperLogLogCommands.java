@@ -28,25 +28,25 @@ public final class HyperLogLogCommands {
   }
 
   public static void register(CommandTable table, ValueLimits limits) {
-    HyperLogLogs all = new HyperLogLogs(limits);
+    HyperLogLogs handlers = new HyperLogLogs(limits);
     table.add(
         spec("pfadd", -2, WRITE, DENYOOM, FAST)
             .key(KeyUse.INSERT)
             .does("Adds elements to a HyperLogLog.", "key [element [element ...]]")
-            .runs(all::add));
+            .runs(handlers::add));
     table.add(
         spec("pfcount", -2, READONLY)
-            .keys(KeySpec.range(1, -1, 1, KeyUse.READ_AND_NOTE))
+            .keys(KeySpec.range(1, -1, 1, KeyUse.READ_AND_CACHE))
             .does("Estimates the number of distinct elements that were added.", "key [key ...]")
-            .runs(all::count));
+            .runs(handlers::count));
     table.add(
         spec("pfmerge", -2, WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.READ_AND_INSERT), KeySpec.range(2, -1, 1, KeyUse.READ))
             .does("Merges several HyperLogLogs into one.", "destkey [sourcekey [sourcekey ...]]")
-            .runs(all::merge));
+            .runs(handlers::merge));
     table.add(
         spec("pfdebug", 3, WRITE, DENYOOM, ADMIN)
-            .keys(KeySpec.at(2, KeyUse.READ_AND_NOTE))
+            .keys(KeySpec.at(2, KeyUse.READ_AND_CACHE))
             .does("Shows the internal representation of a HyperLogLog.", "subcommand key")
             .runs(new HyperLogLogDebug()::run));
   }

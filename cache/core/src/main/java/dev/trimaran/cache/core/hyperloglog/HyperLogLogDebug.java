@@ -24,14 +24,14 @@ final class HyperLogLogDebug {
     }
     Keyspace keys = call.keys();
     sketch.open(keys.array(handle), keys.offset(handle), keys.length(handle));
-    String asked = call.arguments().text(1);
-    keys.edit(handle);
-    switch (asked.toLowerCase(Locale.ROOT)) {
+    String subcommand = call.arguments().text(1);
+    keys.markEdited(handle);
+    switch (subcommand.toLowerCase(Locale.ROOT)) {
       case "getreg" -> registers(call, handle);
       case "decode" -> decode(call);
       case "encoding" -> call.reply().simple(sketch.isDense() ? "dense" : "sparse");
       case "todense" -> call.reply().integer(makeDense(call, handle) ? 1 : 0);
-      default -> throw new CommandException("ERR Unknown PFDEBUG subcommand '" + asked + "'");
+      default -> throw new CommandException("ERR Unknown PFDEBUG subcommand '" + subcommand + "'");
     }
   }
 

@@ -23,18 +23,18 @@ final class HyperLogLogs {
   }
 
   void add(Call call) {
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     long handle = open(call, 1, Access.WRITE);
     int updates = 0;
     if (handle == Keyspace.ABSENT) {
       sketch.clear();
       updates++;
     } else {
-      call.keys().edit(handle);
+      call.keys().markEdited(handle);
     }
     long limit = limits.sparseHyperLogLogBytes();
     for (int i = 2; i < call.count(); i++) {
-      if (sketch.add(all.array(), all.offset(i), all.length(i), limit)) {
+      if (sketch.add(args.array(), args.offset(i), args.length(i), limit)) {
         updates++;
       }
     }
@@ -62,12 +62,12 @@ final class HyperLogLogs {
       return;
     }
     Keyspace keys = call.keys();
-    Arguments all = call.arguments();
-    keys.edit(handle);
-    if (!sketch.knowsCardinality()) {
-      call.effects().changing(keys, all.array(), all.offset(1), all.length(1));
-      long known = sketch.estimate();
-      sketch.cardinality(known);
+    Arguments args = call.arguments();
+    keys.markEdited(handle);
+    if (!sketch.hasCachedCardinality()) {
+      call.effects().beforeChange(keys, args.array(), args.offset(1), args.length(1));
+      long cardinality = sketch.estimate();
+      sketch.cardinality(cardinality);
       System.arraycopy(
           sketch.array(),
           sketch.offset(),
@@ -75,7 +75,7 @@ final class HyperLogLogs {
           keys.offset(handle),
           Sketch.HEADER_BYTES);
       keys.touch(handle);
-      call.effects().modified(keys, all.array(), all.offset(1), all.length(1));
+      call.effects().modified(keys, args.array(), args.offset(1), args.length(1));
       call.dirty(1);
     }
     call.reply().integer(sketch.cardinality());
@@ -132,10 +132,10 @@ final class HyperLogLogs {
   private void store(Call call, long handle) {
     sketch.invalidateCardinality();
     Keyspace keys = call.keys();
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     if (handle == Keyspace.ABSENT) {
       value.edited(sketch.array(), sketch.offset(), sketch.length());
-      keys.set(all.array(), all.offset(1), all.length(1), value, Keyspace.NO_EXPIRY);
+      keys.set(args.array(), args.offset(1), args.length(1), value, Keyspace.NO_EXPIRY);
     } else {
       sketch.store(keys, handle);
     }

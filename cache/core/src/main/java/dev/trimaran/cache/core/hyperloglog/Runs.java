@@ -7,9 +7,9 @@ package dev.trimaran.cache.core.hyperloglog;
  */
 final class Runs {
 
-  static final int LONGEST_ZERO = 64;
-  static final int LONGEST_VALUE = 4;
-  static final int HIGHEST_VALUE = 32;
+  static final int MAX_SHORT_ZERO_RUN = 64;
+  static final int MAX_VALUE_RUN = 4;
+  static final int MAX_VALUE = 32;
 
   private Runs() {}
 
@@ -54,7 +54,7 @@ final class Runs {
 
   /** Writes a run of zeros, and returns the offset after it. */
   static int putZeros(byte[] array, int at, int length) {
-    if (length <= LONGEST_ZERO) {
+    if (length <= MAX_SHORT_ZERO_RUN) {
       array[at] = (byte) (length - 1);
       return at + 1;
     }

@@ -22,28 +22,28 @@ final class Sketch {
   private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
   private static final int ENCODING = 4;
   private static final int CARDINALITY = 8;
-  private static final long OUT_OF_DATE = Long.MIN_VALUE;
+  private static final long STALE_BIT = Long.MIN_VALUE;
   private static final int LOOK_AHEAD = 5;
 
   /**
    * The maximum size of a sparse HyperLogLog. In the worst case, each register is a separate
    * two-byte run.
    */
-  private static final int LONGEST_SPARSE = HEADER_BYTES + 2 * Registers.COUNT;
+  private static final int MAX_SPARSE_BYTES = HEADER_BYTES + 2 * Registers.COUNT;
 
-  private byte[] own = new byte[256];
-  private byte[] array = own;
+  private byte[] buffer = new byte[256];
+  private byte[] array = buffer;
   private int offset;
   private int length;
 
   /** Resets this sketch to an empty HyperLogLog. */
   void clear() {
-    Arrays.fill(own, 0, HEADER_BYTES, (byte) 0);
-    System.arraycopy(MAGIC, 0, own, 0, MAGIC.length);
-    own[ENCODING] = 1;
-    array = own;
+    Arrays.fill(buffer, 0, HEADER_BYTES, (byte) 0);
+    System.arraycopy(MAGIC, 0, buffer, 0, MAGIC.length);
+    buffer[ENCODING] = 1;
+    array = buffer;
     offset = 0;
-    length = Runs.putZeros(own, HEADER_BYTES, Registers.COUNT);
+    length = Runs.putZeros(buffer, HEADER_BYTES, Registers.COUNT);
   }
 
   /**
@@ -51,24 +51,24 @@ final class Sketch {
    * HyperLogLog.
    */
   void open(byte[] from, int start, int bytes) {
-    boolean known =
+    boolean valid =
         bytes >= HEADER_BYTES
             && Arrays.equals(from, start, start + MAGIC.length, MAGIC, 0, MAGIC.length)
             && (from[start + ENCODING] == 1
                 || (from[start + ENCODING] == 0 && bytes == DENSE_BYTES));
-    if (!known) {
+    if (!valid) {
       throw INVALID;
     }
     array = from;
     offset = start;
     length = bytes;
     if (!isDense()) {
-      if (bytes > LONGEST_SPARSE) {
+      if (bytes > MAX_SPARSE_BYTES) {
         throw CORRUPTED;
       }
       reserve(bytes);
-      System.arraycopy(from, start, own, 0, bytes);
-      array = own;
+      System.arraycopy(from, start, buffer, 0, bytes);
+      array = buffer;
       offset = 0;
     }
   }
@@ -87,12 +87,12 @@ final class Sketch {
 
   /** Writes the sketch back to the string from which it was opened. */
   void store(Keyspace keys, long handle) {
-    if (array != own) {
+    if (array != buffer) {
       keys.touch(handle);
       return;
     }
     long at = keys.resize(handle, length);
-    System.arraycopy(own, 0, keys.array(at), keys.offset(at), length);
+    System.arraycopy(buffer, 0, keys.array(at), keys.offset(at), length);
     keys.touch(at);
   }
 
@@ -102,7 +102,7 @@ final class Sketch {
 
   // Cardinality.
 
-  boolean knowsCardinality() {
+  boolean hasCachedCardinality() {
     return LittleEndian.getLong(array, offset + CARDINALITY) >= 0;
   }
 
@@ -110,12 +110,12 @@ final class Sketch {
     return LittleEndian.getLong(array, offset + CARDINALITY);
   }
 
-  void cardinality(long known) {
-    LittleEndian.putLong(array, offset + CARDINALITY, known);
+  void cardinality(long valid) {
+    LittleEndian.putLong(array, offset + CARDINALITY, valid);
   }
 
   void invalidateCardinality() {
-    cardinality(cardinality() | OUT_OF_DATE);
+    cardinality(cardinality() | STALE_BIT);
   }
 
   /** Estimates the cardinality from the registers. */
@@ -143,10 +143,10 @@ final class Sketch {
    * Merges this sketch into an array with one byte per register, keeping the maximum of each
    * register.
    */
-  void mergeInto(byte[] highest) {
+  void mergeInto(byte[] maxima) {
     if (isDense()) {
       for (int i = 0; i < Registers.COUNT; i++) {
-        highest[i] = (byte) Math.max(highest[i], Registers.get(array, offset + HEADER_BYTES, i));
+        maxima[i] = (byte) Math.max(maxima[i], Registers.get(array, offset + HEADER_BYTES, i));
       }
       return;
     }
@@ -158,7 +158,7 @@ final class Sketch {
       }
       int value = Runs.value(array[at]);
       for (; value > 0 && register < end; register++) {
-        highest[register] = (byte) Math.max(highest[register], value);
+        maxima[register] = (byte) Math.max(maxima[register], value);
       }
       register = end;
     }
@@ -201,7 +201,7 @@ final class Sketch {
     if (isDense()) {
       return raiseDense(register, value);
     }
-    if (value > Runs.HIGHEST_VALUE) {
+    if (value > Runs.MAX_VALUE) {
       makeDense();
       return raiseDense(register, value);
     }
@@ -236,7 +236,7 @@ final class Sketch {
     }
     System.arraycopy(array, 0, dense, 0, HEADER_BYTES);
     dense[ENCODING] = 0;
-    own = dense;
+    buffer = dense;
     array = dense;
     length = DENSE_BYTES;
   }
@@ -264,12 +264,12 @@ final class Sketch {
     }
     byte[] runs = new byte[5];
     int bytes = split(runs, old, register - first, first + run - 1 - register, value);
-    int more = bytes - Runs.bytes(array[at]);
-    if (more > 0 && length + more > sparseBytes) {
+    int growth = bytes - Runs.bytes(array[at]);
+    if (growth > 0 && length + growth > sparseBytes) {
       makeDense();
       return raiseDense(register, value);
     }
-    replace(at, bytes - more, runs, bytes);
+    replace(at, bytes - growth, runs, bytes);
     mergeRuns(before);
     invalidateCardinality();
     return true;
@@ -291,12 +291,12 @@ final class Sketch {
     return at;
   }
 
-  private void replace(int at, int bytes, byte[] by, int newBytes) {
-    int more = newBytes - bytes;
-    reserve(length + Math.max(0, more));
+  private void replace(int at, int bytes, byte[] replacement, int newBytes) {
+    int growth = newBytes - bytes;
+    reserve(length + Math.max(0, growth));
     System.arraycopy(array, at + bytes, array, at + newBytes, length - at - bytes);
-    System.arraycopy(by, 0, array, at, newBytes);
-    length += more;
+    System.arraycopy(replacement, 0, array, at, newBytes);
+    length += growth;
   }
 
   /**
@@ -304,12 +304,12 @@ final class Sketch {
    */
   private void mergeRuns(int from) {
     int at = from;
-    for (int looked = 0; at < length && looked < LOOK_AHEAD; looked++) {
+    for (int examined = 0; at < length && examined < LOOK_AHEAD; examined++) {
       boolean pair = Runs.isValue(array[at]) && at + 1 < length && Runs.isValue(array[at + 1]);
       if (pair && Runs.value(array[at]) == Runs.value(array[at + 1])) {
-        int both = Runs.length(array, at, length) + Runs.length(array, at + 1, length);
-        if (both <= Runs.LONGEST_VALUE) {
-          Runs.putValue(array, at + 1, Runs.value(array[at]), both);
+        int mergedLength = Runs.length(array, at, length) + Runs.length(array, at + 1, length);
+        if (mergedLength <= Runs.MAX_VALUE_RUN) {
+          Runs.putValue(array, at + 1, Runs.value(array[at]), mergedLength);
           System.arraycopy(array, at + 1, array, at, length - at - 1);
           length--;
           continue;
@@ -320,10 +320,10 @@ final class Sketch {
   }
 
   private void reserve(int bytes) {
-    if (own.length < bytes) {
-      boolean here = array == own;
-      own = Arrays.copyOf(own, Math.max(bytes, 2 * own.length));
-      array = here ? own : array;
+    if (buffer.length < bytes) {
+      boolean usesBuffer = array == buffer;
+      buffer = Arrays.copyOf(buffer, Math.max(bytes, 2 * buffer.length));
+      array = usesBuffer ? buffer : array;
     }
   }
 }

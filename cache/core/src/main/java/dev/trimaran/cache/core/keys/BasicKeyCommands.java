@@ -20,15 +20,16 @@ final class BasicKeyCommands {
         call.changed(KeyEvent.GENERIC, "del", key);
         removed++;
       } else {
-        Arguments all = call.arguments();
-        call.effects().missed(call.keys(), all.array(), all.offset(key), all.length(key));
+        Arguments args = call.arguments();
+        call.effects()
+            .deletedMissingKey(call.keys(), args.array(), args.offset(key), args.length(key));
       }
     }
     call.reply().integer(removed);
   }
 
   static void exists(Call call) {
-    count(call, Access.GLANCE);
+    count(call, Access.STATS_ONLY);
   }
 
   static void touch(Call call) {
@@ -44,7 +45,7 @@ final class BasicKeyCommands {
   }
 
   static void type(Call call) {
-    long handle = call.find(1, Access.GLANCE);
+    long handle = call.find(1, Access.STATS_ONLY);
     call.reply().simple(handle == Keyspace.ABSENT ? "none" : call.keys().type(handle).text());
   }
 }

@@ -32,8 +32,8 @@ final class CopyCommand implements Handler {
         throw CommandErrors.SYNTAX;
       }
     }
-    if (target == call.keys() && RenameCommands.same(call.arguments(), 1, 2)) {
-      throw RenameCommands.SAME;
+    if (target == call.keys() && RenameCommands.sameKey(call.arguments(), 1, 2)) {
+      throw RenameCommands.SAME_KEY;
     }
     call.reply().integer(copy(call, target, replace) ? 1 : 0);
   }
@@ -42,27 +42,27 @@ final class CopyCommand implements Handler {
     if (call.find(1, Access.READ) == Keyspace.ABSENT) {
       return false;
     }
-    Arguments all = call.arguments();
-    long existing = target.find(all.array(), all.offset(2), all.length(2), Access.WRITE);
+    Arguments args = call.arguments();
+    long existing = target.find(args.array(), args.offset(2), args.length(2), Access.WRITE);
     if (existing != Keyspace.ABSENT) {
       if (!replace) {
         return false;
       }
       target.remove(existing);
     }
-    copy(call.keys(), call.find(1, Access.PEEK), target, all, 2);
+    copy(call.keys(), call.find(1, Access.PEEK), target, args, 2);
     call.changed(target, KeyEvent.GENERIC, "copy_to", 2);
     return true;
   }
 
   /** Stores a copy of an entry, including its TTL, under the key at argument {@code key}. */
-  static void copy(Keyspace source, long handle, Keyspace target, Arguments all, int key) {
+  static void copy(Keyspace source, long handle, Keyspace target, Arguments args, int key) {
     long expiryTime = source.expiryTime(handle);
     if (source.type(handle) != ValueType.STRING) {
       target.put(
-          all.array(),
-          all.offset(key),
-          all.length(key),
+          args.array(),
+          args.offset(key),
+          args.length(key),
           source.collection(handle).copy(),
           expiryTime);
       return;
@@ -75,6 +75,6 @@ final class CopyCommand implements Handler {
         source.edited(handle)
             ? new StringValue().edited(bytes, 0, length)
             : new StringValue().of(bytes, 0, length);
-    target.set(all.array(), all.offset(key), all.length(key), value, expiryTime);
+    target.set(args.array(), args.offset(key), args.length(key), value, expiryTime);
   }
 }

@@ -44,7 +44,7 @@ final class ExpireCommands implements Handler {
     Condition condition = Condition.read(call);
     long expiryTime = expiryTime(call);
     long handle = call.find(1, Access.WRITE);
-    if (handle == Keyspace.ABSENT || !condition.holds(call.keys().expiryTime(handle), expiryTime)) {
+    if (handle == Keyspace.ABSENT || !condition.isMet(call.keys().expiryTime(handle), expiryTime)) {
       call.reply().integer(0);
       return;
     }
@@ -62,15 +62,15 @@ final class ExpireCommands implements Handler {
   }
 
   private long expiryTime(Call call) {
-    long given = call.integer(2);
-    if (given > Long.MAX_VALUE / unitMs || given < Long.MIN_VALUE / unitMs) {
+    long amount = call.integer(2);
+    if (amount > Long.MAX_VALUE / unitMs || amount < Long.MIN_VALUE / unitMs) {
       throw invalid;
     }
-    long since = relative ? call.now() : 0;
-    if (given * unitMs > Long.MAX_VALUE - since) {
+    long baseMs = relative ? call.now() : 0;
+    if (amount * unitMs > Long.MAX_VALUE - baseMs) {
       throw invalid;
     }
-    return given * unitMs + since;
+    return amount * unitMs + baseMs;
   }
 
   static void persist(Call call) {
@@ -88,8 +88,8 @@ final class ExpireCommands implements Handler {
    * Replies with the key's expiry time or remaining TTL. The reply is -1 if the key has no TTL, and
    * -2 if the key does not exist.
    */
-  static void reply(Call call, long unitMs, boolean left) {
-    long handle = call.find(1, Access.GLANCE);
+  static void reply(Call call, long unitMs, boolean remaining) {
+    long handle = call.find(1, Access.STATS_ONLY);
     if (handle == Keyspace.ABSENT) {
       call.reply().integer(-2);
       return;
@@ -99,7 +99,7 @@ final class ExpireCommands implements Handler {
       call.reply().integer(-1);
       return;
     }
-    long ms = left ? Math.max(0, expiryTime - call.now()) : expiryTime;
+    long ms = remaining ? Math.max(0, expiryTime - call.now()) : expiryTime;
     call.reply().integer(unitMs == 1 ? ms : (ms + unitMs / 2) / unitMs);
   }
 
@@ -133,12 +133,12 @@ final class ExpireCommands implements Handler {
       return new Condition(nx, xx, gt, lt);
     }
 
-    boolean holds(long current, long next) {
-      boolean none = current == Keyspace.NO_EXPIRY;
-      return !(nx && !none
-          || xx && none
-          || gt && (none || next <= current)
-          || lt && !none && next >= current);
+    boolean isMet(long current, long next) {
+      boolean noTtl = current == Keyspace.NO_EXPIRY;
+      return !(nx && !noTtl
+          || xx && noTtl
+          || gt && (noTtl || next <= current)
+          || lt && !noTtl && next >= current);
     }
   }
 }

@@ -14,7 +14,7 @@ final class Iteration {
   private static final int STEP = 1024;
 
   private final ScanRequest request = new ScanRequest();
-  private final Reply found = new Reply();
+  private final Reply matches = new Reply();
   private final View pattern = new View();
   private final View key = new View();
   private int count;
@@ -22,8 +22,8 @@ final class Iteration {
   void keys(Call call) {
     Keyspace keys = call.keys();
     pattern.of(call.arguments(), 1);
-    boolean all = pattern.length() == 1 && pattern.array()[pattern.offset()] == '*';
-    found.clear();
+    boolean matchesAll = pattern.length() == 1 && pattern.array()[pattern.offset()] == '*';
+    matches.clear();
     count = 0;
     long cursor = 0;
     do {
@@ -33,14 +33,14 @@ final class Iteration {
               STEP,
               handle -> {
                 key.of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
-                if (all || Pattern.matches(pattern, key)) {
-                  found.bulk(key.array(), key.offset(), key.length());
+                if (matchesAll || Pattern.matches(pattern, key)) {
+                  matches.bulk(key.array(), key.offset(), key.length());
                   count++;
                 }
               });
     } while (cursor != 0);
     call.reply().array(count);
-    call.reply().append(found);
+    call.reply().append(matches);
   }
 
   void scan(Call call) {

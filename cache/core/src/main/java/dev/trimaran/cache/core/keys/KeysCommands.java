@@ -20,10 +20,10 @@ public final class KeysCommands {
   private KeysCommands() {}
 
   public static void register(CommandTable table) {
-    existence(table);
-    expiry(table);
+    registerBasics(table);
+    registerExpiry(table);
     iteration(table, new Iteration());
-    names(table);
+    registerRenames(table);
     table.add(ObjectCommand.spec());
     table.add(MemoryCommand.spec());
   }
@@ -32,7 +32,7 @@ public final class KeysCommands {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.GENERIC, since);
   }
 
-  private static void existence(CommandTable table) {
+  private static void registerBasics(CommandTable table) {
     table.add(
         spec("del", -2, "1.0.0", WRITE)
             .keys(KeySpec.range(1, -1, 1, KeyUse.REMOVE))
@@ -45,23 +45,23 @@ public final class KeysCommands {
             .runs(BasicKeyCommands::remove));
     table.add(
         spec("exists", -2, "1.0.0", READONLY, FAST)
-            .keys(KeySpec.range(1, -1, 1, KeyUse.ABOUT))
+            .keys(KeySpec.range(1, -1, 1, KeyUse.METADATA))
             .does("Counts the keys that exist.", "key [key ...]")
             .runs(BasicKeyCommands::exists));
     table.add(
         spec("touch", -2, "3.2.1", READONLY, FAST)
-            .keys(KeySpec.range(1, -1, 1, KeyUse.ABOUT))
+            .keys(KeySpec.range(1, -1, 1, KeyUse.METADATA))
             .does(
                 "Updates the last access time of keys and returns how many exist.", "key [key ...]")
             .runs(BasicKeyCommands::touch));
     table.add(
         spec("type", 2, "1.0.0", READONLY, FAST)
-            .key(KeyUse.ABOUT)
+            .key(KeyUse.METADATA)
             .does("Returns the type of a key's value.", "key")
             .runs(BasicKeyCommands::type));
   }
 
-  private static void expiry(CommandTable table) {
+  private static void registerExpiry(CommandTable table) {
     table.add(
         spec("expire", -3, "1.0.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
@@ -129,7 +129,7 @@ public final class KeysCommands {
             .runs(iteration::random));
   }
 
-  private static void names(CommandTable table) {
+  private static void registerRenames(CommandTable table) {
     table.add(
         spec("rename", 3, "1.0.0", WRITE)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.OVERWRITE))

@@ -28,7 +28,7 @@ final class MemoryCommand {
             CommandSpec.named("memory|usage")
                 .arity(-3)
                 .flags(READONLY)
-                .keys(KeySpec.at(2, KeyUse.ABOUT))
+                .keys(KeySpec.at(2, KeyUse.METADATA))
                 .group(Group.SERVER, "4.0.0")
                 .does(
                     "Returns the memory used by a key and its value, in bytes.",
@@ -43,7 +43,7 @@ final class MemoryCommand {
         .with(
             sub("purge", "Has no effect. Unused memory is freed automatically.")
                 .runs(call -> call.reply().ok()))
-        .contains();
+        .container();
   }
 
   private static CommandSpec.Builder sub(String name, String summary) {

@@ -11,9 +11,9 @@ import java.util.Locale;
 final class MemoryReport {
 
   private static final long SMALL_BYTES = 5L << 20;
-  private static final double FULL = 0.9;
+  private static final double FULL_RATIO = 0.9;
 
-  private static final String[] NOTHING = {
+  private static final String[] ZERO_FIELDS = {
     "startup.allocated",
     "replication.backlog",
     "clients.slaves",
@@ -36,29 +36,29 @@ final class MemoryReport {
     long overhead = call.databases().overheadBytes();
     Reply reply = call.reply();
     reply.map(27);
-    line(reply, "peak.allocated", peak);
-    line(reply, "total.allocated", used);
-    for (String name : NOTHING) {
-      line(reply, name, 0);
+    writeField(reply, "peak.allocated", peak);
+    writeField(reply, "total.allocated", used);
+    for (String name : ZERO_FIELDS) {
+      writeField(reply, name, 0);
     }
-    line(reply, "overhead.total", overhead);
-    line(reply, "keys.count", keys);
-    line(reply, "keys.bytes-per-key", keys == 0 ? 0 : used / keys);
-    line(reply, "dataset.bytes", used - overhead);
+    writeField(reply, "overhead.total", overhead);
+    writeField(reply, "keys.count", keys);
+    writeField(reply, "keys.bytes-per-key", keys == 0 ? 0 : used / keys);
+    writeField(reply, "dataset.bytes", used - overhead);
     ratio(reply, "dataset.percentage", used == 0 ? 0 : 100.0 * (used - overhead) / used);
     ratio(reply, "peak.percentage", peak == 0 ? 0 : 100.0 * used / peak);
-    line(reply, "allocator.allocated", used);
-    line(reply, "allocator.active", used);
-    line(reply, "allocator.resident", used);
+    writeField(reply, "allocator.allocated", used);
+    writeField(reply, "allocator.active", used);
+    writeField(reply, "allocator.resident", used);
     for (String name : new String[] {"allocator-fragmentation", "allocator-rss", "rss-overhead"}) {
       ratio(reply, name + ".ratio", 1);
-      line(reply, name + ".bytes", 0);
+      writeField(reply, name + ".bytes", 0);
     }
     ratio(reply, "fragmentation", 1);
-    line(reply, "fragmentation.bytes", 0);
+    writeField(reply, "fragmentation.bytes", 0);
   }
 
-  private static void line(Reply reply, String name, long value) {
+  private static void writeField(Reply reply, String name, long value) {
     reply.bulk(name);
     reply.integer(value);
   }
@@ -72,7 +72,7 @@ final class MemoryReport {
     long used = call.databases().usedBytes();
     long max = call.databases().maxBytes();
     String finding;
-    if (max > 0 && used > max * FULL) {
+    if (max > 0 && used > max * FULL_RATIO) {
       finding =
           String.format(
                   Locale.ROOT,

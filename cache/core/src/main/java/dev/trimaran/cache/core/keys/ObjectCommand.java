@@ -20,7 +20,7 @@ public final class ObjectCommand {
    * The maximum length of a string that Redis reports as {@code embstr}, the encoding in which a
    * string is allocated together with its object header.
    */
-  private static final int LONGEST_EMBEDDED = 44;
+  private static final int MAX_EMBEDDED_BYTES = 44;
 
   private ObjectCommand() {}
 
@@ -29,33 +29,35 @@ public final class ObjectCommand {
         .arity(-2)
         .group(Group.GENERIC, "2.2.3")
         .does("Inspects how a value is stored.", "")
-        .with(about("encoding", "2.2.3", "Returns a value's encoding.", ObjectCommand::encoding))
         .with(
-            about(
+            subcommand("encoding", "2.2.3", "Returns a value's encoding.", ObjectCommand::encoding))
+        .with(
+            subcommand(
                 "freq",
                 "4.0.0",
                 "Returns a key's access frequency counter.",
                 ObjectCommand::frequency))
         .with(
-            about(
+            subcommand(
                 "idletime",
                 "2.2.3",
                 "Returns the seconds since a key was last accessed.",
                 ObjectCommand::idle))
         .with(
-            about(
+            subcommand(
                 "refcount",
                 "2.2.3",
                 "Returns a value's reference count.",
                 ObjectCommand::references))
-        .contains();
+        .container();
   }
 
-  private static CommandSpec about(String name, String since, String summary, Handler handler) {
+  private static CommandSpec subcommand(
+      String name, String since, String summary, Handler handler) {
     return CommandSpec.named("object|" + name)
         .arity(3)
         .flags(READONLY)
-        .keys(KeySpec.at(2, KeyUse.ABOUT))
+        .keys(KeySpec.at(2, KeyUse.METADATA))
         .group(Group.GENERIC, since)
         .does(summary, "key")
         .runs(call -> {
@@ -83,7 +85,7 @@ public final class ObjectCommand {
     if (Numbers.isInteger(keys.array(handle), keys.offset(handle), length)) {
       return "int";
     }
-    return length <= LONGEST_EMBEDDED ? "embstr" : "raw";
+    return length <= MAX_EMBEDDED_BYTES ? "embstr" : "raw";
   }
 
   private static void frequency(Call call) {

@@ -14,42 +14,42 @@ import java.util.Arrays;
 /** {@code RENAME}, {@code RENAMENX} and {@code MOVE}. */
 final class RenameCommands {
 
-  static final CommandException SAME =
+  static final CommandException SAME_KEY =
       new CommandException("ERR source and destination objects are the same");
 
   private RenameCommands() {}
 
   /**
-   * Renames a key. If {@code free} is true, the key is renamed only if the destination does not
-   * exist.
+   * Renames a key. If {@code onlyIfAbsent} is true, the key is renamed only if the destination does
+   * not exist.
    */
-  static void rename(Call call, boolean free) {
+  static void rename(Call call, boolean onlyIfAbsent) {
     long source = call.find(1, Access.WRITE);
     if (source == Keyspace.ABSENT) {
       throw CommandErrors.NO_SUCH_KEY;
     }
-    if (same(call.arguments(), 1, 2)) {
-      answer(call, free, false);
+    if (sameKey(call.arguments(), 1, 2)) {
+      writeReply(call, onlyIfAbsent, false);
       return;
     }
     long target = call.find(2, Access.WRITE);
     if (target != Keyspace.ABSENT) {
-      if (free) {
+      if (onlyIfAbsent) {
         call.reply().integer(0);
         return;
       }
       call.keys().remove(target);
       source = call.find(1, Access.PEEK);
     }
-    Arguments all = call.arguments();
-    call.keys().rename(source, all.array(), all.offset(2), all.length(2));
+    Arguments args = call.arguments();
+    call.keys().rename(source, args.array(), args.offset(2), args.length(2));
     call.changed(KeyEvent.GENERIC, "rename_from", 1);
     call.changed(KeyEvent.GENERIC, "rename_to", 2);
-    answer(call, free, true);
+    writeReply(call, onlyIfAbsent, true);
   }
 
-  private static void answer(Call call, boolean free, boolean renamed) {
-    if (free) {
+  private static void writeReply(Call call, boolean onlyIfAbsent, boolean renamed) {
+    if (onlyIfAbsent) {
       call.reply().integer(renamed ? 1 : 0);
     } else {
       call.reply().ok();
@@ -60,24 +60,24 @@ final class RenameCommands {
     Keyspace target = database(call, 2);
     Keyspace source = call.keys();
     if (target == source) {
-      throw SAME;
+      throw SAME_KEY;
     }
     long handle = call.find(1, Access.WRITE);
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     if (handle == Keyspace.ABSENT
-        || target.find(all.array(), all.offset(1), all.length(1), Access.WRITE)
+        || target.find(args.array(), args.offset(1), args.length(1), Access.WRITE)
             != Keyspace.ABSENT) {
       call.reply().integer(0);
       return;
     }
     if (source.type(handle) == ValueType.STRING) {
-      CopyCommand.copy(source, handle, target, all, 1);
+      CopyCommand.copy(source, handle, target, args, 1);
       source.remove(call.find(1, Access.PEEK));
     } else { // Move the collection without copying it, because it may be large.
       CollectionValue collection = source.collection(handle);
       long expiryTime = source.expiryTime(handle);
       source.remove(handle);
-      target.put(all.array(), all.offset(1), all.length(1), collection, expiryTime);
+      target.put(args.array(), args.offset(1), args.length(1), collection, expiryTime);
     }
     call.changed(source, KeyEvent.GENERIC, "move_from", 1);
     call.changed(target, KeyEvent.GENERIC, "move_to", 1);
@@ -86,13 +86,13 @@ final class RenameCommands {
 
   /** Returns the database whose number is the given argument. */
   static Keyspace database(Call call, int argument) {
-    return call.database(call.smallInteger(argument));
+    return call.database(call.intArgument(argument));
   }
 
-  static boolean same(Arguments all, int one, int other) {
-    int oneEnd = all.offset(one) + all.length(one);
-    int otherEnd = all.offset(other) + all.length(other);
+  static boolean sameKey(Arguments args, int one, int other) {
+    int oneEnd = args.offset(one) + args.length(one);
+    int otherEnd = args.offset(other) + args.length(other);
     return Arrays.equals(
-        all.array(), all.offset(one), oneEnd, all.array(), all.offset(other), otherEnd);
+        args.array(), args.offset(one), oneEnd, args.array(), args.offset(other), otherEnd);
   }
 }

@@ -7,7 +7,7 @@ public enum Access {
   /** Counts only as an access for eviction. */
   WRITE,
   /** Counts only as a hit or miss. Used by {@code EXISTS}, {@code TYPE} and {@code TTL}. */
-  GLANCE,
+  STATS_ONLY,
   /** Is not counted. Used by {@code OBJECT} and {@code SCAN}. */
   PEEK
 }

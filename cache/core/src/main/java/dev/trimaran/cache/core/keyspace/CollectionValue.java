@@ -23,7 +23,7 @@ public interface CollectionValue {
   int size();
 
   /** Returns whether the key should continue to exist. Only a stream may be stored when empty. */
-  default boolean keepsItsKey() {
+  default boolean shouldKeepKey() {
     return size() > 0;
   }
 
@@ -31,7 +31,7 @@ public interface CollectionValue {
    * Loads into the CPU cache the memory that a lookup of these members will read. The return value
    * has no meaning; it only prevents the compiler from optimizing the reads away.
    */
-  default int warm(Arguments members) {
+  default int prefetch(Arguments members) {
     return 0;
   }
 

@@ -55,12 +55,12 @@ public interface Databases {
   }
 
   /**
-   * Evicts like {@link #makeRoom()}, and also leaves room for {@code more} bytes within the heap
-   * budget ({@link #memory}).
+   * Evicts like {@link #makeRoom()}, and also leaves room for {@code extraBytes} bytes within the
+   * heap budget ({@link #memory}).
    *
-   * @param more the number of bytes that a large request needs, or 0 for other requests
+   * @param extraBytes the number of bytes that a large request needs, or 0 for other requests
    */
-  boolean makeRoom(long more);
+  boolean makeRoom(long extraBytes);
 
   /**
    * Sets the heap budget: the number of bytes of Java heap that all databases together may use. The
@@ -99,7 +99,7 @@ public interface Databases {
   default void activeExpiry(boolean enabled) {}
 
   /** Sets whether lookups and writes update the access statistics of entries. Enabled initially. */
-  default void countsUses(boolean enabled) {}
+  default void trackAccesses(boolean enabled) {}
 
   /** Sets the memory limit in bytes. 0 means no limit. */
   default void maxBytes(long bytes) {}
@@ -122,7 +122,7 @@ public interface Databases {
   default void samples(int samples) {}
 
   /** Sets the minimum entry size for which {@link StoreListener#grew} is called. */
-  default void reportFrom(long bytes) {}
+  default void largeEntryThreshold(long bytes) {}
 
   /** Returns the number of read lookups that found their key. */
   default long hits() {

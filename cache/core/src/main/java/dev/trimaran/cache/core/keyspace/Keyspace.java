@@ -67,7 +67,7 @@ public interface Keyspace {
    * Returns the soft TTLs of this database. When its soft TTL runs out, a string is considered
    * stale, but {@code GET} still returns it.
    */
-  default SoftTtls soft() {
+  default SoftTtls softTtls() {
     return SoftTtls.NONE;
   }
 
@@ -105,7 +105,7 @@ public interface Keyspace {
   boolean edited(long handle);
 
   /** Marks the string as edited in place. See also {@link #touch}. */
-  void edit(long handle);
+  void markEdited(long handle);
 
   /**
    * Changes a string's length and marks it as edited. New bytes are zero. Returns the entry's
@@ -160,7 +160,7 @@ public interface Keyspace {
    * Scans like {@link #scan}. In a cluster, also visits expired entries and the entries for which
    * this node is only a replica.
    */
-  default long scanHeld(long cursor, int count, Visitor visitor) {
+  default long scanAll(long cursor, int count, Visitor visitor) {
     return scan(cursor, count, visitor);
   }
 
@@ -196,7 +196,7 @@ public interface Keyspace {
    * Sets the idle time or access frequency of a restored entry to the value that it had on another
    * server ({@code RESTORE}). A negative argument means that the value is unknown.
    */
-  default void restoreUse(long handle, long idleSeconds, int frequency) {}
+  default void restoreAccessStats(long handle, long idleSeconds, int frequency) {}
 
   /**
    * Returns the memory used by an entry in bytes ({@code MEMORY USAGE}). The total includes the

@@ -23,5 +23,5 @@ public interface MaintainedDatabases extends Databases {
    * expired entries instead of removing them, and {@link #expire} and {@link #shrink} remove
    * nothing.
    */
-  void frozen(boolean is);
+  void frozen(boolean frozen);
 }

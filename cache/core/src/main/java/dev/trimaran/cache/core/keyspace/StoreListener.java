@@ -17,11 +17,12 @@ public interface StoreListener {
   default void created(Keyspace keys, long handle) {}
 
   /**
-   * Called when a new or growing entry reaches the size set by {@link Databases#reportFrom}. Called
-   * again each time the entry has grown by another eighth of its size.
+   * Called when a new or growing entry reaches the size set by {@link
+   * Databases#largeEntryThreshold}. Called again each time the entry has grown by another eighth of
+   * its size.
    */
   default void grew(Keyspace keys, long handle) {}
 
   /** Called when a command tries to read a key that does not exist. */
-  default void absent(Keyspace keys, byte[] key, int offset, int length) {}
+  default void readMissed(Keyspace keys, byte[] key, int offset, int length) {}
 }

@@ -32,10 +32,10 @@ record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
       }
       if (call.arguments().is(i, WAIT)) {
         waits = true;
-        long ms = notNegative(call, i + 1);
+        long ms = nonNegative(call, i + 1);
         untilMs = ms == 0 || ms > Long.MAX_VALUE - call.now() ? 0 : call.now() + ms;
       } else if (call.arguments().is(i, EARLY)) {
-        earlyMs = notNegative(call, i + 1);
+        earlyMs = nonNegative(call, i + 1);
       } else {
         throw CommandErrors.SYNTAX;
       }
@@ -43,7 +43,7 @@ record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
     return new GetLeaseOptions(waits, untilMs, earlyMs);
   }
 
-  private static long notNegative(Call call, int argument) {
+  private static long nonNegative(Call call, int argument) {
     long ms = call.integer(argument);
     if (ms < 0) {
       throw NEGATIVE;

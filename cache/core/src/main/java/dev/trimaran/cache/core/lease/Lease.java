@@ -14,7 +14,7 @@ record Lease(DatabaseKey key, long token, long endMs) {
   static final int TOKEN_DIGITS = 16;
 
   /** Formats a token as sixteen hexadecimal digits. */
-  static byte[] text(long token) {
+  static byte[] formatToken(long token) {
     byte[] digits = new byte[TOKEN_DIGITS];
     for (int i = 0; i < TOKEN_DIGITS; i++) {
       digits[i] = (byte) Character.forDigit((int) (token >>> (60 - 4 * i)) & 0xF, 16);
@@ -27,11 +27,11 @@ record Lease(DatabaseKey key, long token, long endMs) {
     if (length != TOKEN_DIGITS) {
       return false;
     }
-    byte[] own = text(token);
-    int differing = 0;
+    byte[] expected = formatToken(token);
+    int difference = 0;
     for (int i = 0; i < TOKEN_DIGITS; i++) {
-      differing |= own[i] ^ array[offset + i];
+      difference |= expected[i] ^ array[offset + i];
     }
-    return differing == 0;
+    return difference == 0;
   }
 }

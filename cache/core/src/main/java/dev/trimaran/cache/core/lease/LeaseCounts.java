@@ -9,9 +9,9 @@ public final class LeaseCounts {
   long granted;
   long filled;
   long released;
-  long overtaken;
+  long invalidated;
   long expired;
-  long refused;
+  long rejected;
 
   LeaseCounts() {}
 
@@ -31,8 +31,8 @@ public final class LeaseCounts {
   }
 
   /** Returns the number of leases invalidated because their key was changed or deleted. */
-  public long overtaken() {
-    return overtaken;
+  public long invalidated() {
+    return invalidated;
   }
 
   /** Returns the number of leases that expired. */
@@ -41,8 +41,8 @@ public final class LeaseCounts {
   }
 
   /** Returns the number of values rejected because their lease was no longer valid. */
-  public long refused() {
-    return refused;
+  public long rejected() {
+    return rejected;
   }
 
   /** Sets all counters to 0. */
@@ -50,8 +50,8 @@ public final class LeaseCounts {
     granted = 0;
     filled = 0;
     released = 0;
-    overtaken = 0;
+    invalidated = 0;
     expired = 0;
-    refused = 0;
+    rejected = 0;
   }
 }

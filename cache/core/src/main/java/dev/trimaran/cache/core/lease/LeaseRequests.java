@@ -23,7 +23,7 @@ final class LeaseRequests {
 
   static final long MAX_LEASE_MS = 3_600_000;
 
-  private static final CommandException LENGTH =
+  private static final CommandException INVALID_DURATION =
       new CommandException(
           "ERR the lease duration must be between 1 and " + MAX_LEASE_MS + " milliseconds");
 
@@ -44,9 +44,9 @@ final class LeaseRequests {
   }
 
   void get(Call call) {
-    long lengthMs = call.integer(2);
-    if (lengthMs < 1 || lengthMs > MAX_LEASE_MS) {
-      throw LENGTH;
+    long durationMs = call.integer(2);
+    if (durationMs < 1 || durationMs > MAX_LEASE_MS) {
+      throw INVALID_DURATION;
     }
     GetLeaseOptions options = GetLeaseOptions.read(call, 3);
     long handle = call.find(1, Access.READ);
@@ -54,11 +54,11 @@ final class LeaseRequests {
       if (call.keys().type(handle) != ValueType.STRING) {
         throw WRONG_TYPE;
       }
-      replyValue(call, handle, lengthMs, options);
+      replyValue(call, handle, durationMs, options);
     } else if (lease(call) == null) {
-      reply(call, "miss", handle, grant(call, lengthMs));
+      reply(call, "miss", handle, grant(call, durationMs));
     } else if (options.waits() && call.mayBlock()) {
-      call.block(options.untilMs(), late -> reply(late, "miss", Keyspace.ABSENT, null));
+      call.block(options.untilMs(), timedOut -> reply(timedOut, "miss", Keyspace.ABSENT, null));
     } else {
       reply(call, "miss", handle, null);
     }
@@ -68,24 +68,24 @@ final class LeaseRequests {
    * Replies with the value. If the value is stale or due for an early refresh, one client is also
    * granted a lease to reload it.
    */
-  private void replyValue(Call call, long handle, long lengthMs, GetLeaseOptions options) {
-    long soft = call.keys().soft().get(handle);
+  private void replyValue(Call call, long handle, long durationMs, GetLeaseOptions options) {
+    long soft = call.keys().softTtls().get(handle);
     boolean stale = soft != Keyspace.NO_EXPIRY && soft <= call.now();
     long end = soft == Keyspace.NO_EXPIRY ? call.keys().expiryTime(handle) : soft;
     boolean refresh = stale || end != Keyspace.NO_EXPIRY && options.refreshesEarly(call, end);
     Lease granted =
-        refresh && lease(call) == null && !leases.isFull() ? grant(call, lengthMs) : null;
+        refresh && lease(call) == null && !leases.isFull() ? grant(call, durationMs) : null;
     reply(call, stale ? "stale" : "hit", handle, granted);
   }
 
   private @Nullable Lease lease(Call call) {
-    Arguments all = call.arguments();
-    return leases.find(call.keys(), all.array(), all.offset(1), all.length(1), call.now());
+    Arguments args = call.arguments();
+    return leases.find(call.keys(), args.array(), args.offset(1), args.length(1), call.now());
   }
 
-  private Lease grant(Call call, long lengthMs) {
+  private Lease grant(Call call, long durationMs) {
     DatabaseKey key = new DatabaseKey(call.keys().number(), call.arguments().copy(1));
-    return leases.grant(key, call.now() + lengthMs, call.randomness());
+    return leases.grant(key, call.now() + durationMs, call.randomness());
   }
 
   private static void reply(Call call, String state, long handle, @Nullable Lease granted) {
@@ -100,15 +100,15 @@ final class LeaseRequests {
     if (granted == null) {
       call.reply().nil();
     } else {
-      call.reply().bulk(Lease.text(granted.token()));
+      call.reply().bulk(Lease.formatToken(granted.token()));
     }
   }
 
   /** Returns the key's lease if argument 2 matches the lease's token. Otherwise returns null. */
-  private @Nullable Lease own(Call call) {
-    Arguments all = call.arguments();
+  private @Nullable Lease leaseForToken(Call call) {
+    Arguments args = call.arguments();
     Lease lease = lease(call);
-    if (lease != null && lease.hasToken(all.array(), all.offset(2), all.length(2))) {
+    if (lease != null && lease.hasToken(args.array(), args.offset(2), args.length(2))) {
       return lease;
     }
     return null;
@@ -116,7 +116,7 @@ final class LeaseRequests {
 
   void set(Call call) {
     SetLeaseOptions lifetime = SetLeaseOptions.read(call, 4);
-    Lease lease = own(call);
+    Lease lease = leaseForToken(call);
     if (lease == null) {
       leases.countRejected();
       call.reply().integer(0);
@@ -125,29 +125,29 @@ final class LeaseRequests {
     leases.fill(lease);
     long handle = call.set(1, 3, lifetime.expiryMs());
     if (lifetime.softMs() != Keyspace.NO_EXPIRY) {
-      call.keys().soft().set(handle, lifetime.softMs());
+      call.keys().softTtls().set(handle, lifetime.softMs());
     }
     call.changed(KeyEvent.STRING, "set", 1);
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     if (lifetime.expiryMs() == Keyspace.NO_EXPIRY) {
-      call.journal(Arguments.of(SET, all.copy(1), all.copy(3)));
+      call.journal(Arguments.of(SET, args.copy(1), args.copy(3)));
     } else {
       call.event(call.keys(), KeyEvent.GENERIC, "expire", 1);
       byte[] at = Long.toString(lifetime.expiryMs()).getBytes(US_ASCII);
-      call.journal(Arguments.of(SET, all.copy(1), all.copy(3), PXAT, at));
+      call.journal(Arguments.of(SET, args.copy(1), args.copy(3), PXAT, at));
     }
     if (lifetime.softMs() != Keyspace.NO_EXPIRY) {
-      call.journal(SoftExpireCommands.repeated(all.copy(1), lifetime.softMs()));
+      call.journal(SoftExpireCommands.journalRequest(args.copy(1), lifetime.softMs()));
     }
     call.reply().integer(1);
   }
 
   void release(Call call) {
-    Lease lease = own(call);
+    Lease lease = leaseForToken(call);
     if (lease != null) {
       leases.release(lease);
-      Arguments all = call.arguments();
-      call.effects().wake(call.keys(), all.array(), all.offset(1), all.length(1));
+      Arguments args = call.arguments();
+      call.effects().wake(call.keys(), args.array(), args.offset(1), args.length(1));
     }
     call.reply().integer(lease == null ? 0 : 1);
   }

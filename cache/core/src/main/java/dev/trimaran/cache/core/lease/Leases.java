@@ -101,7 +101,7 @@ public final class Leases implements PeriodicTask {
 
   /** Counts a value that was rejected because its lease was no longer valid. */
   void countRejected() {
-    counts.refused++;
+    counts.rejected++;
   }
 
   private void remove(Lease lease) {
@@ -120,7 +120,7 @@ public final class Leases implements PeriodicTask {
     Lease lease = byKey.get(DatabaseKey.of(keys.number(), array, offset, length));
     if (lease != null) {
       remove(lease);
-      counts.overtaken++;
+      counts.invalidated++;
     }
   }
 
@@ -129,7 +129,7 @@ public final class Leases implements PeriodicTask {
     for (Lease lease : byEnd.toArray(Lease[]::new)) {
       if (lease.key().database() == database) {
         remove(lease);
-        counts.overtaken++;
+        counts.invalidated++;
       }
     }
   }

@@ -24,16 +24,16 @@ record SetLeaseOptions(long expiryMs, long softMs) {
   static SetLeaseOptions read(Call call, int first) {
     long expiryMs = Keyspace.NO_EXPIRY;
     long softMs = Keyspace.NO_EXPIRY;
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     for (int i = first; i < call.count(); i += 2) {
       if (i + 1 == call.count()) {
         throw CommandErrors.SYNTAX;
       }
-      boolean seconds = all.is(i, EX) || all.is(i, EXAT);
-      boolean relative = all.is(i, EX) || all.is(i, PX);
-      if (softMs == Keyspace.NO_EXPIRY && all.is(i, SOFT)) {
+      boolean seconds = args.is(i, EX) || args.is(i, EXAT);
+      boolean relative = args.is(i, EX) || args.is(i, PX);
+      if (softMs == Keyspace.NO_EXPIRY && args.is(i, SOFT)) {
         softMs = time(call, i + 1, 1, call.now());
-      } else if (expiryMs == Keyspace.NO_EXPIRY && (seconds || relative || all.is(i, PXAT))) {
+      } else if (expiryMs == Keyspace.NO_EXPIRY && (seconds || relative || args.is(i, PXAT))) {
         expiryMs = time(call, i + 1, seconds ? 1000 : 1, relative ? call.now() : 0);
       } else {
         throw CommandErrors.SYNTAX;
@@ -42,11 +42,11 @@ record SetLeaseOptions(long expiryMs, long softMs) {
     return new SetLeaseOptions(expiryMs, softMs);
   }
 
-  private static long time(Call call, int argument, long unitMs, long since) {
-    long given = call.integer(argument);
-    if (given <= 0 || given > (Long.MAX_VALUE - since) / unitMs) {
+  private static long time(Call call, int argument, long unitMs, long baseMs) {
+    long amount = call.integer(argument);
+    if (amount <= 0 || amount > (Long.MAX_VALUE - baseMs) / unitMs) {
       throw CommandErrors.invalidExpireTime("setlease");
     }
-    return since + given * unitMs;
+    return baseMs + amount * unitMs;
   }
 }

@@ -21,7 +21,7 @@ final class SoftExpireCommands {
   private SoftExpireCommands() {}
 
   /** Returns the {@code SOFTEXPIREAT} request to write to the append-only log. */
-  static Arguments repeated(byte[] key, long atMs) {
+  static Arguments journalRequest(byte[] key, long atMs) {
     return Arguments.of(SOFTEXPIREAT, key, Long.toString(atMs).getBytes(US_ASCII));
   }
 
@@ -30,9 +30,9 @@ final class SoftExpireCommands {
    * immediately.
    */
   static void set(Call call, boolean relative) {
-    long given = call.integer(2);
-    long since = relative ? call.now() : 0;
-    if (given > Long.MAX_VALUE - since) {
+    long amount = call.integer(2);
+    long baseMs = relative ? call.now() : 0;
+    if (amount > Long.MAX_VALUE - baseMs) {
       throw CommandErrors.invalidExpireTime(relative ? "softexpire" : "softexpireat");
     }
     long handle = call.find(1, Access.WRITE, ValueType.STRING);
@@ -40,10 +40,10 @@ final class SoftExpireCommands {
       call.reply().integer(0);
       return;
     }
-    long atMs = Math.max(0, since + given);
-    call.keys().soft().set(handle, atMs);
+    long atMs = Math.max(0, baseMs + amount);
+    call.keys().softTtls().set(handle, atMs);
     call.changed(KeyEvent.GENERIC, "softexpire", 1);
-    call.journal(repeated(call.arguments().copy(1), atMs));
+    call.journal(journalRequest(call.arguments().copy(1), atMs));
     call.reply().integer(1);
   }
 
@@ -57,7 +57,7 @@ final class SoftExpireCommands {
       call.reply().integer(-2);
       return;
     }
-    long soft = call.keys().soft().get(handle);
+    long soft = call.keys().softTtls().get(handle);
     call.reply().integer(soft == Keyspace.NO_EXPIRY ? -1 : Math.max(0, soft - call.now()));
   }
 }

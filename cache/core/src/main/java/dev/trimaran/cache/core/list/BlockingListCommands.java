@@ -61,8 +61,8 @@ final class BlockingListCommands {
   /**
    * Runs {@code LMPOP} or {@code BLMPOP}. {@code numkeys} is the index of the key count argument.
    */
-  void popMany(Call call, int numkeys, boolean waits) {
-    long keys = Lists.atLeast(call, numkeys, 1, CommandErrors.NO_NUMKEYS);
+  void popMany(Call call, int numkeys, boolean blocking) {
+    long keys = Lists.integerAtLeast(call, numkeys, 1, CommandErrors.INVALID_NUMKEYS);
     if (numkeys + keys + 1 >= call.count()) {
       throw CommandErrors.SYNTAX;
     }
@@ -73,17 +73,17 @@ final class BlockingListCommands {
       if (side + 2 >= call.count() || !call.arguments().is(side + 1, COUNT)) {
         throw CommandErrors.SYNTAX;
       }
-      count = Lists.atLeast(call, side + 2, 1, CommandErrors.NO_COUNT);
+      count = Lists.integerAtLeast(call, side + 2, 1, CommandErrors.INVALID_COUNT);
       if (side + 3 < call.count()) {
         throw CommandErrors.SYNTAX;
       }
     }
-    long deadline = waits ? Timeout.deadlineMs(call, 1) : 0;
+    long deadline = blocking ? Timeout.deadlineMs(call, 1) : 0;
     for (int key = numkeys + 1; key < side; key++) {
       ListValue list = Lists.find(call, key, Access.WRITE);
       if (list != null) {
         byte[] name = call.arguments().copy(key);
-        int taken = (int) Math.min(count, list.size());
+        int popped = (int) Math.min(count, list.size());
         call.reply().array(2);
         call.reply().bulk(name);
         ends.popInto(call, key, list, left, count);
@@ -91,11 +91,11 @@ final class BlockingListCommands {
             Arguments.of(
                 (left ? "LPOP" : "RPOP").getBytes(US_ASCII),
                 name,
-                Integer.toString(taken).getBytes(US_ASCII)));
+                Integer.toString(popped).getBytes(US_ASCII)));
         return;
       }
     }
-    if (waits) {
+    if (blocking) {
       blockOrReplyNil(call, deadline, true);
     } else {
       call.reply().nilArray();
@@ -104,7 +104,7 @@ final class BlockingListCommands {
 
   private static void blockOrReplyNil(Call call, long deadline, boolean array) {
     if (call.mayBlock()) {
-      call.block(deadline, late -> late.reply().nilArray());
+      call.block(deadline, timedOut -> timedOut.reply().nilArray());
     } else if (array) {
       call.reply().nilArray();
     } else {

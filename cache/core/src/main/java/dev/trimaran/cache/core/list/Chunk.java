@@ -18,8 +18,8 @@ final class Chunk {
    */
   static final int MAX_BYTES = 8192;
 
-  private static final int OWN_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
-  private static final int FIRST_BYTES = 48;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
+  private static final int INITIAL_BYTES = 48;
 
   private byte[] data;
   private int head;
@@ -27,8 +27,8 @@ final class Chunk {
   private int count;
 
   /** Creates an empty chunk with its free space on the side where elements will be added. */
-  Chunk(int room, boolean left) {
-    data = new byte[Math.max(FIRST_BYTES, room)];
+  Chunk(int capacity, boolean left) {
+    data = new byte[Math.max(INITIAL_BYTES, capacity)];
     head = left ? data.length : 0;
     tail = head;
   }
@@ -58,7 +58,7 @@ final class Chunk {
   }
 
   long bytes() {
-    return OWN_BYTES + (long) data.length;
+    return SHALLOW_BYTES + (long) data.length;
   }
 
   Chunk copy() {
@@ -77,7 +77,7 @@ final class Chunk {
   void addFirst(View element) {
     int size = size(element.length());
     if (head < size) {
-      rebase(size, true);
+      makeRoom(size, true);
     }
     head -= size;
     write(head, element);
@@ -87,7 +87,7 @@ final class Chunk {
   void addLast(View element) {
     int size = size(element.length());
     if (data.length - tail < size) {
-      rebase(size, false);
+      makeRoom(size, false);
     }
     write(tail, element);
     tail += size;
@@ -99,7 +99,7 @@ final class Chunk {
     int size = size(element.length());
     int fromHead = at - head;
     if (data.length - tail < size) {
-      rebase(size, false);
+      makeRoom(size, false);
     }
     int position = head + fromHead;
     System.arraycopy(data, position, data, position + size, tail - position);
@@ -154,9 +154,9 @@ final class Chunk {
     int shift = 0;
     int from = at - 1;
     while (true) {
-      byte one = data[from];
-      length |= (one & 0x7F) << shift;
-      if (one >= 0) {
+      byte octet = data[from];
+      length |= (octet & 0x7F) << shift;
+      if (octet >= 0) {
         break;
       }
       shift += 7;
@@ -165,13 +165,13 @@ final class Chunk {
     return at - size(length);
   }
 
-  View show(int at, View into) {
+  View view(int at, View into) {
     int length = length(at);
     return into.of(data, at + lengthSize(length), length);
   }
 
   /** Returns whether the element at {@code at} equals {@code wanted}. */
-  boolean is(int at, View wanted) {
+  boolean matches(int at, View wanted) {
     int length = length(at);
     if (length != wanted.length()) {
       return false;
@@ -186,9 +186,9 @@ final class Chunk {
     int shift = 0;
     int from = at;
     while (true) {
-      byte one = data[from++];
-      length |= (one & 0x7F) << shift;
-      if (one >= 0) {
+      byte octet = data[from++];
+      length |= (octet & 0x7F) << shift;
+      if (octet >= 0) {
         return length;
       }
       shift += 7;
@@ -209,25 +209,26 @@ final class Chunk {
     int last = at + size(length) - 1;
     int rest = length;
     for (int i = 0; i < bytes; i++) {
-      byte one = (byte) (rest & 0x7F | (i < bytes - 1 ? 0x80 : 0));
-      data[at + i] = one;
-      data[last - i] = one;
+      byte octet = (byte) (rest & 0x7F | (i < bytes - 1 ? 0x80 : 0));
+      data[at + i] = octet;
+      data[last - i] = octet;
       rest >>>= 7;
     }
     System.arraycopy(element.array(), element.offset(), data, at + bytes, length);
   }
 
   /**
-   * Makes room for {@code more} bytes on one side, by shifting the elements or growing the array.
+   * Makes room for {@code extraBytes} bytes on one side, by shifting the elements or growing the
+   * array.
    */
-  private void rebase(int more, boolean atHead) {
+  private void makeRoom(int extraBytes, boolean atHead) {
     int used = used();
-    int wanted = used + more;
-    int comfortable = Math.min(MAX_BYTES, Math.addExact(wanted, Math.min(wanted, MAX_BYTES) / 2));
-    int room = Math.max(data.length, Math.max(wanted, comfortable));
-    byte[] into = room == data.length ? data : new byte[room];
-    int free = room - wanted;
-    int start = atHead ? more + free - free / 4 : free / 4;
+    int wanted = used + extraBytes;
+    int preferred = Math.min(MAX_BYTES, Math.addExact(wanted, Math.min(wanted, MAX_BYTES) / 2));
+    int capacity = Math.max(data.length, Math.max(wanted, preferred));
+    byte[] into = capacity == data.length ? data : new byte[capacity];
+    int free = capacity - wanted;
+    int start = atHead ? extraBytes + free - free / 4 : free / 4;
     System.arraycopy(data, head, into, start, used);
     data = into;
     head = start;

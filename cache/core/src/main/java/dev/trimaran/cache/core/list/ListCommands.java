@@ -23,9 +23,9 @@ public final class ListCommands {
   public static void register(CommandTable table) {
     ListEnds ends = new ListEnds();
     ends(table, ends);
-    within(table, new ListElements());
+    elements(table, new ListElements());
     moves(table, ends, new BlockingListCommands(ends));
-    waits(table, new BlockingListCommands(ends));
+    blocking(table, new BlockingListCommands(ends));
   }
 
   private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
@@ -35,72 +35,72 @@ public final class ListCommands {
   private static void ends(CommandTable table, ListEnds ends) {
     for (boolean left : new boolean[] {true, false}) {
       String side = left ? "l" : "r";
-      String where = left ? "left" : "right";
+      String direction = left ? "left" : "right";
       table.add(
           spec(side + "push", -3, "1.0.0", WRITE, DENYOOM, FAST)
               .key(KeyUse.INSERT)
-              .does("Adds elements on the " + where + ".", "key element [element ...]")
+              .does("Adds elements on the " + direction + ".", "key element [element ...]")
               .runs(call -> ends.push(call, left)));
       table.add(
           spec(side + "pushx", -3, "2.2.0", WRITE, DENYOOM, FAST)
               .key(KeyUse.INSERT)
               .does(
-                  "Adds elements on the " + where + " of a list that exists.",
+                  "Adds elements on the " + direction + " of a list that exists.",
                   "key element [element ...]")
               .runs(call -> ends.pushIfExists(call, left)));
       table.add(
           spec(side + "pop", -2, "1.0.0", WRITE, FAST)
               .key(KeyUse.READ_AND_DELETE)
-              .does("Removes and returns elements from the " + where + ".", "key [count]")
+              .does("Removes and returns elements from the " + direction + ".", "key [count]")
               .runs(call -> ends.pop(call, left)));
     }
   }
 
-  private static void within(CommandTable table, ListElements within) {
+  private static void elements(CommandTable table, ListElements elements) {
     table.add(
         spec("llen", 2, "1.0.0", READONLY, FAST)
-            .key(KeyUse.ABOUT)
+            .key(KeyUse.METADATA)
             .does("Returns the length of a list.", "key")
-            .runs(within::length));
+            .runs(elements::length));
     table.add(
         spec("lrange", 4, "1.0.0", READONLY)
             .does("Returns the elements in a range of indexes.", "key start stop")
-            .runs(within::range));
+            .runs(elements::range));
     table.add(
         spec("lindex", 3, "1.0.0", READONLY)
             .does("Returns the element at an index.", "key index")
-            .runs(within::index));
+            .runs(elements::index));
     table.add(
         spec("lset", 4, "1.0.0", WRITE, DENYOOM)
             .key(KeyUse.UPDATE)
             .does("Sets the element at an index.", "key index element")
-            .runs(within::set));
+            .runs(elements::set));
     table.add(
         spec("lrem", 4, "1.0.0", WRITE)
             .key(KeyUse.DELETE)
             .does("Removes elements that equal a value.", "key count element")
-            .runs(within::remove));
+            .runs(elements::remove));
     table.add(
         spec("ltrim", 4, "1.0.0", WRITE)
             .key(KeyUse.DELETE)
             .does("Trims a list to a range of indexes.", "key start stop")
-            .runs(within::trim));
+            .runs(elements::trim));
     table.add(
         spec("linsert", 5, "2.2.0", WRITE, DENYOOM)
             .key(KeyUse.INSERT)
             .does(
                 "Inserts an element before or after another element.",
                 "key BEFORE|AFTER pivot element")
-            .runs(within::insert));
+            .runs(elements::insert));
     table.add(
         spec("lpos", -3, "6.0.6", READONLY)
             .does(
                 "Returns the indexes of matching elements.",
                 "key element [RANK rank] [COUNT num-matches] [MAXLEN len]")
-            .runs(within::positions));
+            .runs(elements::positions));
   }
 
-  private static void moves(CommandTable table, ListEnds ends, BlockingListCommands waits) {
+  private static void moves(CommandTable table, ListEnds ends, BlockingListCommands blocking) {
     table.add(
         spec("lmove", 5, "6.2.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
@@ -121,44 +121,44 @@ public final class ListCommands {
             .does(
                 "Like LMOVE, but blocks until an element is available.",
                 "source destination LEFT|RIGHT LEFT|RIGHT timeout")
-            .runs(call -> waits.move(call, Lists.left(call, 3), Lists.left(call, 4))));
+            .runs(call -> blocking.move(call, Lists.left(call, 3), Lists.left(call, 4))));
     table.add(
         spec("brpoplpush", 4, "2.2.0", WRITE, DENYOOM, NOSCRIPT, BLOCKING)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
             .does(
                 "Like RPOPLPUSH, but blocks until an element is available.",
                 "source destination timeout")
-            .runs(call -> waits.move(call, false, true)));
+            .runs(call -> blocking.move(call, false, true)));
   }
 
-  private static void waits(CommandTable table, BlockingListCommands waits) {
+  private static void blocking(CommandTable table, BlockingListCommands blocking) {
     table.add(
         spec("blpop", -3, "2.0.0", WRITE, NOSCRIPT, BLOCKING)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
             .does(
                 "Pops from the left of the first non-empty list, blocking if all are empty.",
                 "key [key ...] timeout")
-            .runs(call -> waits.pop(call, true)));
+            .runs(call -> blocking.pop(call, true)));
     table.add(
         spec("brpop", -3, "2.0.0", WRITE, NOSCRIPT, BLOCKING)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
             .does(
                 "Pops from the right of the first non-empty list, blocking if all are empty.",
                 "key [key ...] timeout")
-            .runs(call -> waits.pop(call, false)));
+            .runs(call -> blocking.pop(call, false)));
     table.add(
         spec("lmpop", -4, "7.0.0", WRITE, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ_AND_DELETE))
             .does(
                 "Pops elements from the first non-empty list.",
                 "numkeys key [key ...] LEFT|RIGHT [COUNT count]")
-            .runs(call -> waits.popMany(call, 1, false)));
+            .runs(call -> blocking.popMany(call, 1, false)));
     table.add(
         spec("blmpop", -5, "7.0.0", WRITE, BLOCKING, MOVABLEKEYS)
             .keys(KeySpec.counted(2, KeyUse.READ_AND_DELETE))
             .does(
                 "Like LMPOP, but blocks until an element is available.",
                 "timeout numkeys key [key ...] LEFT|RIGHT [COUNT count]")
-            .runs(call -> waits.popMany(call, 2, true)));
+            .runs(call -> blocking.popMany(call, 2, true)));
   }
 }

@@ -49,7 +49,7 @@ final class ListElements {
     call.reply().array(count);
     ListValue.Cursor cursor = list.cursor((int) first, true);
     for (int i = 0; i < count; i++) {
-      Lists.reply(call, cursor.show(element));
+      Lists.reply(call, cursor.view(element));
       cursor.advance();
     }
   }
@@ -62,14 +62,14 @@ final class ListElements {
     }
     ListValue.Cursor cursor = list.cursor(indexOf(call.integer(2), list.size()), true);
     if (cursor.isValid()) {
-      Lists.reply(call, cursor.show(element));
+      Lists.reply(call, cursor.view(element));
     } else {
       call.reply().nil();
     }
   }
 
-  private static int indexOf(long given, int size) {
-    long index = given < 0 ? size + given : given;
+  private static int indexOf(long requestedIndex, int size) {
+    long index = requestedIndex < 0 ? size + requestedIndex : requestedIndex;
     return index < 0 || index >= size ? -1 : (int) index;
   }
 
@@ -88,19 +88,19 @@ final class ListElements {
   }
 
   void remove(Call call) {
-    long asked = call.integer(2);
+    long requested = call.integer(2);
     ListValue list = Lists.find(call, 1, Access.WRITE);
     if (list == null) {
       call.reply().integer(0);
       return;
     }
     wanted.of(call.arguments(), 3);
-    boolean right = asked >= 0;
-    long max = asked == 0 || asked == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(asked);
-    ListValue.Cursor cursor = list.cursor(right ? 0 : list.size() - 1, right);
+    boolean forward = requested >= 0;
+    long max = requested == 0 || requested == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(requested);
+    ListValue.Cursor cursor = list.cursor(forward ? 0 : list.size() - 1, forward);
     int removed = 0;
     while (cursor.isValid() && removed < max) {
-      if (cursor.is(wanted)) {
+      if (cursor.matches(wanted)) {
         cursor.remove();
         removed++;
       } else {
@@ -144,7 +144,7 @@ final class ListElements {
     }
     wanted.of(call.arguments(), 3);
     ListValue.Cursor cursor = list.cursor(0, true);
-    while (cursor.isValid() && !cursor.is(wanted)) {
+    while (cursor.isValid() && !cursor.matches(wanted)) {
       cursor.advance();
     }
     if (!cursor.isValid()) {
@@ -169,9 +169,9 @@ final class ListElements {
           throw RANK_ZERO;
         }
       } else if (call.arguments().is(i, COUNT)) {
-        count = Lists.atLeast(call, i + 1, 0, COUNT_NEGATIVE);
+        count = Lists.integerAtLeast(call, i + 1, 0, COUNT_NEGATIVE);
       } else if (call.arguments().is(i, MAXLEN)) {
-        maxCompared = Lists.atLeast(call, i + 1, 0, MAXLEN_NEGATIVE);
+        maxCompared = Lists.integerAtLeast(call, i + 1, 0, MAXLEN_NEGATIVE);
       } else {
         throw CommandErrors.SYNTAX;
       }
@@ -192,16 +192,16 @@ final class ListElements {
   /** Writes the indexes of the requested matches to {@code found}, and returns their number. */
   private int search(Call call, ListValue list, long rank, long count, long maxCompared) {
     wanted.of(call.arguments(), 2);
-    boolean right = rank > 0;
+    boolean forward = rank > 0;
     // A rank of Long.MIN_VALUE cannot be negated. Like Redis, treat it as -1, the last match.
     long skip = rank == Long.MIN_VALUE ? 0 : Math.abs(rank) - 1;
     long max = count < 0 ? 1 : count == 0 ? Long.MAX_VALUE : count;
-    int index = right ? 0 : list.size() - 1;
+    int index = forward ? 0 : list.size() - 1;
     int matches = 0;
     long compared = 0;
-    ListValue.Cursor cursor = list.cursor(index, right);
+    ListValue.Cursor cursor = list.cursor(index, forward);
     while (cursor.isValid() && matches < max && (maxCompared == 0 || compared < maxCompared)) {
-      if (cursor.is(wanted)) {
+      if (cursor.matches(wanted)) {
         if (skip == 0) {
           found.integer(index);
           matches++;
@@ -210,7 +210,7 @@ final class ListElements {
         }
       }
       compared++;
-      index += right ? 1 : -1;
+      index += forward ? 1 : -1;
       cursor.advance();
     }
     return matches;

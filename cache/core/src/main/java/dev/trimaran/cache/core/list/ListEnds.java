@@ -37,7 +37,7 @@ final class ListEnds {
     }
     call.dirty(call.count() - 3L);
     call.changed(KeyEvent.LIST, Lists.pushEvent(left), 1);
-    call.settle(1, handle, list);
+    call.finishUpdate(1, handle, list);
     call.reply().integer(list.size());
   }
 
@@ -46,7 +46,7 @@ final class ListEnds {
       throw CommandErrors.wrongNumberOfArguments(Lists.popEvent(left));
     }
     boolean counted = call.count() == 3;
-    long count = counted ? Lists.atLeast(call, 2, 0, CommandErrors.OUT_OF_RANGE) : 1;
+    long count = counted ? Lists.integerAtLeast(call, 2, 0, CommandErrors.OUT_OF_RANGE) : 1;
     ListValue list = Lists.find(call, 1, Access.WRITE);
     if (list == null) {
       if (counted) {
@@ -97,6 +97,6 @@ final class ListEnds {
     Lists.reply(call, moved);
     call.changed(KeyEvent.LIST, Lists.popEvent(fromLeft), 1);
     call.dirty(-1);
-    call.settle(1, call.find(1, Access.PEEK), source);
+    call.finishUpdate(1, call.find(1, Access.PEEK), source);
   }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListValue implements CollectionValue {
 
-  private static final int OWN_BYTES = Bytes.OBJECT + 32 + Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 32 + Bytes.ARRAY;
   private static final int REFERENCE = 4;
 
   private @Nullable Chunk[] ring = new Chunk[2];
@@ -32,7 +32,7 @@ public final class ListValue implements CollectionValue {
 
   @Override
   public long bytes() {
-    return OWN_BYTES + (long) REFERENCE * ring.length + chunkBytes;
+    return SHALLOW_BYTES + (long) REFERENCE * ring.length + chunkBytes;
   }
 
   @Override
@@ -47,12 +47,12 @@ public final class ListValue implements CollectionValue {
 
   @Override
   public ListValue copy() {
-    ListValue made = new ListValue();
+    ListValue created = new ListValue();
     for (int i = 0; i < chunks; i++) {
-      made.insertChunk(i, chunk(i).copy());
+      created.insertChunk(i, chunk(i).copy());
     }
-    made.size = size;
-    return made;
+    created.size = size;
+    return created;
   }
 
   /** Adds an element at the left or right end. */
@@ -76,7 +76,7 @@ public final class ListValue implements CollectionValue {
   public View pop(boolean left, View into) {
     Chunk end = chunk(left ? 0 : chunks - 1);
     int at = left ? end.head() : end.previous(end.tail());
-    end.show(at, into);
+    end.view(at, into);
     end.remove(at);
     size--;
     if (end.count() == 0) {
@@ -121,7 +121,7 @@ public final class ListValue implements CollectionValue {
   public void forEach(java.util.function.Consumer<View> visitor) {
     View element = new View();
     for (Cursor cursor = cursor(0, true); cursor.isValid(); cursor.advance()) {
-      visitor.accept(cursor.show(element));
+      visitor.accept(cursor.view(element));
     }
   }
 
@@ -162,17 +162,17 @@ public final class ListValue implements CollectionValue {
       seek(index - before);
     }
 
-    private void seek(int within) {
-      Chunk here = chunk(chunk);
-      if (within <= here.count() / 2) {
-        at = here.head();
-        for (int i = 0; i < within; i++) {
-          at = here.next(at);
+    private void seek(int indexInChunk) {
+      Chunk current = chunk(chunk);
+      if (indexInChunk <= current.count() / 2) {
+        at = current.head();
+        for (int i = 0; i < indexInChunk; i++) {
+          at = current.next(at);
         }
       } else {
-        at = here.tail();
-        for (int i = here.count(); i > within; i--) {
-          at = here.previous(at);
+        at = current.tail();
+        for (int i = current.count(); i > indexInChunk; i--) {
+          at = current.previous(at);
         }
       }
     }
@@ -182,43 +182,43 @@ public final class ListValue implements CollectionValue {
       return chunk >= 0 && chunk < chunks;
     }
 
-    public View show(View into) {
-      return chunk(chunk).show(at, into);
+    public View view(View into) {
+      return chunk(chunk).view(at, into);
     }
 
-    public boolean is(View wanted) {
-      return chunk(chunk).is(at, wanted);
+    public boolean matches(View wanted) {
+      return chunk(chunk).matches(at, wanted);
     }
 
     public void advance() {
-      Chunk here = chunk(chunk);
+      Chunk current = chunk(chunk);
       if (right) {
-        at = here.next(at);
-        if (at == here.tail()) {
+        at = current.next(at);
+        if (at == current.tail()) {
           chunk++;
           at = chunk < chunks ? chunk(chunk).head() : 0;
         }
-      } else if (at == here.head()) {
+      } else if (at == current.head()) {
         chunk--;
         at = chunk < 0 ? 0 : chunk(chunk).previous(chunk(chunk).tail());
       } else {
-        at = here.previous(at);
+        at = current.previous(at);
       }
     }
 
     /** Removes the current element and advances to the next. */
     public void remove() {
-      Chunk here = chunk(chunk);
-      boolean wasHead = at == here.head();
-      int next = here.remove(at);
+      Chunk current = chunk(chunk);
+      boolean wasHead = at == current.head();
+      int next = current.remove(at);
       size--;
-      if (here.count() == 0) {
+      if (current.count() == 0) {
         removeChunk(chunk);
         chunk -= right ? 0 : 1;
         at = !isValid() ? 0 : right ? chunk(chunk).head() : last(chunk(chunk));
       } else if (right) {
         at = next;
-        if (at == here.tail()) {
+        if (at == current.tail()) {
           chunk++;
           at = chunk < chunks ? chunk(chunk).head() : 0;
         }
@@ -226,12 +226,12 @@ public final class ListValue implements CollectionValue {
         chunk--;
         at = chunk < 0 ? 0 : last(chunk(chunk));
       } else {
-        at = here.previous(next);
+        at = current.previous(next);
       }
     }
 
-    private int last(Chunk of) {
-      return of.previous(of.tail());
+    private int last(Chunk target) {
+      return target.previous(target.tail());
     }
 
     /**
@@ -239,30 +239,30 @@ public final class ListValue implements CollectionValue {
      * afterward.
      */
     public void insert(boolean before, View element) {
-      Chunk here = chunk(chunk);
-      int position = before ? at : here.next(at);
-      chunkBytes -= here.bytes();
-      position = here.insert(position, element);
-      chunkBytes += here.bytes();
+      Chunk current = chunk(chunk);
+      int position = before ? at : current.next(at);
+      chunkBytes -= current.bytes();
+      position = current.insert(position, element);
+      chunkBytes += current.bytes();
       size++;
-      if (here.used() > 2 * Chunk.MAX_BYTES && here.count() > 1) {
-        split(chunk, Math.max(position, here.next(here.head())));
+      if (current.used() > 2 * Chunk.MAX_BYTES && current.count() > 1) {
+        split(chunk, Math.max(position, current.next(current.head())));
       }
     }
 
     /** Replaces the current element. The cursor must not be used afterward. */
     public void replace(View element) {
-      Chunk here = chunk(chunk);
-      chunkBytes -= here.bytes();
-      here.insert(here.remove(at), element);
-      chunkBytes += here.bytes();
+      Chunk current = chunk(chunk);
+      chunkBytes -= current.bytes();
+      current.insert(current.remove(at), element);
+      chunkBytes += current.bytes();
     }
   }
 
   private void split(int index, int at) {
-    Chunk here = chunk(index);
-    if (at < here.tail()) {
-      insertChunk(index + 1, here.split(at));
+    Chunk current = chunk(index);
+    if (at < current.tail()) {
+      insertChunk(index + 1, current.split(at));
     }
   }
 
@@ -274,13 +274,13 @@ public final class ListValue implements CollectionValue {
     return found;
   }
 
-  private void insertChunk(int index, Chunk made) {
+  private void insertChunk(int index, Chunk created) {
     if (chunks == ring.length) {
-      @Nullable Chunk[] wider = new Chunk[2 * chunks];
+      @Nullable Chunk[] larger = new Chunk[2 * chunks];
       for (int i = 0; i < chunks; i++) {
-        wider[i] = chunk(i);
+        larger[i] = chunk(i);
       }
-      ring = wider;
+      ring = larger;
       first = 0;
     }
     int mask = ring.length - 1;
@@ -291,9 +291,9 @@ public final class ListValue implements CollectionValue {
         ring[(first + i) & mask] = ring[(first + i - 1) & mask];
       }
     }
-    ring[(first + index) & mask] = made;
+    ring[(first + index) & mask] = created;
     chunks++;
-    chunkBytes += made.bytes();
+    chunkBytes += created.bytes();
   }
 
   private void removeChunk(int index) {

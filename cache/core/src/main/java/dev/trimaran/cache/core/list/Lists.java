@@ -45,15 +45,15 @@ final class Lists {
     if (found != null) {
       return found;
     }
-    ListValue made = new ListValue();
-    call.put(key, made, Keyspace.NO_EXPIRY);
-    return made;
+    ListValue created = new ListValue();
+    call.put(key, created, Keyspace.NO_EXPIRY);
+    return created;
   }
 
   /** Reports a change, and deletes the key if the list is empty. */
   static void changed(Call call, int key, String event, ListValue list) {
     call.changed(KeyEvent.LIST, event, key);
-    call.settle(key, call.find(key, Access.PEEK), list);
+    call.finishUpdate(key, call.find(key, Access.PEEK), list);
   }
 
   /** Parses {@code LEFT} as true and {@code RIGHT} as false. Anything else is a syntax error. */
@@ -80,13 +80,13 @@ final class Lists {
   }
 
   /**
-   * Parses an integer argument. Throws {@code otherwise} if the argument is malformed or less than
+   * Parses an integer argument. Throws {@code error} if the argument is malformed or less than
    * {@code min}.
    */
-  static long atLeast(Call call, int argument, long min, CommandException otherwise) {
-    long value = call.integer(argument, otherwise);
+  static long integerAtLeast(Call call, int argument, long min, CommandException error) {
+    long value = call.integer(argument, error);
     if (value < min) {
-      throw otherwise;
+      throw error;
     }
     return value;
   }

@@ -11,7 +11,7 @@ import java.util.Arrays;
  */
 public final class Arguments {
 
-  private static final byte[] NOTHING = new byte[0];
+  private static final byte[] EMPTY = new byte[0];
 
   private byte[] array;
   private int[] offsets;
@@ -20,13 +20,13 @@ public final class Arguments {
 
   /** Creates an empty instance for a parser to fill. */
   public Arguments() {
-    this(NOTHING, 8);
+    this(EMPTY, 8);
   }
 
-  private Arguments(byte[] array, int room) {
+  private Arguments(byte[] array, int capacity) {
     this.array = array;
-    offsets = new int[room];
-    lengths = new int[room];
+    offsets = new int[capacity];
+    lengths = new int[capacity];
   }
 
   /** Creates arguments from strings, encoded as UTF-8. */
@@ -44,16 +44,16 @@ public final class Arguments {
     for (byte[] part : parts) {
       total += part.length;
     }
-    Arguments made = new Arguments();
-    byte[] all = new byte[total];
-    made.begin(all);
+    Arguments result = new Arguments();
+    byte[] buffer = new byte[total];
+    result.begin(buffer);
     int at = 0;
     for (byte[] part : parts) {
-      System.arraycopy(part, 0, all, at, part.length);
-      made.add(at, part.length);
+      System.arraycopy(part, 0, buffer, at, part.length);
+      result.add(at, part.length);
       at += part.length;
     }
-    return made;
+    return result;
   }
 
   /** Clears the arguments and sets the array that subsequent arguments refer to. */
@@ -75,10 +75,10 @@ public final class Arguments {
 
   /**
    * Updates the arguments of a partially parsed request after the input buffer was moved. The input
-   * is now in array {@code to}, and all offsets have shifted by {@code delta}.
+   * is now in array {@code newArray}, and all offsets have shifted by {@code delta}.
    */
-  public void moved(byte[] to, int delta) {
-    array = to;
+  public void rebase(byte[] newArray, int delta) {
+    array = newArray;
     for (int i = 0; i < count; i++) {
       offsets[i] += delta;
     }

@@ -9,7 +9,7 @@ public final class CommandErrors {
   public static final CommandException SYNTAX = new CommandException("ERR syntax error");
   public static final CommandException NOT_AN_INTEGER =
       new CommandException("ERR value is not an integer or out of range");
-  public static final CommandException NOT_A_SMALL_INTEGER =
+  public static final CommandException NOT_A_32_BIT_INTEGER =
       new CommandException(
           "ERR value is out of range, value must between -2147483648 and 2147483647");
   public static final CommandException NO_SUCH_DATABASE =
@@ -52,9 +52,9 @@ public final class CommandErrors {
   public static final CommandException CANNOT_LOG =
       new CommandException("MISCONF Errors writing to the AOF file: No space left on device");
 
-  public static final CommandException NO_NUMKEYS =
+  public static final CommandException INVALID_NUMKEYS =
       new CommandException("ERR numkeys should be greater than 0");
-  public static final CommandException NO_COUNT =
+  public static final CommandException INVALID_COUNT =
       new CommandException("ERR count should be greater than 0");
   public static final CommandException NEGATIVE_LIMIT =
       new CommandException("ERR LIMIT can't be negative");

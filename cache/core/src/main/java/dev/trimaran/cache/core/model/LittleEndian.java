@@ -29,7 +29,7 @@ public final class LittleEndian {
    * Returns whether two byte ranges are equal. Optimized for short ranges, such as typical keys and
    * names.
    */
-  public static boolean same(byte[] one, int at, byte[] other, int from, int length) {
+  public static boolean rangeEquals(byte[] one, int at, byte[] other, int from, int length) {
     if (length < Long.BYTES) {
       for (int i = 0; i < length; i++) {
         if (one[at + i] != other[from + i]) {

@@ -8,8 +8,8 @@ import java.util.Arrays;
 public record Name(byte[] bytes) implements Comparable<Name> {
 
   /** Creates a name from a copy of one argument. */
-  public static Name of(Arguments all, int index) {
-    return new Name(all.copy(index));
+  public static Name of(Arguments args, int index) {
+    return new Name(args.copy(index));
   }
 
   /** Creates a name from a copy of a byte range. */

@@ -20,7 +20,7 @@ public final class KeyChanges {
   private final Databases databases;
   private @Nullable KeyListener listener;
   private byte @Nullable [] created;
-  private int createdIn;
+  private int createdDatabase;
 
   public KeyChanges(Databases databases) {
     this.databases = databases;
@@ -39,11 +39,11 @@ public final class KeyChanges {
     }
     int from = keys.keyOffset(handle);
     created = Arrays.copyOfRange(keys.keyArray(handle), from, from + keys.keyLength(handle));
-    createdIn = keys.number();
+    createdDatabase = keys.number();
   }
 
   /** Called for each keyspace event from a command or the store. */
-  public void happened(Keyspace keys, KeyEvent kind, String event, View key) {
+  public void onEvent(Keyspace keys, KeyEvent kind, String event, View key) {
     KeyListener receiver = listener;
     if (receiver == null || kind == KeyEvent.NEW || kind == KeyEvent.MISS) {
       return;
@@ -63,7 +63,7 @@ public final class KeyChanges {
   }
 
   /** Called when a database is flushed or swapped. */
-  public void emptied(int database) {
+  public void onFlush(int database) {
     if (listener != null) {
       listener.changed(database, KeyChange.CLEARED, new byte[0], null);
     }
@@ -86,11 +86,16 @@ public final class KeyChanges {
   }
 
   private boolean isNew(Keyspace keys, View key) {
-    byte[] made = created;
-    return made != null
-        && createdIn == keys.number()
+    byte[] createdKey = created;
+    return createdKey != null
+        && createdDatabase == keys.number()
         && Arrays.equals(
-            made, 0, made.length, key.array(), key.offset(), key.offset() + key.length());
+            createdKey,
+            0,
+            createdKey.length,
+            key.array(),
+            key.offset(),
+            key.offset() + key.length());
   }
 
   private static byte @Nullable [] value(Keyspace keys, View key) {

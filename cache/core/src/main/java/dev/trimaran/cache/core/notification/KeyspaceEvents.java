@@ -22,8 +22,8 @@ public final class KeyspaceEvents {
     return classes;
   }
 
-  public void classes(EventClasses chosen) {
-    classes = chosen;
+  public void classes(EventClasses enabled) {
+    classes = enabled;
   }
 
   /** Publishes the {@code new} event for a newly created key. */
@@ -31,19 +31,19 @@ public final class KeyspaceEvents {
     if (classes.publishes(KeyEvent.NEW)) {
       View key = new View();
       key.of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
-      happened(keys.number(), KeyEvent.NEW, "new", key);
+      publish(keys.number(), KeyEvent.NEW, "new", key);
     }
   }
 
   /** Publishes the {@code keymiss} event for a read of a key that does not exist. */
   public void missed(Keyspace keys, byte[] key, int offset, int length) {
     if (classes.publishes(KeyEvent.MISS)) {
-      happened(keys.number(), KeyEvent.MISS, "keymiss", new View().of(key, offset, length));
+      publish(keys.number(), KeyEvent.MISS, "keymiss", new View().of(key, offset, length));
     }
   }
 
   /** Publishes an event for a key, if its class is enabled. */
-  public void happened(int database, KeyEvent kind, String event, View key) {
+  public void publish(int database, KeyEvent kind, String event, View key) {
     if (!classes.publishes(kind) || !pubSub.wantsEvents()) {
       return;
     }

@@ -14,7 +14,7 @@ public final class Bytes {
 
   private Bytes() {}
 
-  static boolean same(byte[] array, int offset, int length, View other) {
+  static boolean rangeEquals(byte[] array, int offset, int length, View other) {
     return length == other.length()
         && Arrays.equals(
             array, offset, offset + length, other.array(), other.offset(), other.offset() + length);

@@ -9,51 +9,52 @@ import java.util.Arrays;
  */
 final class LargeRecords {
 
-  private static final byte[] NONE = new byte[0];
-  private static final byte[][] NOTHING = new byte[0][];
-  private static final int OWN_BYTES = Bytes.OBJECT + 16;
+  private static final byte[] FREE = new byte[0];
+  private static final byte[][] EMPTY = new byte[0][];
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 16;
 
-  private byte[][] records = NOTHING;
+  private byte[][] records = EMPTY;
   private long recordBytes;
 
   /** The lowest index that may be free. All lower indexes are in use. */
-  private int mayBeFree;
+  private int firstFreeHint;
 
   byte[] get(int index) {
     return records[index];
   }
 
   /** Stores a copy of a record and returns its index. */
-  int keep(View key, View value) {
+  int add(View key, View value) {
     byte[] bytes = new byte[key.length() + value.length()];
     System.arraycopy(key.array(), key.offset(), bytes, 0, key.length());
     System.arraycopy(value.array(), value.offset(), bytes, key.length(), value.length());
-    return keep(bytes);
+    return add(bytes);
   }
 
   /** Stores the array without copying it and returns its index. */
-  int keep(byte[] bytes) {
+  int add(byte[] bytes) {
     recordBytes += Bytes.ARRAY + bytes.length;
-    int free = mayBeFree;
-    while (free < records.length && records[free] != NONE) {
+    int free = firstFreeHint;
+    while (free < records.length && records[free] != FREE) {
       free++;
     }
     if (free == records.length) {
       records = Arrays.copyOf(records, Math.max(2, 2 * free));
-      Arrays.fill(records, free, records.length, NONE);
+      Arrays.fill(records, free, records.length, FREE);
     }
     records[free] = bytes;
-    mayBeFree = free + 1;
+    firstFreeHint = free + 1;
     return free;
   }
 
-  void drop(int index) {
+  void remove(int index) {
     recordBytes -= Bytes.ARRAY + records[index].length;
-    records[index] = NONE;
-    mayBeFree = Math.min(mayBeFree, index);
+    records[index] = FREE;
+    firstFreeHint = Math.min(firstFreeHint, index);
   }
 
   long bytes() {
-    return OWN_BYTES + (records.length == 0 ? 0 : Bytes.ARRAY + 4L * records.length + recordBytes);
+    return SHALLOW_BYTES
+        + (records.length == 0 ? 0 : Bytes.ARRAY + 4L * records.length + recordBytes);
   }
 }

@@ -10,14 +10,14 @@ import java.util.Arrays;
 public final class PackedList {
 
   private static final byte[] NONE = new byte[0];
-  private static final int OWN_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
 
   private byte[] data = NONE;
   private int end;
   private int count;
 
   /** The encoded size of each element if all elements have the same size, and 0 otherwise. */
-  private int uniform;
+  private int uniformSize;
 
   /** Returns the number of elements. */
   public int count() {
@@ -31,7 +31,7 @@ public final class PackedList {
 
   /** Returns the memory used in bytes, including this object. */
   public long bytes() {
-    return OWN_BYTES + (long) data.length;
+    return SHALLOW_BYTES + (long) data.length;
   }
 
   /** Returns the length of the element at {@code at}. */
@@ -40,7 +40,7 @@ public final class PackedList {
   }
 
   /** Points the view at the element at {@code at}. */
-  public View show(int at, View into) {
+  public View view(int at, View into) {
     int length = Bytes.readLength(data, at);
     return into.of(data, at + Bytes.lengthSize(length), length);
   }
@@ -62,7 +62,7 @@ public final class PackedList {
     while (at < end) {
       int found = Bytes.readLength(data, at);
       int body = at + Bytes.lengthSize(found);
-      if (found == length && Bytes.same(data, body, length, wanted)) {
+      if (found == length && Bytes.rangeEquals(data, body, length, wanted)) {
         return at;
       }
       at = body + found;
@@ -75,8 +75,8 @@ public final class PackedList {
 
   /** Returns the offset of the element with the given index. */
   public int at(int index) {
-    if (uniform > 0) {
-      return index * uniform;
+    if (uniformSize > 0) {
+      return index * uniformSize;
     }
     int at = 0;
     for (int i = 0; i < index; i++) {
@@ -93,8 +93,8 @@ public final class PackedList {
   public void insert(int at, View element) {
     int length = element.length();
     int size = Bytes.lengthSize(length) + length;
-    uniform = count == 0 || uniform == size ? size : 0;
-    int body = open(at, size, length);
+    uniformSize = count == 0 || uniformSize == size ? size : 0;
+    int body = openGap(at, size, length);
     System.arraycopy(element.array(), element.offset(), data, body, length);
     count++;
   }
@@ -105,20 +105,20 @@ public final class PackedList {
    */
   public void addAll(PackedList from, int at, int elements) {
     int after = from.after(at, elements);
-    int more = after - at;
-    if (data.length - end < more) {
-      data = Arrays.copyOf(data, Math.addExact(end, more));
+    int extraBytes = after - at;
+    if (data.length - end < extraBytes) {
+      data = Arrays.copyOf(data, Math.addExact(end, extraBytes));
     }
-    System.arraycopy(from.data, at, data, end, more);
-    end += more;
-    uniform = count == 0 || uniform == from.uniform ? from.uniform : 0;
+    System.arraycopy(from.data, at, data, end, extraBytes);
+    end += extraBytes;
+    uniformSize = count == 0 || uniformSize == from.uniformSize ? from.uniformSize : 0;
     count += elements;
   }
 
   /** Returns the offset after skipping {@code elements} elements from {@code at}. */
   private int after(int at, int elements) {
-    int after = at + elements * uniform;
-    for (int i = 0; uniform == 0 && i < elements; i++) {
+    int after = at + elements * uniformSize;
+    for (int i = 0; uniformSize == 0 && i < elements; i++) {
       after = next(after);
     }
     return after;
@@ -129,17 +129,17 @@ public final class PackedList {
     int length = element.length();
     int old = next(at) - at;
     int size = Bytes.lengthSize(length) + length;
-    uniform = uniform == size ? size : 0;
+    uniformSize = uniformSize == size ? size : 0;
     if (size < old) {
-      close(at, old - size);
+      closeGap(at, old - size);
     }
-    int body = size > old ? open(at, size - old, length) : Bytes.writeLength(data, at, length);
+    int body = size > old ? openGap(at, size - old, length) : Bytes.writeLength(data, at, length);
     System.arraycopy(element.array(), element.offset(), data, body, length);
   }
 
   /** Removes {@code elements} consecutive elements, starting at {@code at}. */
   public void remove(int at, int elements) {
-    close(at, after(at, elements) - at);
+    closeGap(at, after(at, elements) - at);
     count -= elements;
     if (data.length > 64 && end < data.length / 4) {
       data = Arrays.copyOf(data, end + end / 4);
@@ -147,26 +147,26 @@ public final class PackedList {
   }
 
   public PackedList copy() {
-    PackedList made = new PackedList();
-    made.data = Arrays.copyOf(data, end);
-    made.end = end;
-    made.count = count;
-    made.uniform = uniform;
-    return made;
+    PackedList result = new PackedList();
+    result.data = Arrays.copyOf(data, end);
+    result.end = end;
+    result.count = count;
+    result.uniformSize = uniformSize;
+    return result;
   }
 
-  /** Makes room for {@code more} bytes at {@code at} and writes a length there. */
-  private int open(int at, int more, int length) {
-    if (data.length - end < more) {
-      int wanted = end + more;
+  /** Makes room for {@code extraBytes} bytes at {@code at} and writes a length there. */
+  private int openGap(int at, int extraBytes, int length) {
+    if (data.length - end < extraBytes) {
+      int wanted = end + extraBytes;
       data = Arrays.copyOf(data, Math.addExact(wanted, end == 0 ? 0 : wanted / 4));
     }
-    System.arraycopy(data, at, data, at + more, end - at);
-    end += more;
+    System.arraycopy(data, at, data, at + extraBytes, end - at);
+    end += extraBytes;
     return Bytes.writeLength(data, at, length);
   }
 
-  private void close(int at, int bytes) {
+  private void closeGap(int at, int bytes) {
     System.arraycopy(data, at + bytes, data, at, end - at - bytes);
     end -= bytes;
   }

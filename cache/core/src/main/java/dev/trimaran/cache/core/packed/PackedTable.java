@@ -23,15 +23,15 @@ public final class PackedTable {
     void visit(View key, View value);
   }
 
-  private static final int OWN_BYTES = Bytes.OBJECT + 48 + 2 * Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 48 + 2 * Bytes.ARRAY;
   private static final int MAX_DEPTH = 22;
-  private static final int FEW = 64;
+  private static final int MERGE_THRESHOLD = 64;
 
   private final long seed;
   private Segment[] directory;
   private int depth;
-  private Segment[] all;
-  private int segments;
+  private Segment[] segmentList;
+  private int segmentCount;
   private int size;
   private long segmentBytes;
 
@@ -44,8 +44,8 @@ public final class PackedTable {
     this.seed = seed;
     Segment first = new Segment(seed, 0, 0);
     directory = new Segment[] {first};
-    all = new Segment[] {first};
-    segments = 1;
+    segmentList = new Segment[] {first};
+    segmentCount = 1;
     segmentBytes = first.bytes();
   }
 
@@ -59,14 +59,14 @@ public final class PackedTable {
 
   /** Returns the memory used in bytes, including this object. */
   public long bytes() {
-    return OWN_BYTES + 4L * directory.length + 4L * all.length + segmentBytes;
+    return SHALLOW_BYTES + 4L * directory.length + 4L * segmentList.length + segmentBytes;
   }
 
   /** Recomputes {@link #bytes} from scratch, for tests. */
   long recount() {
-    long bytes = OWN_BYTES + 4L * directory.length + 4L * all.length;
-    for (int i = 0; i < segments; i++) {
-      bytes += all[i].bytes();
+    long bytes = SHALLOW_BYTES + 4L * directory.length + 4L * segmentList.length;
+    for (int i = 0; i < segmentCount; i++) {
+      bytes += segmentList[i].bytes();
     }
     return bytes;
   }
@@ -81,17 +81,17 @@ public final class PackedTable {
    * together lets the CPU handle their cache misses in parallel. The return value has no meaning;
    * it only prevents the compiler from optimizing the reads away.
    */
-  public int warm(Arguments keys) {
-    int any = 0;
+  public int prefetch(Arguments keys) {
+    int sink = 0;
     for (int i = 0; i < keys.count(); i++) {
       int hash = hash(keys, i);
-      any += segment(hash).warm(hash);
+      sink += segment(hash).prefetchSlot(hash);
     }
     for (int i = 0; i < keys.count(); i++) {
       int hash = hash(keys, i);
-      any += segment(hash).warmRecord(hash);
+      sink += segment(hash).prefetchRecord(hash);
     }
-    return any;
+    return sink;
   }
 
   /** Points {@code value} at the value of a key. Returns whether the key exists. */
@@ -140,7 +140,7 @@ public final class PackedTable {
     segment.remove(slot);
     segmentBytes += segment.bytes() - before;
     size--;
-    if (segment.count() < FEW && segment.depth > 0) {
+    if (segment.count() < MERGE_THRESHOLD && segment.depth > 0) {
       merge(segment, hash);
     }
     return true;
@@ -149,9 +149,9 @@ public final class PackedTable {
   /** Points the views at a uniformly random record. The table must not be empty. */
   public void random(Randomness randomness, View key, View value) {
     Checks.that(size > 0, "cannot pick a random record from an empty table");
-    int max = segments == 1 ? all[0].slots() : Segment.MAX_SLOTS;
+    int max = segmentCount == 1 ? segmentList[0].slots() : Segment.MAX_SLOTS;
     while (true) {
-      Segment segment = all[randomness.nextInt(segments)];
+      Segment segment = segmentList[randomness.nextInt(segmentCount)];
       int slot = randomness.nextInt(Math.max(max, segment.slots()));
       if (slot < segment.slots() && segment.isUsed(slot)) {
         segment.key(slot, key);
@@ -201,11 +201,11 @@ public final class PackedTable {
 
     /** Points the views at the next record. Returns false at the end. */
     public boolean next(View key, View value) {
-      while (segment < segments) {
-        slot = all[segment].nextUsed(slot + 1);
+      while (segment < segmentCount) {
+        slot = segmentList[segment].nextUsed(slot + 1);
         if (slot >= 0) {
-          all[segment].key(slot, key);
-          all[segment].value(slot, value);
+          segmentList[segment].key(slot, key);
+          segmentList[segment].value(slot, value);
           return true;
         }
         segment++;
@@ -237,11 +237,11 @@ public final class PackedTable {
       return;
     }
     if (segment.depth == depth) {
-      Segment[] wider = new Segment[2 * directory.length];
-      for (int i = 0; i < wider.length; i++) {
-        wider[i] = directory[i / 2];
+      Segment[] larger = new Segment[2 * directory.length];
+      for (int i = 0; i < larger.length; i++) {
+        larger[i] = directory[i / 2];
       }
-      directory = wider;
+      directory = larger;
       depth++;
     }
     split(segment, hash);
@@ -255,23 +255,23 @@ public final class PackedTable {
     Arrays.fill(directory, first, first + span / 2, low);
     Arrays.fill(directory, first + span / 2, first + span, high);
     replace(segment.index, low);
-    if (segments == all.length) {
-      all = Arrays.copyOf(all, segments + Math.max(1, segments / 2));
+    if (segmentCount == segmentList.length) {
+      segmentList = Arrays.copyOf(segmentList, segmentCount + Math.max(1, segmentCount / 2));
     }
-    high.index = segments;
-    all[segments++] = high;
+    high.index = segmentCount;
+    segmentList[segmentCount++] = high;
     segmentBytes += low.bytes() + high.bytes() - segment.bytes();
   }
 
   private Segment half(Segment segment, int bit) {
-    Segment made = new Segment(seed, segment.depth + 1, Segment.MAX_SLOTS);
-    segment.copyInto(made, bit);
-    return made;
+    Segment result = new Segment(seed, segment.depth + 1, Segment.MAX_SLOTS);
+    segment.copyInto(result, bit);
+    return result;
   }
 
   private void replace(int index, Segment segment) {
     segment.index = index;
-    all[index] = segment;
+    segmentList[index] = segment;
   }
 
   // Shrinking.
@@ -280,41 +280,41 @@ public final class PackedTable {
     int bit = 1 << (depth - segment.depth);
     int position = hash >>> (32 - depth);
     Segment buddy = directory[position ^ bit];
-    if (buddy.depth != segment.depth || segment.count() + buddy.count() > 2 * FEW) {
+    if (buddy.depth != segment.depth || segment.count() + buddy.count() > 2 * MERGE_THRESHOLD) {
       return;
     }
-    Segment both = new Segment(seed, segment.depth - 1, Segment.MAX_SLOTS);
-    segment.copyInto(both, -1);
-    buddy.copyInto(both, -1);
+    Segment merged = new Segment(seed, segment.depth - 1, Segment.MAX_SLOTS);
+    segment.copyInto(merged, -1);
+    buddy.copyInto(merged, -1);
     int first = position & -(2 * bit);
-    Arrays.fill(directory, first, first + 2 * bit, both);
-    replace(segment.index, both);
-    Segment last = all[--segments];
+    Arrays.fill(directory, first, first + 2 * bit, merged);
+    replace(segment.index, merged);
+    Segment last = segmentList[--segmentCount];
     if (last != buddy) {
       replace(buddy.index, last);
     }
-    all[segments] = both;
-    if (all.length > 2 * segments) {
-      all = Arrays.copyOf(all, segments);
+    segmentList[segmentCount] = merged;
+    if (segmentList.length > 2 * segmentCount) {
+      segmentList = Arrays.copyOf(segmentList, segmentCount);
     }
-    segmentBytes += both.bytes() - segment.bytes() - buddy.bytes();
-    if (directory.length >= 4 * segments) {
+    segmentBytes += merged.bytes() - segment.bytes() - buddy.bytes();
+    if (directory.length >= 4 * segmentCount) {
       shrinkDirectory();
     }
   }
 
   private void shrinkDirectory() {
-    int deepest = 0;
-    for (int i = 0; i < segments; i++) {
-      deepest = Math.max(deepest, all[i].depth);
+    int maxDepth = 0;
+    for (int i = 0; i < segmentCount; i++) {
+      maxDepth = Math.max(maxDepth, segmentList[i].depth);
     }
-    if (deepest < depth) {
-      Segment[] smaller = new Segment[1 << deepest];
+    if (maxDepth < depth) {
+      Segment[] smaller = new Segment[1 << maxDepth];
       for (int i = 0; i < smaller.length; i++) {
-        smaller[i] = directory[i << (depth - deepest)];
+        smaller[i] = directory[i << (depth - maxDepth)];
       }
       directory = smaller;
-      depth = deepest;
+      depth = maxDepth;
     }
   }
 }

@@ -24,14 +24,14 @@ import dev.trimaran.cache.core.model.LittleEndian;
 final class Segment {
 
   static final int MAX_SLOTS = 512;
-  private static final int FIRST_SLOTS = 16;
-  private static final int FIRST_BYTES = 64;
+  private static final int INITIAL_SLOTS = 16;
+  private static final int INITIAL_BYTES = 64;
 
   /** The size of a CPU cache line. */
   private static final int CACHE_LINE_BYTES = 64;
 
   private static final int OFFSET_MASK = 0xFFFFFF;
-  private static final int OWN_BYTES = Bytes.OBJECT + 32 + 2 * Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 32 + 2 * Bytes.ARRAY;
 
   /** A record whose key and value together exceed this size is stored as a large record. */
   private static final int BIG_BYTES = 512;
@@ -60,7 +60,7 @@ final class Segment {
   Segment(long seed, int depth, int elements) {
     this.seed = seed;
     this.depth = depth;
-    int size = FIRST_SLOTS;
+    int size = INITIAL_SLOTS;
     while (size < MAX_SLOTS && isFull(elements, size)) {
       size *= 2;
     }
@@ -80,7 +80,7 @@ final class Segment {
   }
 
   long bytes() {
-    return OWN_BYTES + 4L * slots.length + data.length + large.bytes();
+    return SHALLOW_BYTES + 4L * slots.length + data.length + large.bytes();
   }
 
   /** Returns whether the segment must be grown or split before another key is added. */
@@ -96,9 +96,9 @@ final class Segment {
 
   /** Returns the slot of a key, or -1. */
   int find(int hash, View key) {
-    int slot = tagged(hash, home(hash));
-    while (slot >= 0 && !holds(record(slot), key)) {
-      slot = tagged(hash, slot + 1);
+    int slot = findTag(hash, homeSlot(hash));
+    while (slot >= 0 && !hasKey(record(slot), key)) {
+      slot = findTag(hash, slot + 1);
     }
     return slot;
   }
@@ -107,7 +107,7 @@ final class Segment {
    * Returns the first slot at or after {@code from} whose tag matches the hash. Returns -1 if an
    * empty slot is reached first.
    */
-  private int tagged(int hash, int from) {
+  private int findTag(int hash, int from) {
     int mask = slots.length - 1;
     int tag = hash << 24;
     for (int slot = from & mask; ; slot = (slot + 1) & mask) {
@@ -125,16 +125,16 @@ final class Segment {
    * Loads the home slot of a hash into the CPU cache. The return value only prevents the compiler
    * from optimizing the read away.
    */
-  int warm(int hash) {
-    return slots[home(hash)];
+  int prefetchSlot(int hash) {
+    return slots[homeSlot(hash)];
   }
 
   /**
    * Loads into the CPU cache the record that a lookup of this hash will probably find. The return
    * value only prevents the compiler from optimizing the read away.
    */
-  int warmRecord(int hash) {
-    int slot = tagged(hash, home(hash));
+  int prefetchRecord(int hash) {
+    int slot = findTag(hash, homeSlot(hash));
     int at = slot < 0 ? 0 : record(slot);
     return slot < 0 ? 0 : data[at] + data[Math.min(at + CACHE_LINE_BYTES, data.length - 1)];
   }
@@ -144,11 +144,11 @@ final class Segment {
   }
 
   View key(int slot, View into) {
-    return showKey(record(slot), into);
+    return viewKey(record(slot), into);
   }
 
   View value(int slot, View into) {
-    return showValue(record(slot), into);
+    return viewValue(record(slot), into);
   }
 
   /** Returns the first used slot at or after {@code slot}, or -1. */
@@ -171,7 +171,7 @@ final class Segment {
     int bits = Integer.numberOfTrailingZeros(slots.length);
     long span = 1L << (32 - depth);
     long low = from & -span;
-    int first = home((int) from);
+    int first = homeSlot((int) from);
     int last =
         depth + bits > 32 ? slots.length : Math.min(slots.length, first + Math.max(1, wanted));
     for (int at = first, walked = 0; walked < slots.length; at++, walked++) {
@@ -184,8 +184,8 @@ final class Segment {
       }
       key(slot, key);
       int hash = hash(key);
-      int home = home(hash);
-      if (home >= first && home < last && Integer.toUnsignedLong(hash) >= from) {
+      int homeSlot = homeSlot(hash);
+      if (homeSlot >= first && homeSlot < last && Integer.toUnsignedLong(hash) >= from) {
         visitor.visit(key, value(slot, value));
       }
     }
@@ -228,7 +228,7 @@ final class Segment {
     live -= size(at);
     dropLarge(at);
     count--;
-    close(slot);
+    clearSlot(slot);
     if (data.length > 256 && live < data.length / 4) {
       rebuild(live + live / 4);
     }
@@ -242,7 +242,7 @@ final class Segment {
     for (int entry : old) {
       if (entry != 0) {
         int at = (entry & OFFSET_MASK) - 1;
-        insertSlot(hash(showKey(at, key)), at);
+        insertSlot(hash(viewKey(at, key)), at);
       }
     }
   }
@@ -259,16 +259,16 @@ final class Segment {
       if (slots[slot] != 0) {
         int hash = hash(key(slot, key));
         if (bit < 0 || (hash << depth) >>> 31 == bit) {
-          other.take(hash, this, record(slot));
+          other.adopt(hash, this, record(slot));
         }
       }
     }
   }
 
   /** Adds a record from another segment that is about to be discarded. */
-  private void take(int hash, Segment from, int record) {
+  private void adopt(int hash, Segment from, int record) {
     int size = from.size(record);
-    int at = room(size);
+    int at = allocate(size);
     copy(at, from, record, size);
     insertSlot(hash, at);
     count++;
@@ -282,13 +282,13 @@ final class Segment {
 
   // Slots.
 
-  private int home(int hash) {
+  private int homeSlot(int hash) {
     return (hash << depth) >>> (32 - Integer.numberOfTrailingZeros(slots.length));
   }
 
   private void insertSlot(int hash, int at) {
     int mask = slots.length - 1;
-    int slot = home(hash);
+    int slot = homeSlot(hash);
     while (slots[slot] != 0) {
       slot = (slot + 1) & mask;
     }
@@ -299,13 +299,13 @@ final class Segment {
    * Empties a slot and shifts later entries back into the gap. Otherwise, a lookup would stop at
    * the empty slot and miss those entries.
    */
-  private void close(int slot) {
+  private void clearSlot(int slot) {
     int mask = slots.length - 1;
     View key = new View();
     int hole = slot;
     for (int at = (slot + 1) & mask; slots[at] != 0; at = (at + 1) & mask) {
-      int home = home(hash(key(at, key)));
-      if (((at - home) & mask) >= ((at - hole) & mask)) {
+      int homeSlot = homeSlot(hash(key(at, key)));
+      if (((at - homeSlot) & mask) >= ((at - hole) & mask)) {
         slots[hole] = slots[at];
         hole = at;
       }
@@ -324,13 +324,13 @@ final class Segment {
   }
 
   private int append(View key, View value) {
-    int at = room(size(key, value));
+    int at = allocate(size(key, value));
     write(at, key, value);
     return at;
   }
 
   /** Reserves space for a record and returns its offset. */
-  private int room(int size) {
+  private int allocate(int size) {
     if (data.length - end < size) {
       int wanted = live + size;
       rebuild(live < end - end / 8 && wanted <= data.length ? data.length : wanted + wanted / 4);
@@ -344,7 +344,7 @@ final class Segment {
   /** Compacts the live records into a new array. */
   private void rebuild(int capacity) {
     Checks.that(capacity <= OFFSET_MASK, "offsets in a segment must fit in 24 bits");
-    byte[] to = new byte[Math.max(FIRST_BYTES, capacity)];
+    byte[] to = new byte[Math.max(INITIAL_BYTES, capacity)];
     int filled = 0;
     for (int slot = 0; slot < slots.length; slot++) {
       int entry = slots[slot];
@@ -362,7 +362,7 @@ final class Segment {
 
   // Access to one record, identified by its offset in data.
 
-  private boolean holds(int at, View key) {
+  private boolean hasKey(int at, View key) {
     int head = Bytes.readLength(data, at);
     if (head >>> 1 != key.length()) {
       return false;
@@ -370,11 +370,11 @@ final class Segment {
     int from = at + Bytes.lengthSize(head);
     int body = from + Bytes.lengthSize(Bytes.readLength(data, from));
     return (head & 1) == 0
-        ? Bytes.same(data, body, key.length(), key)
-        : Bytes.same(largeRecord(body), 0, key.length(), key);
+        ? Bytes.rangeEquals(data, body, key.length(), key)
+        : Bytes.rangeEquals(largeRecord(body), 0, key.length(), key);
   }
 
-  private View showKey(int at, View into) {
+  private View viewKey(int at, View into) {
     int head = Bytes.readLength(data, at);
     int from = at + Bytes.lengthSize(head);
     int body = from + Bytes.lengthSize(Bytes.readLength(data, from));
@@ -383,7 +383,7 @@ final class Segment {
         : into.of(largeRecord(body), 0, head >>> 1);
   }
 
-  private View showValue(int at, View into) {
+  private View viewValue(int at, View into) {
     int head = Bytes.readLength(data, at);
     int from = at + Bytes.lengthSize(head);
     int length = Bytes.readLength(data, from);
@@ -419,7 +419,7 @@ final class Segment {
     int from = Bytes.writeLength(data, at, key.length() * 2 + (big ? 1 : 0));
     int body = Bytes.writeLength(data, from, value.length());
     if (big) {
-      LittleEndian.putInt(data, body, large.keep(key, value));
+      LittleEndian.putInt(data, body, large.add(key, value));
       return;
     }
     System.arraycopy(key.array(), key.offset(), data, body, key.length());
@@ -430,11 +430,11 @@ final class Segment {
    * Copies a record from a segment that is about to be discarded. A large record's array is shared
    * rather than copied.
    */
-  private void copy(int at, Segment others, int record, int size) {
-    System.arraycopy(others.data, record, data, at, size);
+  private void copy(int at, Segment source, int record, int size) {
+    System.arraycopy(source.data, record, data, at, size);
     if ((data[at] & 1) != 0) {
       int body = at + size - Integer.BYTES;
-      LittleEndian.putInt(data, body, large.keep(others.largeRecord(body - at + record)));
+      LittleEndian.putInt(data, body, large.add(source.largeRecord(body - at + record)));
     }
   }
 
@@ -443,7 +443,8 @@ final class Segment {
     int head = Bytes.readLength(data, at);
     if ((head & 1) != 0) {
       int from = at + Bytes.lengthSize(head);
-      large.drop(LittleEndian.getInt(data, from + Bytes.lengthSize(Bytes.readLength(data, from))));
+      large.remove(
+          LittleEndian.getInt(data, from + Bytes.lengthSize(Bytes.readLength(data, from))));
     }
   }
 

@@ -18,7 +18,7 @@ public final class ValueLimits {
 
   private long stringBytes = MAX_STRING_BYTES;
   private long queryBytes = 1L << 30;
-  private long shareBytes = Long.MAX_VALUE;
+  private long clientLimitBytes = Long.MAX_VALUE;
   private LongPredicate hasRoom = _ -> true;
   private long sparseHyperLogLogBytes = 3000;
   private long hashEntries = 512;
@@ -47,7 +47,7 @@ public final class ValueLimits {
    * but not yet executed.
    */
   public long queuedBytes() {
-    return Math.min(queryBytes, shareBytes);
+    return Math.min(queryBytes, clientLimitBytes);
   }
 
   public void queryBytes(long bytes) {
@@ -59,9 +59,9 @@ public final class ValueLimits {
    * one client may use. This check is needed because a tiny request, such as {@code SETRANGE} with
    * a large offset, can create a huge string.
    */
-  public void checkGrowth(long before, long wanted) {
-    boolean isLarge = wanted > before && wanted > LARGE_BYTES;
-    if (isLarge && (wanted > shareBytes || !hasRoom.test(wanted))) {
+  public void checkGrowth(long oldLength, long newLength) {
+    boolean isLarge = newLength > oldLength && newLength > LARGE_BYTES;
+    if (isLarge && (newLength > clientLimitBytes || !hasRoom.test(newLength))) {
       throw CommandErrors.OUT_OF_MEMORY;
     }
   }
@@ -76,8 +76,8 @@ public final class ValueLimits {
    *
    * @param hasRoom tests whether there is enough memory for an array of the given size
    */
-  public void share(long bytes, LongPredicate hasRoom) {
-    shareBytes = bytes;
+  public void clientLimit(long bytes, LongPredicate hasRoom) {
+    clientLimitBytes = bytes;
     this.hasRoom = hasRoom;
   }
 

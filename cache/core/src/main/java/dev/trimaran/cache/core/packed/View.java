@@ -65,8 +65,8 @@ public final class View {
     return Arrays.copyOfRange(array, offset, offset + length);
   }
 
-  public boolean same(View other) {
-    return Bytes.same(array, offset, length, other);
+  public boolean contentEquals(View other) {
+    return Bytes.rangeEquals(array, offset, length, other);
   }
 
   /** Returns whether the bytes are an integer that {@link Numbers#parse} accepts. */

@@ -64,17 +64,17 @@ public final class PubSub {
    * Returns whether there are no channel or pattern subscriptions, so that no client would receive
    * a message.
    */
-  public boolean isSilent() {
+  public boolean hasNoSubscribers() {
     return of(SubscriptionKind.CHANNEL).isEmpty() && of(SubscriptionKind.PATTERN).isEmpty();
   }
 
-  public void relay(Relay to) {
-    relay = to;
+  public void relay(Relay newRelay) {
+    relay = newRelay;
   }
 
   /** Returns whether a keyspace event could reach a client on this or another node. */
   public boolean wantsEvents() {
-    return !isSilent() || (relay != null && relay.wantsEvents());
+    return !hasNoSubscribers() || (relay != null && relay.wantsEvents());
   }
 
   /** Returns the number of channels with subscribers. */
@@ -137,17 +137,17 @@ public final class PubSub {
 
   private void remove(SubscriptionKind kind, Subscriber listener, Name name) {
     kind.of(listener.subscriptions()).remove(name);
-    Set<Subscriber> others = of(kind).get(name);
-    if (others != null && others.remove(listener) && others.isEmpty()) {
+    Set<Subscriber> subscribers = of(kind).get(name);
+    if (subscribers != null && subscribers.remove(listener) && subscribers.isEmpty()) {
       of(kind).remove(name);
     }
   }
 
   private static void confirm(
-      SubscriptionKind kind, byte[] word, Subscriber listener, byte[] name) {
+      SubscriptionKind kind, byte[] type, Subscriber listener, byte[] name) {
     Reply reply = listener.reply();
     reply.push(3);
-    reply.bulk(word);
+    reply.bulk(type);
     reply.bulk(name);
     reply.integer(kind.count(listener.subscriptions()));
   }
@@ -175,12 +175,12 @@ public final class PubSub {
   }
 
   private int toChannel(byte[] channel, byte[] message, Predicate<Subscriber> filter) {
-    int reached = 0;
+    int delivered = 0;
     for (Subscriber listener :
         of(SubscriptionKind.CHANNEL).getOrDefault(new Name(channel), Set.of())) {
       if (filter.test(listener)) {
         send(listener, MESSAGE, channel, message);
-        reached++;
+        delivered++;
       }
     }
     for (Map.Entry<Name, Set<Subscriber>> entry : of(SubscriptionKind.PATTERN).entrySet()) {
@@ -197,23 +197,24 @@ public final class PubSub {
           reply.bulk(channel);
           reply.bulk(message);
           listener.wrote();
-          reached++;
+          delivered++;
         }
       }
     }
-    return reached;
+    return delivered;
   }
 
   private int toShard(byte[] channel, byte[] message) {
-    Set<Subscriber> reached = of(SubscriptionKind.SHARD).getOrDefault(new Name(channel), Set.of());
-    reached.forEach(listener -> send(listener, SHARD_MESSAGE, channel, message));
-    return reached.size();
+    Set<Subscriber> delivered =
+        of(SubscriptionKind.SHARD).getOrDefault(new Name(channel), Set.of());
+    delivered.forEach(listener -> send(listener, SHARD_MESSAGE, channel, message));
+    return delivered.size();
   }
 
-  private static void send(Subscriber listener, byte[] word, byte[] channel, byte[] message) {
+  private static void send(Subscriber listener, byte[] type, byte[] channel, byte[] message) {
     Reply reply = listener.reply();
     reply.push(3);
-    reply.bulk(word);
+    reply.bulk(type);
     reply.bulk(channel);
     reply.bulk(message);
     listener.wrote();
@@ -223,10 +224,10 @@ public final class PubSub {
    * Returns the subscribed channel names of one kind that match the pattern at argument {@code
    * patternIndex}. Returns all of the names if the request has no pattern.
    */
-  List<Name> names(SubscriptionKind kind, Arguments all, int patternIndex) {
+  List<Name> names(SubscriptionKind kind, Arguments args, int patternIndex) {
     List<Name> names = new ArrayList<>(of(kind).keySet());
-    if (patternIndex < all.count()) {
-      View pattern = new View().of(all, patternIndex);
+    if (patternIndex < args.count()) {
+      View pattern = new View().of(args, patternIndex);
       names.removeIf(name -> !Pattern.matches(pattern, new View().of(name.bytes())));
     }
     return names;

@@ -39,10 +39,10 @@ public final class PubSubCommands {
    */
   public static void register(
       CommandTable table, PubSub pubSub, Supplier<? extends Subscriber> current) {
-    PubSubCommands all = new PubSubCommands(pubSub, current);
-    all.subscriptions(table, "", SubscriptionKind.CHANNEL, "channel", "2.0.0");
-    all.subscriptions(table, "p", SubscriptionKind.PATTERN, "pattern", "2.0.0");
-    all.subscriptions(table, "s", SubscriptionKind.SHARD, "shardchannel", "7.0.0");
+    PubSubCommands commands = new PubSubCommands(pubSub, current);
+    commands.subscriptions(table, "", SubscriptionKind.CHANNEL, "channel", "2.0.0");
+    commands.subscriptions(table, "p", SubscriptionKind.PATTERN, "pattern", "2.0.0");
+    commands.subscriptions(table, "s", SubscriptionKind.SHARD, "shardchannel", "7.0.0");
     table.add(
         spec("publish", 3, "2.0.0", PUBSUB, LOADING, STALE, FAST)
             .does("Publishes a message to a channel.", "channel message")
@@ -64,11 +64,11 @@ public final class PubSubCommands {
                             PubSub.Audience.SHARD,
                             call.arguments().copy(1),
                             call.arguments().copy(2)))));
-    table.add(all.container());
+    table.add(commands.container());
   }
 
   private void subscriptions(
-      CommandTable table, String prefix, SubscriptionKind kind, String what, String since) {
+      CommandTable table, String prefix, SubscriptionKind kind, String noun, String since) {
     Flag[] flags = {PUBSUB, NOSCRIPT, LOADING, STALE};
     KeySpec[] keys =
         kind == SubscriptionKind.SHARD
@@ -77,7 +77,7 @@ public final class PubSubCommands {
     table.add(
         spec(prefix + "subscribe", -2, since, flags)
             .keys(keys)
-            .does("Subscribes to " + what + "s.", what + " [" + what + " ...]")
+            .does("Subscribes to " + noun + "s.", noun + " [" + noun + " ...]")
             .runs(call -> {
               for (int i = 1; i < call.count(); i++) {
                 pubSub.subscribe(kind, current.get(), Name.of(call.arguments(), i));
@@ -87,8 +87,8 @@ public final class PubSubCommands {
         spec(prefix + "unsubscribe", -1, since, flags)
             .keys(keys)
             .does(
-                "Unsubscribes from the given " + what + "s, or from all if none is given.",
-                "[" + what + " ...]")
+                "Unsubscribes from the given " + noun + "s, or from all if none is given.",
+                "[" + noun + " ...]")
             .runs(call -> {
               for (int i = 1; i < call.count(); i++) {
                 pubSub.unsubscribe(kind, current.get(), Name.of(call.arguments(), i));
@@ -102,26 +102,31 @@ public final class PubSubCommands {
   private CommandSpec container() {
     return spec("pubsub", -2, "2.8.0")
         .does("Shows channels and their subscribers.", "")
-        .with(about("channels", -2, "[pattern]", call -> channels(call, SubscriptionKind.CHANNEL)))
         .with(
-            about(
+            subcommand(
+                "channels", -2, "[pattern]", call -> channels(call, SubscriptionKind.CHANNEL)))
+        .with(
+            subcommand(
                 "numpat",
                 2,
                 "",
                 call -> call.reply().integer(pubSub.of(SubscriptionKind.PATTERN).size())))
-        .with(about("numsub", -2, "[channel ...]", call -> counts(call, SubscriptionKind.CHANNEL)))
         .with(
-            about("shardchannels", -2, "[pattern]", call -> channels(call, SubscriptionKind.SHARD)))
+            subcommand(
+                "numsub", -2, "[channel ...]", call -> counts(call, SubscriptionKind.CHANNEL)))
         .with(
-            about(
+            subcommand(
+                "shardchannels", -2, "[pattern]", call -> channels(call, SubscriptionKind.SHARD)))
+        .with(
+            subcommand(
                 "shardnumsub",
                 -2,
                 "[shardchannel ...]",
                 call -> counts(call, SubscriptionKind.SHARD)))
-        .contains();
+        .container();
   }
 
-  private static CommandSpec about(String name, int arity, String syntax, Handler handler) {
+  private static CommandSpec subcommand(String name, int arity, String syntax, Handler handler) {
     return spec("pubsub|" + name, arity, "2.8.0", PUBSUB, LOADING, STALE)
         .does("Shows channels and their subscribers.", syntax)
         .runs(handler);

@@ -37,7 +37,7 @@ public final class Subscriptions {
   }
 
   /** Returns whether the client has any subscription. */
-  public boolean any() {
+  public boolean hasAny() {
     return !(channels.isEmpty() && patterns.isEmpty() && shards.isEmpty());
   }
 }

@@ -100,7 +100,7 @@ public final class Bound {
   }
 
   /** Returns whether this bound is defined by exactly the given element. */
-  boolean isOf(double elementScore, View elementMember) {
-    return kind == Kind.ELEMENT && elementScore == score && elementMember.same(member);
+  boolean matches(double elementScore, View elementMember) {
+    return kind == Kind.ELEMENT && elementScore == score && elementMember.contentEquals(member);
   }
 }

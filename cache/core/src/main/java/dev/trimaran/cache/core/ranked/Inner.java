@@ -14,22 +14,23 @@ import java.util.Arrays;
 final class Inner extends Node {
 
   private static final int MAX_CHILDREN = 64;
-  private static final int FEW_CHILDREN = 32;
-  private static final int ROOM = MAX_CHILDREN + 1;
-  private static final int OWN_BYTES = Bytes.OBJECT + 24 + 4 * Bytes.ARRAY + ROOM * (4 + 8 + 4 + 4);
+  private static final int MERGE_THRESHOLD = 32;
+  private static final int CAPACITY = MAX_CHILDREN + 1;
+  private static final int SHALLOW_BYTES =
+      Bytes.OBJECT + 24 + 4 * Bytes.ARRAY + CAPACITY * (4 + 8 + 4 + 4);
   private static final byte[] NONE = new byte[0];
 
-  private final Node[] children = new Node[ROOM];
-  private final double[] lowScores = new double[ROOM];
-  private final byte[][] lowMembers = new byte[ROOM][];
-  private final int[] sizes = new int[ROOM];
-  private final View shown = new View();
+  private final Node[] children = new Node[CAPACITY];
+  private final double[] lowScores = new double[CAPACITY];
+  private final byte[][] lowMembers = new byte[CAPACITY][];
+  private final int[] sizes = new int[CAPACITY];
+  private final View scratch = new View();
   private int count;
   private int size;
 
   private Inner(TreeBytes treeBytes) {
     super(treeBytes);
-    treeBytes.bytes += OWN_BYTES;
+    treeBytes.bytes += SHALLOW_BYTES;
   }
 
   /** Creates a new root above the two halves of a split node. */
@@ -54,7 +55,7 @@ final class Inner extends Node {
 
   @Override
   long bytes() {
-    long bytes = OWN_BYTES;
+    long bytes = SHALLOW_BYTES;
     for (int i = 0; i < count; i++) {
       bytes += Bytes.ARRAY + lowMembers[i].length + children[i].bytes();
     }
@@ -96,7 +97,7 @@ final class Inner extends Node {
     if (score != lowScores[index]) {
       return score > lowScores[index];
     }
-    return Bytes.compare(member, shown.of(lowMembers[index])) >= 0;
+    return Bytes.compare(member, scratch.of(lowMembers[index])) >= 0;
   }
 
   @Override
@@ -116,10 +117,10 @@ final class Inner extends Node {
     if (child.size() == 0) {
       child.release();
       drop(index);
-    } else if (index + 1 < count && child.fitsWith(children[index + 1])) {
-      join(index);
-    } else if (index > 0 && children[index - 1].fitsWith(child)) {
-      join(index - 1);
+    } else if (index + 1 < count && child.canMergeWith(children[index + 1])) {
+      mergeWithNext(index);
+    } else if (index > 0 && children[index - 1].canMergeWith(child)) {
+      mergeWithNext(index - 1);
     }
     return true;
   }
@@ -160,7 +161,7 @@ final class Inner extends Node {
     double low = lowScores[index];
     return bound.hasScore() && low != bound.score()
         ? low < bound.score()
-        : bound.isAfter(low, shown.of(lowMembers[index]));
+        : bound.isAfter(low, scratch.of(lowMembers[index]));
   }
 
   @Override
@@ -169,21 +170,21 @@ final class Inner extends Node {
   }
 
   @Override
-  boolean fitsWith(Node next) {
-    return next instanceof Inner inner && count + inner.count <= FEW_CHILDREN;
+  boolean canMergeWith(Node next) {
+    return next instanceof Inner inner && count + inner.count <= MERGE_THRESHOLD;
   }
 
   @Override
   Inner split(boolean atEnd) {
-    Inner made = new Inner(treeBytes);
+    Inner sibling = new Inner(treeBytes);
     int kept = atEnd ? count - 1 : count / 2;
-    made.take(this, kept, count);
+    sibling.appendFrom(this, kept, count);
     for (int i = kept; i < count; i++) {
       size -= sizes[i];
     }
     clear(kept, count);
     count = kept;
-    return made;
+    return sibling;
   }
 
   @Override
@@ -191,30 +192,30 @@ final class Inner extends Node {
     Checks.that(next instanceof Inner, "nodes at the same height must have the same type");
     if (next instanceof Inner inner) {
       int first = count;
-      take(inner, 0, inner.count);
+      appendFrom(inner, 0, inner.count);
       setLow(first);
     }
   }
 
-  private void take(Inner from, int first, int end) {
-    int more = end - first;
-    System.arraycopy(from.children, first, children, count, more);
-    System.arraycopy(from.lowScores, first, lowScores, count, more);
-    System.arraycopy(from.lowMembers, first, lowMembers, count, more);
-    System.arraycopy(from.sizes, first, sizes, count, more);
-    for (int i = count; i < count + more; i++) {
+  private void appendFrom(Inner from, int first, int end) {
+    int moved = end - first;
+    System.arraycopy(from.children, first, children, count, moved);
+    System.arraycopy(from.lowScores, first, lowScores, count, moved);
+    System.arraycopy(from.lowMembers, first, lowMembers, count, moved);
+    System.arraycopy(from.sizes, first, sizes, count, moved);
+    for (int i = count; i < count + moved; i++) {
       size += sizes[i];
     }
-    count += more;
+    count += moved;
   }
 
   @Override
   void release() {
-    treeBytes.bytes -= OWN_BYTES;
+    treeBytes.bytes -= SHALLOW_BYTES;
   }
 
   /** Removes and returns this node's only child. The caller replaces this node with the child. */
-  Node only() {
+  Node removeOnlyChild() {
     Node child = children[0];
     drop(0);
     release();
@@ -232,11 +233,11 @@ final class Inner extends Node {
   }
 
   private void add(int index, Node child) {
-    int more = count - index;
-    System.arraycopy(children, index, children, index + 1, more);
-    System.arraycopy(lowScores, index, lowScores, index + 1, more);
-    System.arraycopy(lowMembers, index, lowMembers, index + 1, more);
-    System.arraycopy(sizes, index, sizes, index + 1, more);
+    int moved = count - index;
+    System.arraycopy(children, index, children, index + 1, moved);
+    System.arraycopy(lowScores, index, lowScores, index + 1, moved);
+    System.arraycopy(lowMembers, index, lowMembers, index + 1, moved);
+    System.arraycopy(sizes, index, sizes, index + 1, moved);
     children[index] = child;
     lowMembers[index] = NONE;
     treeBytes.bytes += Bytes.ARRAY;
@@ -251,11 +252,11 @@ final class Inner extends Node {
     Leaf first = children[index].firstLeaf();
     treeBytes.bytes -= lowMembers[index].length;
     lowScores[index] = first.score(0);
-    lowMembers[index] = first.members().show(0, shown).copy();
+    lowMembers[index] = first.members().view(0, scratch).copy();
     treeBytes.bytes += lowMembers[index].length;
   }
 
-  private void join(int index) {
+  private void mergeWithNext(int index) {
     Node right = children[index + 1];
     children[index].absorb(right);
     sizes[index] += sizes[index + 1];
@@ -265,11 +266,11 @@ final class Inner extends Node {
 
   private void drop(int index) {
     treeBytes.bytes -= Bytes.ARRAY + lowMembers[index].length;
-    int more = count - index - 1;
-    System.arraycopy(children, index + 1, children, index, more);
-    System.arraycopy(lowScores, index + 1, lowScores, index, more);
-    System.arraycopy(lowMembers, index + 1, lowMembers, index, more);
-    System.arraycopy(sizes, index + 1, sizes, index, more);
+    int moved = count - index - 1;
+    System.arraycopy(children, index + 1, children, index, moved);
+    System.arraycopy(lowScores, index + 1, lowScores, index, moved);
+    System.arraycopy(lowMembers, index + 1, lowMembers, index, moved);
+    System.arraycopy(sizes, index + 1, sizes, index, moved);
     count--;
     clear(count, count + 1);
   }

@@ -14,13 +14,13 @@ final class Leaf extends Node {
 
   static final int MAX_ELEMENTS = 128;
   private static final int MAX_BYTES = 4096;
-  private static final int FEW_ELEMENTS = 64;
-  private static final int OWN_BYTES = Bytes.OBJECT + 24 + Bytes.ARRAY;
+  private static final int MERGE_THRESHOLD = 64;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 24 + Bytes.ARRAY;
   private static final double[] NONE = new double[0];
 
   private double[] scores = NONE;
   private PackedList members = new PackedList();
-  private final View shown = new View();
+  private final View scratch = new View();
   @Nullable Leaf previous;
   @Nullable Leaf next;
 
@@ -31,7 +31,7 @@ final class Leaf extends Node {
 
   @Override
   long bytes() {
-    return OWN_BYTES + 8L * scores.length + members.bytes();
+    return SHALLOW_BYTES + 8L * scores.length + members.bytes();
   }
 
   @Override
@@ -51,11 +51,11 @@ final class Leaf extends Node {
   boolean insert(double score, View member) {
     long before = bytes();
     int count = size();
-    int index = lowest(score);
+    int index = lowerBound(score);
     int at = members.at(index);
     while (index < count
         && scores[index] == score
-        && Bytes.compare(members.show(at, shown), member) < 0) {
+        && Bytes.compare(members.view(at, scratch), member) < 0) {
       at = members.next(at);
       index++;
     }
@@ -77,7 +77,7 @@ final class Leaf extends Node {
       return false;
     }
     int at = members.at(index);
-    if (!bound.isOf(scores[index], members.show(at, shown))) {
+    if (!bound.matches(scores[index], members.view(at, scratch))) {
       return false;
     }
     long before = bytes();
@@ -93,9 +93,9 @@ final class Leaf extends Node {
   @Override
   int countBefore(Bound bound) {
     int count = size();
-    int index = bound.hasScore() ? lowest(bound.score()) : 0;
+    int index = bound.hasScore() ? lowerBound(bound.score()) : 0;
     int at = members.at(index);
-    while (index < count && bound.isAfter(scores[index], members.show(at, shown))) {
+    while (index < count && bound.isAfter(scores[index], members.view(at, scratch))) {
       at = members.next(at);
       index++;
     }
@@ -103,7 +103,7 @@ final class Leaf extends Node {
   }
 
   /** Returns the index of the first element whose score is at least {@code score}. */
-  private int lowest(double score) {
+  private int lowerBound(double score) {
     int low = 0;
     int high = size();
     while (low < high) {
@@ -123,7 +123,7 @@ final class Leaf extends Node {
   int find(View member) {
     int at = 0;
     for (int index = 0; index < size(); index++) {
-      if (members.show(at, shown).same(member)) {
+      if (members.view(at, scratch).contentEquals(member)) {
         return index;
       }
       at = members.next(at);
@@ -137,9 +137,9 @@ final class Leaf extends Node {
   }
 
   @Override
-  boolean fitsWith(Node other) {
+  boolean canMergeWith(Node other) {
     return other instanceof Leaf leaf
-        && size() + leaf.size() <= FEW_ELEMENTS
+        && size() + leaf.size() <= MERGE_THRESHOLD
         && (long) members.end() + leaf.members.end() <= MAX_BYTES / 2;
   }
 
@@ -148,32 +148,32 @@ final class Leaf extends Node {
     long before = bytes();
     int count = size();
     int kept = atEnd ? count - 1 : count / 2;
-    Leaf made = new Leaf(treeBytes);
-    made.take(this, kept, count);
+    Leaf sibling = new Leaf(treeBytes);
+    sibling.appendFrom(this, kept, count);
     Leaf left = new Leaf(treeBytes);
-    left.take(this, 0, kept);
+    left.appendFrom(this, 0, kept);
     scores = left.scores;
     members = left.members;
-    left.forget();
+    left.subtractBytes();
     treeBytes.bytes += bytes() - before;
-    made.previous = this;
-    made.next = next;
+    sibling.previous = this;
+    sibling.next = next;
     if (next != null) {
-      next.previous = made;
+      next.previous = sibling;
     }
-    next = made;
-    return made;
+    next = sibling;
+    return sibling;
   }
 
   @Override
   void absorb(Node other) {
     if (other instanceof Leaf leaf) {
-      take(leaf, 0, leaf.size());
+      appendFrom(leaf, 0, leaf.size());
     }
   }
 
   /** Appends a range of elements from another leaf. */
-  private void take(Leaf from, int first, int end) {
+  private void appendFrom(Leaf from, int first, int end) {
     long before = bytes();
     int count = size();
     scores = Arrays.copyOf(scores, count + end - first);
@@ -184,7 +184,7 @@ final class Leaf extends Node {
 
   @Override
   void release() {
-    forget();
+    subtractBytes();
     if (previous != null) {
       previous.next = next;
     }
@@ -193,7 +193,7 @@ final class Leaf extends Node {
     }
   }
 
-  private void forget() {
+  private void subtractBytes() {
     treeBytes.bytes -= bytes();
   }
 

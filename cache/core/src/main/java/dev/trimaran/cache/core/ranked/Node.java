@@ -33,7 +33,7 @@ abstract sealed class Node permits Leaf, Inner {
   abstract boolean isFull();
 
   /** Returns whether this node can be merged with its next sibling. */
-  abstract boolean fitsWith(Node next);
+  abstract boolean canMergeWith(Node next);
 
   /**
    * Moves the second half of the elements to a new sibling, and returns that sibling.

@@ -25,7 +25,7 @@ public final class RankedMembers {
     void visit(View member, double score);
   }
 
-  private static final int OWN_BYTES = 6 * Bytes.OBJECT + 64;
+  private static final int SHALLOW_BYTES = 6 * Bytes.OBJECT + 64;
 
   private final long seed;
   private final TreeBytes treeBytes = new TreeBytes();
@@ -50,7 +50,7 @@ public final class RankedMembers {
 
   /** Returns the memory used in bytes, including this object. */
   public long bytes() {
-    return OWN_BYTES + treeBytes.bytes + (table == null ? 0 : table.bytes());
+    return SHALLOW_BYTES + treeBytes.bytes + (table == null ? 0 : table.bytes());
   }
 
   /** Returns the running total of the memory used by the tree's nodes, for tests. */
@@ -76,9 +76,9 @@ public final class RankedMembers {
     return Double.NaN;
   }
 
-  /** Prefetches the given members; see {@link PackedTable#warm}. */
-  public int warm(Arguments members) {
-    return table == null ? 0 : table.warm(members);
+  /** Prefetches the given members; see {@link PackedTable#prefetch}. */
+  public int prefetch(Arguments members) {
+    return table == null ? 0 : table.prefetch(members);
   }
 
   /** Sets the score of a member. Returns whether the member is new. */
@@ -88,14 +88,15 @@ public final class RankedMembers {
 
   /**
    * Sets the score of a member without looking up its current score. The caller passes the current
-   * {@link #score} as {@code before}, or NaN if the member does not exist. Returns whether the
+   * {@link #score} as {@code oldScore}, or NaN if the member does not exist. Returns whether the
    * member is new.
    */
-  public boolean put(View member, double before, double score) {
+  public boolean put(View member, double oldScore, double score) {
     Checks.that(!Double.isNaN(score), "a score must not be NaN");
-    boolean isNew = Double.isNaN(before);
+    boolean isNew = Double.isNaN(oldScore);
     if (!isNew) {
-      Checks.that(root.remove(bound.beforeElement(before, member)), "a member must be in the tree");
+      Checks.that(
+          root.remove(bound.beforeElement(oldScore, member)), "a member must be in the tree");
       shrink();
     }
     insert(member, score);
@@ -129,22 +130,22 @@ public final class RankedMembers {
       root = new Inner(treeBytes, root, right);
     }
     if (table == null && root instanceof Inner) {
-      PackedTable made = new PackedTable(seed);
-      forEach((each, its) -> made.put(each, writeScore(its)));
-      table = made;
+      PackedTable created = new PackedTable(seed);
+      forEach((each, memberScore) -> created.put(each, writeScore(memberScore)));
+      table = created;
     }
   }
 
   private void shrink() {
     while (root instanceof Inner inner && inner.children() <= 1) {
-      root = inner.children() == 1 ? inner.only() : emptied(inner);
+      root = inner.children() == 1 ? inner.removeOnlyChild() : replaceWithLeaf(inner);
     }
     if (root instanceof Leaf) {
       table = null;
     }
   }
 
-  private Node emptied(Inner inner) {
+  private Node replaceWithLeaf(Inner inner) {
     inner.release();
     return new Leaf(treeBytes);
   }
@@ -191,17 +192,17 @@ public final class RankedMembers {
         return;
       }
       Node at = root;
-      int left = rank;
+      int remaining = rank;
       while (at instanceof Inner inner) {
         int child = 0;
-        while (left >= inner.sizeOf(child)) {
-          left -= inner.sizeOf(child);
+        while (remaining >= inner.sizeOf(child)) {
+          remaining -= inner.sizeOf(child);
           child++;
         }
         at = inner.child(child);
       }
       enter(at instanceof Leaf found ? found : null);
-      index = left;
+      index = remaining;
     }
 
     private void enter(@Nullable Leaf next) {
@@ -223,17 +224,17 @@ public final class RankedMembers {
 
     /** Points the view at the next member. Returns false at the end. */
     public boolean next(View member) {
-      Leaf here = leaf;
-      if (here == null) {
+      Leaf current = leaf;
+      if (current == null) {
         return false;
       }
-      score = here.score(index);
-      here.members().show(offsets[index], member);
+      score = current.score(index);
+      current.members().view(offsets[index], member);
       index += reverse ? -1 : 1;
       if (index < 0) {
-        enter(here.previous);
-      } else if (index == here.size()) {
-        enter(here.next);
+        enter(current.previous);
+      } else if (index == current.size()) {
+        enter(current.next);
       }
       return true;
     }
@@ -260,7 +261,8 @@ public final class RankedMembers {
   public long scan(long cursor, long count, Visitor visitor) {
     PackedTable large = table;
     if (large != null) {
-      return large.scan(cursor, count, (member, its) -> visitor.visit(member, readScore(its)));
+      return large.scan(
+          cursor, count, (member, memberScore) -> visitor.visit(member, readScore(memberScore)));
     }
     forEach(visitor);
     return 0;

@@ -8,7 +8,7 @@ public final class BadPayloadException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  public BadPayloadException(String what) {
-    super(what, null, false, false);
+  public BadPayloadException(String description) {
+    super(description, null, false, false);
   }
 }

@@ -32,7 +32,8 @@ public final class CompactEncodings {
 
   /** Passes the elements of a ziplist to the consumer, in order. */
   public static void ziplist(byte[] pack, Consumer<byte[]> element) {
-    check(pack.length > ZIPLIST_HEAD && RdbInput.little(pack, 0, 4) == pack.length, "ziplist");
+    check(
+        pack.length > ZIPLIST_HEAD && RdbInput.littleEndian(pack, 0, 4) == pack.length, "ziplist");
     CompactEncodings in = new CompactEncodings(pack, ZIPLIST_HEAD);
     while (in.peek() != END) {
       in.number(in.peek() == BIG_PREVIOUS ? 5 : 1);
@@ -43,8 +44,8 @@ public final class CompactEncodings {
   /** Passes the members of an intset to the consumer. */
   public static void integers(byte[] pack, Consumer<byte[]> element) {
     check(pack.length >= 8, "integers");
-    int width = (int) RdbInput.little(pack, 0, 4);
-    long count = RdbInput.little(pack, 4, 4);
+    int width = (int) RdbInput.littleEndian(pack, 0, 4);
+    long count = RdbInput.littleEndian(pack, 4, 4);
     check((width == 2 || width == 4 || width == 8) && pack.length == 8 + width * count, "integers");
     CompactEncodings in = new CompactEncodings(pack, 8);
     for (long i = 0; i < count; i++) {
@@ -103,12 +104,12 @@ public final class CompactEncodings {
   private long number(int bytes) {
     check(bytes <= pack.length - at, "pack");
     at += bytes;
-    return RdbInput.little(pack, at - bytes, bytes);
+    return RdbInput.littleEndian(pack, at - bytes, bytes);
   }
 
-  private static void check(boolean holds, String what) {
-    if (!holds) {
-      throw new BadPayloadException(what);
+  private static void check(boolean condition, String description) {
+    if (!condition) {
+      throw new BadPayloadException(description);
     }
   }
 }

@@ -27,9 +27,9 @@ public final class Crc64 {
     return update(0, array, offset, length);
   }
 
-  /** Extends the checksum {@code before} with more bytes. */
-  public static long update(long before, byte[] array, int offset, int length) {
-    long sum = before;
+  /** Extends the checksum {@code checksum} with more bytes. */
+  public static long update(long checksum, byte[] array, int offset, int length) {
+    long sum = checksum;
     for (int i = offset; i < offset + length; i++) {
       sum = TABLE[(int) (sum ^ array[i]) & 0xFF] ^ (sum >>> 8);
     }

@@ -34,7 +34,7 @@ public final class ListpackReader {
 
   /** Creates a reader for a complete listpack, including its header and terminator. */
   public static ListpackReader of(byte[] pack) {
-    check(pack.length > HEAD_BYTES && RdbInput.little(pack, 0, 4) == pack.length);
+    check(pack.length > HEAD_BYTES && RdbInput.littleEndian(pack, 0, 4) == pack.length);
     check((pack[pack.length - 1] & 0xFF) == END);
     return new ListpackReader(pack, HEAD_BYTES, pack.length - 1);
   }
@@ -100,11 +100,11 @@ public final class ListpackReader {
   private long unsigned(int bytes) {
     check(bytes <= end - at);
     at += bytes;
-    return bytes == 1 ? array[at - 1] & 0xFF : RdbInput.little(array, at - bytes, bytes);
+    return bytes == 1 ? array[at - 1] & 0xFF : RdbInput.littleEndian(array, at - bytes, bytes);
   }
 
-  private static void check(boolean holds) {
-    if (!holds) {
+  private static void check(boolean condition) {
+    if (!condition) {
       throw new BadPayloadException("listpack");
     }
   }

@@ -21,7 +21,7 @@ public final class ListpackWriter {
   private static final int SPARE_BYTES = 32;
 
   /** The element count stored in the header when the real count does not fit. */
-  private static final int MANY_ELEMENTS = 0xFFFF;
+  private static final int UNKNOWN_COUNT = 0xFFFF;
 
   private byte[] array;
   private int length;
@@ -73,13 +73,13 @@ public final class ListpackWriter {
     int size = string.length();
     int from = begin(size);
     if (size < 1 << 6) {
-      little(0x80 | size, 1);
+      writeLittleEndian(0x80 | size, 1);
     } else if (size < 1 << 12) {
-      little(0xE0 | size >> 8, 1);
-      little(size, 1);
+      writeLittleEndian(0xE0 | size >> 8, 1);
+      writeLittleEndian(size, 1);
     } else {
-      little(0xF0, 1);
-      little(size, 4);
+      writeLittleEndian(0xF0, 1);
+      writeLittleEndian(size, 4);
     }
     System.arraycopy(string.array(), string.offset(), array, length, size);
     length += size;
@@ -90,13 +90,13 @@ public final class ListpackWriter {
     int from = begin(0);
     int bytes = integerBytes(value) - 1;
     if (bytes == 1) {
-      little(value, 1);
+      writeLittleEndian(value, 1);
     } else if (bytes == 2) {
-      little(0xC0 | (value >> 8 & 0x1F), 1);
-      little(value, 1);
+      writeLittleEndian(0xC0 | (value >> 8 & 0x1F), 1);
+      writeLittleEndian(value, 1);
     } else {
-      little(bytes == 9 ? 0xF4 : 0xF0 + bytes - 2, 1);
-      little(value, bytes - 1);
+      writeLittleEndian(bytes == 9 ? 0xF4 : 0xF0 + bytes - 2, 1);
+      writeLittleEndian(value, bytes - 1);
     }
     end(from);
   }
@@ -115,7 +115,7 @@ public final class ListpackWriter {
     int size = ListpackReader.HEAD_BYTES + length + rest.length + 1;
     byte[] pack = new byte[size];
     LittleEndian.putInt(pack, 0, size);
-    int count = Math.min(MANY_ELEMENTS, elements + rest.elements);
+    int count = Math.min(UNKNOWN_COUNT, elements + rest.elements);
     pack[4] = (byte) count;
     pack[5] = (byte) (count >> 8);
     System.arraycopy(array, 0, pack, ListpackReader.HEAD_BYTES, length);
@@ -143,15 +143,15 @@ public final class ListpackWriter {
 
   private void end(int from) {
     int size = length - from;
-    int more = 0;
+    int continuation = 0;
     for (int shift = 7 * (backLengthBytes(size) - 1); shift >= 0; shift -= 7) {
-      array[length++] = (byte) (more | (size >> shift & 0x7F));
-      more = 0x80;
+      array[length++] = (byte) (continuation | (size >> shift & 0x7F));
+      continuation = 0x80;
     }
     elements++;
   }
 
-  private void little(long value, int bytes) {
+  private void writeLittleEndian(long value, int bytes) {
     for (int i = 0; i < bytes; i++) {
       array[length++] = (byte) (value >> 8 * i);
     }

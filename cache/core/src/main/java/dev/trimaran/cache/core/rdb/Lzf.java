@@ -45,8 +45,8 @@ public final class Lzf {
     return out;
   }
 
-  private static void check(boolean holds) {
-    if (!holds) {
+  private static void check(boolean condition) {
+    if (!condition) {
       throw new BadPayloadException("compressed string");
     }
   }

@@ -34,11 +34,11 @@ public final class RdbInput {
     int footer = offset + length - FOOTER;
     int version = array[footer] & 0xFF | (array[footer + 1] & 0xFF) << 8;
     return version <= RdbOutput.VERSION
-        && Crc64.of(array, offset, length - 8) == little(array, footer + 2, 8);
+        && Crc64.of(array, offset, length - 8) == littleEndian(array, footer + 2, 8);
   }
 
   public int type() {
-    return one();
+    return readByte();
   }
 
   /** Returns whether the whole payload has been read. */
@@ -48,17 +48,17 @@ public final class RdbInput {
 
   /** Reads a length: a number of elements or bytes. */
   public int length() {
-    int first = one();
+    int first = readByte();
     switch (first >> 6) {
       case 0:
         return first;
       case 1:
-        return (first & 0x3F) << 8 | one();
+        return (first & 0x3F) << 8 | readByte();
       default:
         check(first == 0x80, "length");
         int value = 0;
         for (int i = 0; i < 4; i++) {
-          value = value << 8 | one();
+          value = value << 8 | readByte();
         }
         check(value >= 0, "length");
         return value;
@@ -92,9 +92,9 @@ public final class RdbInput {
     if ((array[at] & 0xC0) != 0xC0) {
       return take(length());
     }
-    switch (one() & 0x3F) {
+    switch (readByte() & 0x3F) {
       case ENCODED_8_BITS:
-        return digits((byte) one());
+        return digits((byte) readByte());
       case ENCODED_16_BITS:
         return digits((short) fixed(2));
       case ENCODED_32_BITS:
@@ -121,7 +121,7 @@ public final class RdbInput {
    * infinity and negative infinity.
    */
   public double numberText() {
-    int size = one();
+    int size = readByte();
     switch (size) {
       case 253:
         return Double.NaN;
@@ -147,12 +147,12 @@ public final class RdbInput {
 
   private long fixed(int bytes) {
     check(bytes <= end - at, "number");
-    long value = little(array, at, bytes);
+    long value = littleEndian(array, at, bytes);
     at += bytes;
     return value;
   }
 
-  private int one() {
+  private int readByte() {
     check(at < end, "end");
     return array[at++] & 0xFF;
   }
@@ -161,7 +161,7 @@ public final class RdbInput {
     return Long.toString(value).getBytes(StandardCharsets.US_ASCII);
   }
 
-  static long little(byte[] array, int offset, int bytes) {
+  static long littleEndian(byte[] array, int offset, int bytes) {
     long value = 0;
     for (int i = bytes - 1; i >= 0; i--) {
       value = value << 8 | array[offset + i] & 0xFF;
@@ -169,9 +169,9 @@ public final class RdbInput {
     return value;
   }
 
-  private static void check(boolean holds, String what) {
-    if (!holds) {
-      throw new BadPayloadException(what);
+  private static void check(boolean condition, String description) {
+    if (!condition) {
+      throw new BadPayloadException(description);
     }
   }
 }

@@ -22,7 +22,7 @@ public final class RdbOutput {
 
   public RdbOutput type(int type) {
     length = 0;
-    one(type);
+    writeByte(type);
     return this;
   }
 
@@ -32,14 +32,14 @@ public final class RdbOutput {
    */
   public RdbOutput length(int value) {
     if (value < SIX_BITS) {
-      one(value);
+      writeByte(value);
     } else if (value < FOURTEEN_BITS) {
-      one(0x40 | value >> 8);
-      one(value);
+      writeByte(0x40 | value >> 8);
+      writeByte(value);
     } else {
-      one(0x80);
+      writeByte(0x80);
       for (int shift = 24; shift >= 0; shift -= 8) {
-        one(value >> shift);
+        writeByte(value >> shift);
       }
     }
     return this;
@@ -50,21 +50,21 @@ public final class RdbOutput {
     if (value >= 0 && value <= Integer.MAX_VALUE) {
       return length((int) value);
     }
-    one(0x81);
+    writeByte(0x81);
     return bigEndian(value);
   }
 
   /** Writes an eight-byte big-endian number. */
   public RdbOutput bigEndian(long value) {
     for (int shift = Long.SIZE - 8; shift >= 0; shift -= 8) {
-      one((int) (value >> shift));
+      writeByte((int) (value >> shift));
     }
     return this;
   }
 
   /** Writes an eight-byte timestamp in milliseconds. */
   public RdbOutput time(long ms) {
-    little(ms);
+    writeLittleEndian(ms);
     return this;
   }
 
@@ -78,7 +78,7 @@ public final class RdbOutput {
 
   /** Writes the code of a function library. */
   public RdbOutput library(byte[] code) {
-    one(LIBRARY);
+    writeByte(LIBRARY);
     return string(code, 0, code.length);
   }
 
@@ -91,32 +91,32 @@ public final class RdbOutput {
   }
 
   public RdbOutput number(double value) {
-    little(Double.doubleToRawLongBits(value));
+    writeLittleEndian(Double.doubleToRawLongBits(value));
     return this;
   }
 
   /** Appends the footer and returns the payload. */
   public byte[] finish() {
-    one(VERSION);
-    one(VERSION >> 8);
-    little(Crc64.of(array, 0, length));
+    writeByte(VERSION);
+    writeByte(VERSION >> 8);
+    writeLittleEndian(Crc64.of(array, 0, length));
     return Arrays.copyOf(array, length);
   }
 
-  private void little(long value) {
+  private void writeLittleEndian(long value) {
     for (int shift = 0; shift < Long.SIZE; shift += 8) {
-      one((int) (value >> shift));
+      writeByte((int) (value >> shift));
     }
   }
 
-  private void one(int value) {
+  private void writeByte(int value) {
     reserve(1);
     array[length++] = (byte) value;
   }
 
-  private void reserve(int more) {
-    if (array.length - length < more) {
-      array = Arrays.copyOf(array, Math.max(2 * array.length, length + more + FOOTER));
+  private void reserve(int extraBytes) {
+    if (array.length - length < extraBytes) {
+      array = Arrays.copyOf(array, Math.max(2 * array.length, length + extraBytes + FOOTER));
     }
   }
 }

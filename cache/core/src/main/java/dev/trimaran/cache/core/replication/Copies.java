@@ -127,10 +127,10 @@ public final class Copies implements Link.Listener {
     boolean isResynced = copy.resyncFrom != 0;
     switch (kind) {
       case StreamMessages.UNIT, StreamMessages.ENTRY -> {
-        if (store.isPastReserve() && isResynced) {
+        if (store.isFarOverLimit() && isResynced) {
           copy.interrupt();
         } else if (kind == StreamMessages.UNIT
-            ? copy.takesUnits() && !store.isPastReserve()
+            ? copy.takesUnits() && !store.isFarOverLimit()
             : isResynced) {
           holdings.take(message);
         }
@@ -165,7 +165,7 @@ public final class Copies implements Link.Listener {
 
   private void compare(Holding copy, long token) {
     copy.interrupt();
-    if (!holdings.storage.isTakingSnapshot() && !store.isPastReserve()) {
+    if (!holdings.storage.isTakingSnapshot() && !store.isFarOverLimit()) {
       copy.sums = new RangeSums(store, copy.vnode, token);
       summing.add(copy);
     }
@@ -254,7 +254,7 @@ public final class Copies implements Link.Listener {
       Wire frame =
           peer.frame(FrameKind.ACKNOWLEDGEMENT)
               .number((long) Math.ceil((double) excess * theirs / keys));
-      frame.flag(store.isPastReserve());
+      frame.flag(store.isFarOverLimit());
       vnodes.stream()
           .mapToObj(holdings::of)
           .filter(copy -> copy.primary == peer)

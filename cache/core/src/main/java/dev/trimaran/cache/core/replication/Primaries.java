@@ -129,7 +129,7 @@ public final class Primaries {
         primary.count();
       }
       if (peers.rules().has(ClusterBug.COPY_REMOVES) && byVnode[holding.vnode] == null) {
-        holdings.store.own(holding.vnode, true);
+        holdings.store.setOwned(holding.vnode, true);
       }
     }
     holdings.counts.takeovers += begun.size() + emptied.size();
@@ -170,7 +170,7 @@ public final class Primaries {
 
   private void close(Primary primary, boolean is) {
     primary.closed = is;
-    holdings.store.own(primary.vnode(), !is);
+    holdings.store.setOwned(primary.vnode(), !is);
     if (is) {
       context.onLoss().run();
     }

@@ -68,8 +68,8 @@ public final class Units implements Journal {
   }
 
   @Override
-  public void changing(CommandSpec spec, int database, Arguments request) {
-    snapshots.changing(spec, database, request);
+  public void beforeChange(CommandSpec spec, int database, Arguments request) {
+    snapshots.beforeChange(spec, database, request);
     if (holdings.isApplying()) {
       return;
     }
@@ -103,8 +103,8 @@ public final class Units implements Journal {
   }
 
   @Override
-  public void changing(Keyspace keys, byte[] array, int offset, int length) {
-    snapshots.changing(keys, array, offset, length);
+  public void beforeChange(Keyspace keys, byte[] array, int offset, int length) {
+    snapshots.beforeChange(keys, array, offset, length);
     if (!holdings.isApplying()) {
       select(primaryOf(key.of(array, offset, length)));
       sendAhead(keys.number(), key);
@@ -132,8 +132,8 @@ public final class Units implements Journal {
   }
 
   @Override
-  public void emptied(int database) {
-    snapshots.emptied(database);
+  public void beforeFlush(int database) {
+    snapshots.beforeFlush(database);
   }
 
   /** What belongs to no virtual node, such as a library of functions, is kept by the table. */

@@ -19,8 +19,8 @@ import java.util.function.LongPredicate;
  */
 public final class Reply {
 
-  private static final int FIRST_BYTES = 1024;
-  private static final int KEPT_BYTES = 256 * 1024;
+  private static final int INITIAL_BYTES = 1024;
+  private static final int MAX_RETAINED_BYTES = 256 * 1024;
   private static final int LARGEST_ARRAY = Integer.MAX_VALUE - 8;
   private static final double MAX_PLAIN_INTEGER = 1e17;
   private static final byte[] OK = ascii("+OK\r\n");
@@ -33,10 +33,10 @@ public final class Reply {
 
   private final int maxBytes;
   private final LongPredicate hasRoom;
-  private byte[] array = new byte[FIRST_BYTES];
+  private byte[] array = new byte[INITIAL_BYTES];
   private int length;
   private boolean overflowed;
-  private int longest;
+  private int peakLength;
   private boolean resp3;
 
   /** Creates a buffer limited only by the maximum array size. */
@@ -95,20 +95,20 @@ public final class Reply {
 
   /** Removes all replies, and frees the array if it has grown large. */
   public void clear() {
-    longest = Math.max(longest, length);
+    peakLength = Math.max(peakLength, length);
     length = 0;
     overflowed = false;
-    if (array.length > KEPT_BYTES) {
-      array = new byte[FIRST_BYTES];
+    if (array.length > MAX_RETAINED_BYTES) {
+      array = new byte[INITIAL_BYTES];
     }
   }
 
   /** Shrinks the array if most of it has been unused since the previous call to this method. */
   public void trim() {
-    if (array.length > FIRST_BYTES && Math.max(longest, length) < array.length / 8) {
-      array = Arrays.copyOf(array, Math.max(FIRST_BYTES, 2 * length));
+    if (array.length > INITIAL_BYTES && Math.max(peakLength, length) < array.length / 8) {
+      array = Arrays.copyOf(array, Math.max(INITIAL_BYTES, 2 * length));
     }
-    longest = 0;
+    peakLength = 0;
   }
 
   /**
@@ -267,7 +267,7 @@ public final class Reply {
   }
 
   public void raw(byte[] bytes, int offset, int size) {
-    if (fits(size)) {
+    if (ensureCapacity(size)) {
       System.arraycopy(bytes, offset, array, length, size);
       length += size;
     }
@@ -309,22 +309,22 @@ public final class Reply {
    * Makes room for a few bytes. After an overflow, the write position is reset to 0, so that the
    * caller can write those bytes without a check; they are never sent.
    */
-  private void reserve(int more) {
-    if (!fits(more)) {
+  private void reserve(int extraBytes) {
+    if (!ensureCapacity(extraBytes)) {
       length = 0;
     }
   }
 
-  /** Makes room for {@code more} bytes. Returns false if the buffer has overflowed. */
-  private boolean fits(int more) {
-    if (overflowed || more > maxBytes - length) {
+  /** Makes room for {@code extraBytes} bytes. Returns false if the buffer has overflowed. */
+  private boolean ensureCapacity(int extraBytes) {
+    if (overflowed || extraBytes > maxBytes - length) {
       overflow();
       return false;
     }
-    if (array.length - length < more) {
-      long wanted = Math.max(2L * array.length, (long) length + more);
+    if (array.length - length < extraBytes) {
+      long wanted = Math.max(2L * array.length, (long) length + extraBytes);
       int size = (int) Math.min(wanted, maxBytes);
-      if (size > KEPT_BYTES && !hasRoom.test(size)) {
+      if (size > MAX_RETAINED_BYTES && !hasRoom.test(size)) {
         overflow();
         return false;
       }
@@ -337,7 +337,7 @@ public final class Reply {
     if (!overflowed) {
       overflowed = true;
       length = 0;
-      array = new byte[FIRST_BYTES];
+      array = new byte[INITIAL_BYTES];
     }
   }
 }

@@ -14,7 +14,7 @@ public final class InlineCommand {
   private final byte[] array;
   private final int end;
   private int at;
-  private int to;
+  private int writeAt;
 
   private InlineCommand(byte[] array, int start, int end) {
     this.array = array;
@@ -28,10 +28,10 @@ public final class InlineCommand {
    * are unbalanced.
    */
   public static boolean split(byte[] array, int start, int end, Arguments words) {
-    return new InlineCommand(array, start, end).all(words);
+    return new InlineCommand(array, start, end).readWords(words);
   }
 
-  private boolean all(Arguments words) {
+  private boolean readWords(Arguments words) {
     while (true) {
       while (isSpace(peek())) {
         at++;
@@ -40,11 +40,11 @@ public final class InlineCommand {
         return true;
       }
       int begin = at;
-      to = at;
-      if (!word()) {
+      writeAt = at;
+      if (!readWord()) {
         return false;
       }
-      words.add(begin, to - begin);
+      words.add(begin, writeAt - begin);
     }
   }
 
@@ -57,7 +57,7 @@ public final class InlineCommand {
     return at + ahead < end ? array[at + ahead] : 0;
   }
 
-  private boolean word() {
+  private boolean readWord() {
     while (true) {
       int next = peek();
       switch (next) {
@@ -71,7 +71,7 @@ public final class InlineCommand {
           }
           return true;
         }
-        default -> take(1, next);
+        default -> emit(1, next);
       }
     }
   }
@@ -83,14 +83,14 @@ public final class InlineCommand {
         return false;
       }
       if (next == '"') {
-        return closed();
+        return closeQuote();
       }
       if (next == '\\' && peek(1) == 'x' && hex(peek(2)) >= 0 && hex(peek(3)) >= 0) {
-        take(4, hex(peek(2)) * 16 + hex(peek(3)));
+        emit(4, hex(peek(2)) * 16 + hex(peek(3)));
       } else if (next == '\\' && peek(1) != 0) {
-        take(2, escaped(peek(1)));
+        emit(2, escaped(peek(1)));
       } else {
-        take(1, next);
+        emit(1, next);
       }
     }
   }
@@ -102,24 +102,24 @@ public final class InlineCommand {
         return false;
       }
       if (next == '\'') {
-        return closed();
+        return closeQuote();
       }
       if (next == '\\' && peek(1) == '\'') {
-        take(2, '\'');
+        emit(2, '\'');
       } else {
-        take(1, next);
+        emit(1, next);
       }
     }
   }
 
   /** Consumes a closing quote, and returns whether a space or the end of the line follows. */
-  private boolean closed() {
+  private boolean closeQuote() {
     at++;
     return peek() == 0 || isSpace(peek());
   }
 
-  private void take(int read, int written) {
-    array[to++] = (byte) written;
+  private void emit(int read, int written) {
+    array[writeAt++] = (byte) written;
     at += read;
   }
 

@@ -10,11 +10,11 @@ import dev.trimaran.base.Checks;
  */
 public final class Input {
 
-  private static final int FIRST_BYTES = 16 * 1024;
-  private static final int KEPT_BYTES = 256 * 1024;
+  private static final int INITIAL_BYTES = 16 * 1024;
+  private static final int MAX_RETAINED_BYTES = 256 * 1024;
   private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
-  private byte[] array = new byte[FIRST_BYTES];
+  private byte[] array = new byte[INITIAL_BYTES];
   private int start;
   private int end;
 
@@ -58,20 +58,20 @@ public final class Input {
    * Makes room to append {@code bytes} bytes of a request that consists mostly of one long
    * argument.
    *
-   * @param whole the buffer size needed to complete that argument; the array is not doubled beyond
-   *     this size
+   * @param finalSize the buffer size needed to complete that argument; the array is not doubled
+   *     beyond this size
    */
-  public void reserve(int bytes, int whole) {
+  public void reserve(int bytes, int finalSize) {
     if (array.length - end >= bytes) {
       return;
     }
     int length = end - start;
     long needed = (long) length + bytes;
     Checks.that(needed <= MAX_BYTES, "the input of a connection must fit in an array");
-    int capacity = capacityWith(bytes, whole);
-    byte[] to = capacity == array.length ? array : new byte[capacity];
-    System.arraycopy(array, start, to, 0, length);
-    array = to;
+    int capacity = capacityWith(bytes, finalSize);
+    byte[] target = capacity == array.length ? array : new byte[capacity];
+    System.arraycopy(array, start, target, 0, length);
+    array = target;
     start = 0;
     end = length;
   }
@@ -79,11 +79,11 @@ public final class Input {
   /**
    * Returns the capacity that the array would have after making room for {@code bytes} more bytes.
    */
-  public int capacityWith(int bytes, int whole) {
+  public int capacityWith(int bytes, int finalSize) {
     long needed = (long) length() + bytes;
     return needed <= array.length
         ? array.length
-        : (int) Math.min(MAX_BYTES, Math.max(needed, Math.min(whole, 2L * array.length)));
+        : (int) Math.min(MAX_BYTES, Math.max(needed, Math.min(finalSize, 2L * array.length)));
   }
 
   /** Records that {@code bytes} bytes were written into the reserved space at the end. */
@@ -114,8 +114,8 @@ public final class Input {
   public void reset() {
     start = 0;
     end = 0;
-    if (array.length > KEPT_BYTES) {
-      array = new byte[FIRST_BYTES];
+    if (array.length > MAX_RETAINED_BYTES) {
+      array = new byte[INITIAL_BYTES];
     }
   }
 }

@@ -51,14 +51,14 @@ public final class Lookahead {
     end = input.end();
     keys.begin(array);
     members.begin(array);
-    while (keys.count() < MAX_REQUESTS && request()) {
-      if (keys.count() == 2 && repeats(1) && !namesMembers()) {
+    while (keys.count() < MAX_REQUESTS && scanRequest()) {
+      if (keys.count() == 2 && repeatsKey(1) && !isCollectionCommand()) {
         keys.begin(array);
         return MAX_REQUESTS;
       }
     }
     int requests = Math.max(1, keys.count());
-    if (repeats(1)) {
+    if (repeatsKey(1)) {
       one();
     } else {
       members.begin(array);
@@ -70,7 +70,7 @@ public final class Lookahead {
    * Guesses whether the most recently scanned command operates on a hash, set or sorted set. The
    * guess is based on the first letter of the command name.
    */
-  private boolean namesMembers() {
+  private boolean isCollectionCommand() {
     return kind == 'h' || kind == 's' || kind == SORTED_SET;
   }
 
@@ -86,7 +86,7 @@ public final class Lookahead {
    * Scans the next request and records its key and member. Returns false if the request is
    * incomplete or unusual.
    */
-  private boolean request() {
+  private boolean scanRequest() {
     int count = number('*');
     int name = number('$');
     if (count < 2 || name < 1 || end - at < name) {
@@ -153,13 +153,14 @@ public final class Lookahead {
    * Returns whether the key at {@code index} equals the previous key. Equal keys suggest repeated
    * access to one collection.
    */
-  private boolean repeats(int index) {
+  private boolean repeatsKey(int index) {
     if (index >= keys.count()) {
       return false;
     }
     int one = keys.offset(index);
     int other = keys.offset(index - 1);
     int length = keys.length(index);
-    return length == keys.length(index - 1) && LittleEndian.same(array, one, array, other, length);
+    return length == keys.length(index - 1)
+        && LittleEndian.rangeEquals(array, one, array, other, length);
   }
 }

@@ -40,7 +40,7 @@ public final class RequestParser {
   // State of an incomplete request. Offsets are relative to the start of the input.
   private int position;
   private int searched;
-  private int missing;
+  private int remainingArgs;
   private int bulk = UNKNOWN;
   private int origin;
 
@@ -49,8 +49,8 @@ public final class RequestParser {
   }
 
   /** Sets whether the client still has to authenticate, in which case stricter limits apply. */
-  public void unauthenticated(boolean is) {
-    unauthenticated = is;
+  public void unauthenticated(boolean value) {
+    unauthenticated = value;
   }
 
   /** Returns the arguments of the last parsed request. */
@@ -65,7 +65,7 @@ public final class RequestParser {
 
   /** Returns whether a request has been partially received. */
   public boolean hasPartialRequest(Input input) {
-    return missing > 0 || !input.isEmpty();
+    return remainingArgs > 0 || !input.isEmpty();
   }
 
   /**
@@ -74,7 +74,7 @@ public final class RequestParser {
    * otherwise returns {@link Integer#MAX_VALUE}.
    */
   public int expected() {
-    boolean isLong = missing > 0 && bulk != UNKNOWN && bulk > position;
+    boolean isLong = remainingArgs > 0 && bulk != UNKNOWN && bulk > position;
     return isLong
         ? (int) Math.min(Integer.MAX_VALUE, (long) position + bulk + 2)
         : Integer.MAX_VALUE;
@@ -83,18 +83,18 @@ public final class RequestParser {
   /** Parses the next request. A complete request is consumed from the input. */
   public Outcome next(Input input) {
     while (true) {
-      if (missing > 0) {
+      if (remainingArgs > 0) {
         resume(input);
-        return bulks(input);
+        return readBulks(input);
       }
       if (input.isEmpty()) {
         return Outcome.INCOMPLETE;
       }
-      Outcome outcome = input.array()[input.start()] == '*' ? head(input) : line(input);
+      Outcome outcome = input.array()[input.start()] == '*' ? readHeader(input) : readInline(input);
       if (outcome != Outcome.REQUEST) {
         return outcome;
       }
-      if (missing == 0 && arguments.count() > 0) {
+      if (remainingArgs == 0 && arguments.count() > 0) {
         return Outcome.REQUEST;
       }
     }
@@ -102,28 +102,28 @@ public final class RequestParser {
 
   /**
    * Reads the header line that gives the number of arguments, and stores that number in {@link
-   * #missing}.
+   * #remainingArgs}.
    */
-  private Outcome head(Input input) {
-    int few = shortNumber(input.array(), input.start(), input.end(), '*');
-    if (few > 0 && !unauthenticated && few <= limits.arguments()) {
-      return expect(few, lineSize(few), input);
+  private Outcome readHeader(Input input) {
+    int shortCount = shortNumber(input.array(), input.start(), input.end(), '*');
+    if (shortCount > 0 && !unauthenticated && shortCount <= limits.arguments()) {
+      return expect(shortCount, lineSize(shortCount), input);
     }
     int end = lineEnd(input, 0);
     if (end < 0) {
-      return unfinished(input, 0, "too big mbulk count string");
+      return incomplete(input, 0, "too big mbulk count string");
     }
     byte[] array = input.array();
     int digits = input.start() + 1;
     if (!Numbers.isInteger(array, digits, end - digits)) {
-      return broken("invalid multibulk length");
+      return fail("invalid multibulk length");
     }
     long count = Numbers.parse(array, digits, end - digits);
     if (count > limits.arguments()) {
-      return broken("invalid multibulk length");
+      return fail("invalid multibulk length");
     }
     if (unauthenticated && count > limits.unauthenticatedArguments()) {
-      return broken("unauthenticated multibulk length");
+      return fail("unauthenticated multibulk length");
     }
     if (count <= 0) {
       begin(array);
@@ -140,7 +140,7 @@ public final class RequestParser {
   private Outcome expect(int count, int lineSize, Input input) {
     begin(input.array());
     searched = 0;
-    missing = count;
+    remainingArgs = count;
     origin = input.start();
     position = lineSize;
     return Outcome.REQUEST;
@@ -156,23 +156,23 @@ public final class RequestParser {
   /** Updates the offsets of the parsed arguments if the input was moved since the last call. */
   private void resume(Input input) {
     if (arguments.array() != input.array() || origin != input.start()) {
-      arguments.moved(input.array(), input.start() - origin);
+      arguments.rebase(input.array(), input.start() - origin);
       origin = input.start();
     }
   }
 
-  private Outcome bulks(Input input) {
+  private Outcome readBulks(Input input) {
     byte[] array = input.array();
     int start = input.start();
     int end = input.end();
-    while (missing > 0) {
+    while (remainingArgs > 0) {
       if (bulk == UNKNOWN) {
         bulk = shortBulkLength(array, start + position, end);
       }
       if (bulk == UNKNOWN) {
         int lineEnd = lineEnd(input, position);
         if (lineEnd < 0) {
-          return unfinished(input, position, "too big bulk count string");
+          return incomplete(input, position, "too big bulk count string");
         }
         Outcome outcome = bulkLength(array, start + position, lineEnd);
         if (outcome != Outcome.REQUEST) {
@@ -188,7 +188,7 @@ public final class RequestParser {
       position += bulk + 2;
       searched = position;
       bulk = UNKNOWN;
-      missing--;
+      remainingArgs--;
     }
     input.consume(position);
     position = 0;
@@ -241,18 +241,18 @@ public final class RequestParser {
 
   private Outcome bulkLength(byte[] array, int at, int lineEnd) {
     if (array[at] != '$') {
-      return broken("expected '$', got '" + (char) (array[at] & 0xff) + "'");
+      return fail("expected '$', got '" + (char) (array[at] & 0xff) + "'");
     }
     int digits = lineEnd - at - 1;
     if (!Numbers.isInteger(array, at + 1, digits)) {
-      return broken("invalid bulk length");
+      return fail("invalid bulk length");
     }
     long length = Numbers.parse(array, at + 1, digits);
     if (length < 0 || length > limits.bulkBytes()) {
-      return broken("invalid bulk length");
+      return fail("invalid bulk length");
     }
     if (unauthenticated && length > limits.unauthenticatedBulkBytes()) {
-      return broken("unauthenticated bulk length");
+      return fail("unauthenticated bulk length");
     }
     bulk = (int) length;
     return Outcome.REQUEST;
@@ -273,15 +273,15 @@ public final class RequestParser {
     return at + 1 < end ? at : -1;
   }
 
-  private Outcome unfinished(Input input, int from, String tooBig) {
+  private Outcome incomplete(Input input, int from, String tooBigMessage) {
     if (input.length() - from > limits.lineBytes()) {
-      return broken(tooBig);
+      return fail(tooBigMessage);
     }
     return Outcome.INCOMPLETE;
   }
 
   /** Parses an inline command. A blank line is consumed and yields no arguments. */
-  private Outcome line(Input input) {
+  private Outcome readInline(Input input) {
     byte[] array = input.array();
     int start = input.start();
     int at = start + searched;
@@ -290,26 +290,26 @@ public final class RequestParser {
     }
     if (at == input.end()) {
       searched = at - start;
-      return unfinished(input, 0, "too big inline request");
+      return incomplete(input, 0, "too big inline request");
     }
     searched = 0;
     if (at - start > limits.lineBytes()) {
-      return broken("too big inline request");
+      return fail("too big inline request");
     }
     int end = at > start && array[at - 1] == '\r' ? at - 1 : at;
     begin(array);
     if (!InlineCommand.split(array, start, end, arguments)) {
-      return broken("unbalanced quotes in request");
+      return fail("unbalanced quotes in request");
     }
     if (unauthenticated && arguments.count() > limits.unauthenticatedArguments()) {
-      return broken("unauthenticated multibulk length");
+      return fail("unauthenticated multibulk length");
     }
     input.consume(at + 1 - start);
     return Outcome.REQUEST;
   }
 
-  private Outcome broken(String what) {
-    error = what;
+  private Outcome fail(String description) {
+    error = description;
     return Outcome.BROKEN;
   }
 }

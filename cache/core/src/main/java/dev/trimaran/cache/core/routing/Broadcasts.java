@@ -88,9 +88,9 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
 
   /** Tells the others when the first client tracks or subscribes, and when the last has stopped. */
   void checkInterest() {
-    if (tracks != router.routed.tracks() || listens != router.routed.listens()) {
-      tracks = router.routed.tracks();
-      listens = router.routed.listens();
+    if (tracks != router.routed.hasTrackingClients() || listens != router.routed.hasSubscribers()) {
+      tracks = router.routed.hasTrackingClients();
+      listens = router.routed.hasSubscribers();
       send(peers.all(), ClientMessages.INTEREST, out -> out.flag(tracks).flag(listens));
     }
   }
@@ -105,7 +105,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
         parameters.values().forEach(parameter -> send(List.of(peer), parameter));
         if (tracks || listens) {
           send(List.of(peer), ClientMessages.INTEREST, out -> out.flag(tracks).flag(listens));
-          router.routed.forgetTracked(); // It has reported nothing so far.
+          router.routed.invalidateTracked(); // It has reported nothing so far.
         }
       }
     }
@@ -115,7 +115,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
     tracking.remove(peer);
     listening.remove(peer);
     greeted.remove(peer);
-    router.routed.forgetTracked();
+    router.routed.invalidateTracked();
   }
 
   void received(int kind, Peer from, WireReader message) {
@@ -126,7 +126,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
       }
       case ClientMessages.MODIFIED ->
           router.routed.modified(message.view(new View()), message.number());
-      case ClientMessages.FLUSHED -> router.routed.forgetTracked();
+      case ClientMessages.FLUSHED -> router.routed.invalidateTracked();
       case ClientMessages.PUBLISHED ->
           router.routed.deliver(AUDIENCES.get(message.small()), message.bytes(), message.bytes());
       case ClientMessages.BROADCAST -> run(message);

@@ -170,7 +170,7 @@ public final class ConnectedClient extends RoutedClient {
 
   private boolean refuse(Arguments request, CommandException error) {
     boolean wasQueueing = client.queued() >= 0;
-    router.routed.refuse(client, request, staged, error, peers.wallMs());
+    router.routed.reject(client, request, staged, error, peers.wallMs());
     if (wasQueueing && client.queued() < 0) {
       endTransaction();
     }
@@ -295,7 +295,7 @@ public final class ConnectedClient extends RoutedClient {
         && peers.table().row(router.slots.vnode(slot)).epoch() != transaction.epoch) {
       router.routed.invalidateWatch(client);
     }
-    return slot == RequestSlots.NONE || router.routed.isDoomed(client)
+    return slot == RequestSlots.NONE || router.routed.willAbort(client)
         ? local(spec, request, Route.LOCAL)
         : at(slot, spec, request);
   }
@@ -435,7 +435,7 @@ public final class ConnectedClient extends RoutedClient {
   }
 
   @Override
-  public boolean unblockElsewhere(boolean asError) {
+  public boolean unblockRemote(boolean asError) {
     return forwarding.unblock(asError);
   }
 

@@ -91,7 +91,7 @@ final class ProxyClient extends RoutedClient {
     int watched = message.small();
     View theirs = message.view(new View());
     byte[] last = input.isEmpty() ? context : input.getLast().context();
-    byte[] same = theirs.same(new View().of(last)) ? last : theirs.copy();
+    byte[] same = theirs.contentEquals(new View().of(last)) ? last : theirs.copy();
     WireReader rest = new WireReader(message.rest().copy());
     List<Arguments> requests = new ArrayList<>(1);
     while (rest.hasMore()) {

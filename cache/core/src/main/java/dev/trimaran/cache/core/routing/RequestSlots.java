@@ -23,7 +23,7 @@ final class RequestSlots {
   private RequestSlots() {}
 
   static int of(CommandSpec spec, Arguments request) {
-    if (KeyPositions.hasOne(spec)) {
+    if (KeyPositions.hasSingleKey(spec)) {
       return of(request, spec.keys().getFirst().at());
     }
     int slot = NONE;

@@ -226,7 +226,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
 
   /** The latest version of the keys that a read names; of an absent one, the last removal. */
   private long restsOn(Primary primary, CommandSpec spec, Arguments request, int database) {
-    if (KeyPositions.hasOne(spec)) {
+    if (KeyPositions.hasSingleKey(spec)) {
       return restsOn(primary, database, key.of(request, KeyPositions.first(spec, request)));
     }
     long latest = 0;

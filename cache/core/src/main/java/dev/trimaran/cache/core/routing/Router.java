@@ -222,14 +222,14 @@ public final class Router implements Link.Listener {
     long sum = peers.table().rows().stream().mapToLong(Row::epoch).sum();
     if (sum != epochs) {
       epochs = sum;
-      routed.forgetTracked();
+      routed.invalidateTracked();
     }
     reviewsAll = true;
   }
 
   /** This node has ceased to be the primary of a virtual node. */
   public void primaryLost() {
-    routed.endLeases();
+    routed.invalidateLeases();
     reviewsAll = true;
   }
 

@@ -15,13 +15,13 @@ public final class Sample {
 
   private static final CommandException OUT_OF_RANGE =
       new CommandException("ERR value is out of range");
-  private static final CommandException NOT_WITHIN =
+  private static final CommandException OUT_OF_BOUNDS =
       new CommandException(
           "ERR value is out of range, value must between "
               + -Long.MAX_VALUE
               + " and "
               + Long.MAX_VALUE);
-  private static final View NOTHING = new View();
+  private static final View EMPTY = new View();
 
   private Sample() {}
 
@@ -29,7 +29,7 @@ public final class Sample {
   public static long count(Call call, int index) {
     long count = call.integer(index);
     if (count == Long.MIN_VALUE) {
-      throw NOT_WITHIN;
+      throw OUT_OF_BOUNDS;
     }
     return count;
   }
@@ -46,8 +46,8 @@ public final class Sample {
    * reply with that many samples would be too large.
    */
   public static int draws(long count, CollectionValue collection) {
-    long each = collection.bytes() / collection.size() + 1;
-    if (-count > MAX_BYTES / each) {
+    long bytesPerElement = collection.bytes() / collection.size() + 1;
+    if (-count > MAX_BYTES / bytesPerElement) {
       throw OUT_OF_RANGE;
     }
     return (int) -count;
@@ -69,7 +69,7 @@ public final class Sample {
     View value = new View();
     while (seen.size() < wanted) {
       from.random(randomness, element, value);
-      if (seen.put(element, NOTHING)) {
+      if (seen.put(element, EMPTY)) {
         visitor.visit(element, value);
       }
     }
@@ -78,13 +78,14 @@ public final class Sample {
   /** Selection sampling: Knuth, The Art of Computer Programming 2, 3.4.2, algorithm S. */
   private static void inOrder(
       Sampleable from, long wanted, Randomness randomness, PackedTable.Visitor visitor) {
-    long[] left = {Math.min(wanted, from.size()), from.size()};
+    long[] remaining = {Math.min(wanted, from.size()), from.size()};
     from.forEach((element, value) -> {
-      if (left[0] == left[1] || left[0] > 0 && randomness.nextInt((int) left[1]) < left[0]) {
+      if (remaining[0] == remaining[1]
+          || remaining[0] > 0 && randomness.nextInt((int) remaining[1]) < remaining[0]) {
         visitor.visit(element, value);
-        left[0]--;
+        remaining[0]--;
       }
-      left[1]--;
+      remaining[1]--;
     });
   }
 }

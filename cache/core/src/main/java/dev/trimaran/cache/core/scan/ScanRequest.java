@@ -99,8 +99,8 @@ public final class ScanRequest {
   }
 
   /** Returns whether a type passes the {@code TYPE} filter. An unknown type name matches no key. */
-  public boolean accepts(ValueType of) {
-    return type == null || of.text().equalsIgnoreCase(type);
+  public boolean accepts(ValueType valueType) {
+    return type == null || valueType.text().equalsIgnoreCase(type);
   }
 
   /** Adds a string to the reply. */

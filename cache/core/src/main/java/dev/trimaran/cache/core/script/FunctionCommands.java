@@ -77,7 +77,7 @@ final class FunctionCommands {
                   runner.kill(true);
                   call.reply().ok();
                 }))
-        .contains();
+        .container();
   }
 
   private static CommandSpec.Builder spec(String name, int arity, Flag... flags) {
@@ -113,7 +113,7 @@ final class FunctionCommands {
 
   private void flush(Call call) {
     checkCount(call, 3);
-    if (!ScriptCommands.hasFlushMode(call)) {
+    if (!ScriptCommands.isFlushModeValid(call)) {
       throw new CommandException("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
     }
     libraries.flush();
@@ -130,28 +130,28 @@ final class FunctionCommands {
   }
 
   private void list(Call call) {
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     boolean withCode = false;
     View pattern = null;
-    for (int i = 2; i < all.count(); i++) {
-      if (!withCode && all.is(i, WITH_CODE)) {
+    for (int i = 2; i < args.count(); i++) {
+      if (!withCode && args.is(i, WITH_CODE)) {
         withCode = true;
-      } else if (pattern != null || !all.is(i, LIBRARY_NAME)) {
-        throw new CommandException("ERR Unknown argument " + all.text(i));
-      } else if (++i == all.count()) {
+      } else if (pattern != null || !args.is(i, LIBRARY_NAME)) {
+        throw new CommandException("ERR Unknown argument " + args.text(i));
+      } else if (++i == args.count()) {
         throw new CommandException("ERR library name argument was not given");
       } else {
-        pattern = lowerCase(all.text(i));
+        pattern = lowerCase(args.text(i));
       }
     }
-    List<Library> found = new ArrayList<>();
+    List<Library> matches = new ArrayList<>();
     for (Library library : libraries.all()) {
       if (pattern == null || Pattern.matches(pattern, lowerCase(library.name()))) {
-        found.add(library);
+        matches.add(library);
       }
     }
-    call.reply().array(found.size());
-    for (Library library : found) {
+    call.reply().array(matches.size());
+    for (Library library : matches) {
       describe(library, withCode, call.reply());
     }
   }

@@ -54,23 +54,23 @@ public final class Libraries {
   /** Loads libraries from their code atomically: if one fails, none is added. */
   void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> timer) {
     Map<String, Library> next = new TreeMap<>(policy == Policy.FLUSH ? Map.of() : byName);
-    List<Library> made = new ArrayList<>();
+    List<Library> loaded = new ArrayList<>();
     try {
       for (byte[] code : codes) {
         String name = Library.nameOf(code);
         if (policy != Policy.REPLACE && next.containsKey(name)) {
           throw new CommandException("ERR Library '" + name + "' already exists");
         }
-        made.add(Library.load(code, interpreter, timer.get()));
-        next.put(name, made.getLast());
+        loaded.add(Library.load(code, interpreter, timer.get()));
+        next.put(name, loaded.getLast());
       }
-      functions = functionsOf(next.values(), made);
-    } catch (CommandException refused) {
-      made.forEach(Library::close);
-      throw refused;
+      functions = functionsOf(next.values(), loaded);
+    } catch (CommandException error) {
+      loaded.forEach(Library::close);
+      throw error;
     }
-    made.addAll(byName.values());
-    made.stream().filter(library -> next.get(library.name()) != library).forEach(Library::close);
+    loaded.addAll(byName.values());
+    loaded.stream().filter(library -> next.get(library.name()) != library).forEach(Library::close);
     byName = next;
   }
 
@@ -78,16 +78,16 @@ public final class Libraries {
    * Indexes the functions by name. The new libraries are processed last, so that the error for a
    * name conflict quotes the name as the new library spells it.
    */
-  private static Map<String, Script> functionsOf(Collection<Library> all, List<Library> made) {
-    Map<String, Script> found = new HashMap<>();
-    for (Library library : all.stream().sorted(Comparator.comparing(made::contains)).toList()) {
+  private static Map<String, Script> functionsOf(Collection<Library> all, List<Library> loaded) {
+    Map<String, Script> index = new HashMap<>();
+    for (Library library : all.stream().sorted(Comparator.comparing(loaded::contains)).toList()) {
       for (Script function : library.functions()) {
-        if (found.put(function.name().toLowerCase(Locale.ROOT), function) != null) {
+        if (index.put(function.name().toLowerCase(Locale.ROOT), function) != null) {
           throw new CommandException("ERR Function " + function.name() + " already exists");
         }
       }
     }
-    return found;
+    return index;
   }
 
   /**

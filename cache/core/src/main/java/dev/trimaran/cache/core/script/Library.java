@@ -16,7 +16,7 @@ public record Library(String name, byte[] code, List<Script> functions) {
 
   /** Returns the library name declared in the code's shebang. */
   static String nameOf(byte[] code) {
-    if (!Shebang.begins(code)) {
+    if (!Shebang.isPresent(code)) {
       throw new CommandException("ERR Missing library metadata");
     }
     Shebang shebang = Shebang.of(code, INVALID, INVALID);

@@ -68,15 +68,15 @@ public final class ScriptCache {
   }
 
   void flush() {
-    for (Map<String, Script> some : List.of(loaded, evaluated)) {
-      some.values().forEach(script -> script.routine().close());
-      some.clear();
+    for (Map<String, Script> scripts : List.of(loaded, evaluated)) {
+      scripts.values().forEach(script -> script.routine().close());
+      scripts.clear();
     }
     interpreter.collect();
   }
 
   private Script compile(String name, byte[] code) {
-    if (!Shebang.begins(code)) {
+    if (!Shebang.isPresent(code)) {
       return new Script(name, Script.Kind.PLAIN, Set.of(), null, interpreter.compile(name, code));
     }
     Shebang shebang = shebang(code);
@@ -94,7 +94,7 @@ public final class ScriptCache {
    */
   static boolean declares(byte[] code, ScriptFlag flag) {
     try {
-      return Shebang.begins(code) && flags(shebang(code)).contains(flag);
+      return Shebang.isPresent(code) && flags(shebang(code)).contains(flag);
     } catch (CommandException _) {
       return false;
     }

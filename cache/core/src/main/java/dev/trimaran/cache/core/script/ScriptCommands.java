@@ -48,24 +48,24 @@ public final class ScriptCommands {
   /** Registers these commands and {@code FUNCTION}. */
   public static void register(
       CommandTable table, ScriptCache cache, Libraries libraries, ScriptRunner runner) {
-    ScriptCommands all = new ScriptCommands(cache, libraries, runner);
+    ScriptCommands commands = new ScriptCommands(cache, libraries, runner);
     for (boolean readOnly : new boolean[] {false, true}) {
-      String how = readOnly ? " in read-only mode." : ".";
+      String suffix = readOnly ? " in read-only mode." : ".";
       String rest = " numkeys [key [key ...]] [arg [arg ...]]";
       table.add(
-          running("eval", "2.6.0", readOnly)
-              .does("Runs a script" + how, "script" + rest)
-              .runs(call -> all.eval(call, readOnly)));
+          runSpec("eval", "2.6.0", readOnly)
+              .does("Runs a script" + suffix, "script" + rest)
+              .runs(call -> commands.eval(call, readOnly)));
       table.add(
-          running("evalsha", "2.6.0", readOnly)
-              .does("Runs a cached script" + how, "sha1" + rest)
-              .runs(call -> all.evalKnown(call, readOnly)));
+          runSpec("evalsha", "2.6.0", readOnly)
+              .does("Runs a cached script" + suffix, "sha1" + rest)
+              .runs(call -> commands.evalSha(call, readOnly)));
       table.add(
-          running("fcall", "7.0.0", readOnly)
-              .does("Runs a function" + how, "function" + rest)
-              .runs(call -> all.callFunction(call, readOnly)));
+          runSpec("fcall", "7.0.0", readOnly)
+              .does("Runs a function" + suffix, "function" + rest)
+              .runs(call -> commands.callFunction(call, readOnly)));
     }
-    table.add(all.script());
+    table.add(commands.script());
     table.add(new FunctionCommands(libraries, runner).container());
   }
 
@@ -85,12 +85,12 @@ public final class ScriptCommands {
     return script != null && script.is(ScriptFlag.NO_WRITES);
   }
 
-  private static CommandSpec.Builder running(String name, String since, boolean readOnly) {
-    CommandSpec.Builder draft =
+  private static CommandSpec.Builder runSpec(String name, String since, boolean readOnly) {
+    CommandSpec.Builder builder =
         spec(readOnly ? name + "_ro" : name, -3, readOnly ? "7.0.0" : since)
             .flags(NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, MOVABLEKEYS)
             .keys(KeySpec.counted(2, readOnly ? KeyUse.READ : KeyUse.READ_AND_UPDATE));
-    return readOnly ? draft.flags(READONLY) : draft;
+    return readOnly ? builder.flags(READONLY) : builder;
   }
 
   static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
@@ -123,7 +123,7 @@ public final class ScriptCommands {
             spec("script|debug", 3, "3.2.0", NOSCRIPT)
                 .does("Accepts only NO, because script debugging is not supported.", "YES|SYNC|NO")
                 .runs(ScriptCommands::debug))
-        .contains();
+        .container();
   }
 
   private void eval(Call call, boolean readOnly) {
@@ -131,7 +131,7 @@ public final class ScriptCommands {
     runner.run(call, cache.evaluate(call.arguments(), 1), keys, readOnly);
   }
 
-  private void evalKnown(Call call, boolean readOnly) {
+  private void evalSha(Call call, boolean readOnly) {
     if (call.arguments().length(1) != DIGEST_LENGTH) {
       throw NO_SCRIPT;
     }
@@ -155,8 +155,8 @@ public final class ScriptCommands {
     runner.run(call, function, keys(call, BAD_KEYS), readOnly);
   }
 
-  private static int keys(Call call, CommandException otherwise) {
-    long keys = call.integer(2, otherwise);
+  private static int keys(Call call, CommandException error) {
+    long keys = call.integer(2, error);
     if (keys > call.count() - 3) {
       throw new CommandException("ERR Number of keys can't be greater than number of args");
     }
@@ -174,7 +174,7 @@ public final class ScriptCommands {
   }
 
   private void flush(Call call) {
-    if (call.count() > 3 || !hasFlushMode(call)) {
+    if (call.count() > 3 || !isFlushModeValid(call)) {
       throw new CommandException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
     }
     cache.flush();
@@ -182,7 +182,7 @@ public final class ScriptCommands {
   }
 
   /** Returns whether the mode argument of a {@code FLUSH} is absent or valid. */
-  static boolean hasFlushMode(Call call) {
+  static boolean isFlushModeValid(Call call) {
     return call.count() == 2 || call.arguments().is(2, SYNC) || call.arguments().is(2, ASYNC);
   }
 

@@ -16,28 +16,28 @@ import java.util.stream.IntStream;
  */
 record Shebang(List<String> words, byte[] rest) {
 
-  static boolean begins(byte[] code) {
+  static boolean isPresent(byte[] code) {
     return code.length >= 2 && code[0] == '#' && code[1] == '!';
   }
 
   /**
    * Parses the shebang of the code.
    *
-   * @param noEnd the error text if the code has only one line
-   * @param unbalanced the error text if a quote is not closed
+   * @param singleLineError the error text if the code has only one line
+   * @param quoteError the error text if a quote is not closed
    */
-  static Shebang of(byte[] code, String noEnd, String unbalanced) {
+  static Shebang of(byte[] code, String singleLineError, String quoteError) {
     int end = 0;
     while (end < code.length && code[end] != '\n') {
       end++;
     }
     if (end == code.length) {
-      throw new CommandException(noEnd);
+      throw new CommandException(singleLineError);
     }
     Arguments line = new Arguments();
     line.begin(Arrays.copyOf(code, end));
     if (!InlineCommand.split(line.array(), 0, end, line)) {
-      throw new CommandException(unbalanced);
+      throw new CommandException(quoteError);
     }
     return new Shebang(
         IntStream.range(0, line.count()).mapToObj(line::text).toList(),

@@ -33,7 +33,7 @@ final class CommandCommands {
   }
 
   static void register(CommandTable table, ServerContext server) {
-    CommandCommands all = new CommandCommands(server.table());
+    CommandCommands commands = new CommandCommands(server.table());
     table.add(
         ServerCommands.spec("command", -1, "2.8.13", LOADING, STALE)
             .does("Describes all commands.", "")
@@ -44,29 +44,29 @@ final class CommandCommands {
             .with(
                 sub("info", -2)
                     .does("Describes commands.", "[command-name [command-name ...]]")
-                    .runs(all::info))
+                    .runs(commands::info))
             .with(
                 sub("docs", -2)
                     .does(
                         "Returns the documentation of commands.",
                         "[command-name [command-name ...]]")
-                    .runs(all::docs))
+                    .runs(commands::docs))
             .with(
                 sub("list", -2)
                     .does(
                         "Returns the names of commands.",
                         "[FILTERBY MODULE module-name|ACLCAT category|PATTERN pattern]")
-                    .runs(all::list))
+                    .runs(commands::list))
             .with(
                 sub("getkeys", -4)
                     .does("Returns the keys of a request.", "command [arg ...]")
-                    .runs(call -> all.keys(call, false)))
+                    .runs(call -> commands.keys(call, false)))
             .with(
                 sub("getkeysandflags", -4)
                     .does(
                         "Returns the keys of a request and their access flags.",
                         "command [arg ...]")
-                    .runs(call -> all.keys(call, true)))
+                    .runs(call -> commands.keys(call, true)))
             .runs(call -> {
               call.reply().array(table.all().size());
               table.all().forEach(spec -> CommandDocs.info(spec, call.reply()));
@@ -172,7 +172,7 @@ final class CommandCommands {
     if (!spec.hasKeys()) {
       throw new CommandException("ERR The command has no key arguments");
     }
-    if (!spec.takes(request.count())) {
+    if (!spec.acceptsCount(request.count())) {
       throw new CommandException("ERR Invalid number of arguments specified for command");
     }
     List<KeyArgument> keys = KeyPositions.of(spec, request);

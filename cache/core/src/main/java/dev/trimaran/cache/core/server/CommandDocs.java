@@ -55,17 +55,17 @@ final class CommandDocs {
       numbers("index", Map.of("index", spec.at()), reply);
     }
     reply.bulk("find_keys");
-    Map<String, Integer> found = new LinkedHashMap<>();
+    Map<String, Integer> fields = new LinkedHashMap<>();
     if (spec.counted()) {
-      found.put("keynumidx", 0);
-      found.put("firstkey", 1);
-      found.put("keystep", spec.step());
+      fields.put("keynumidx", 0);
+      fields.put("firstkey", 1);
+      fields.put("keystep", spec.step());
     } else {
-      found.put("lastkey", spec.last() < 0 ? spec.last() : spec.last() - spec.at());
-      found.put("keystep", spec.step());
-      found.put("limit", afterKeyword ? 2 : 0);
+      fields.put("lastkey", spec.last() < 0 ? spec.last() : spec.last() - spec.at());
+      fields.put("keystep", spec.step());
+      fields.put("limit", afterKeyword ? 2 : 0);
     }
-    numbers(spec.counted() ? "keynum" : "range", found, reply);
+    numbers(spec.counted() ? "keynum" : "range", fields, reply);
   }
 
   private static void keyword(KeySpec spec, Reply reply) {

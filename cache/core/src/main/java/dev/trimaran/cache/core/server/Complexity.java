@@ -89,25 +89,25 @@ final class Complexity {
       O(c): pubsub|shardchannels
       """;
 
-  private static final Map<String, String> OF = parse();
+  private static final Map<String, String> BY_COMMAND = parse();
 
   private Complexity() {}
 
   private static Map<String, String> parse() {
-    Map<String, String> all = new HashMap<>();
+    Map<String, String> byCommand = new HashMap<>();
     for (String line : TABLE.split("\n")) {
       int colon = line.indexOf(':');
       for (String name : line.substring(colon + 2).split(" ")) {
-        all.put(name, line.substring(0, colon));
+        byCommand.put(name, line.substring(0, colon));
       }
     }
-    return all;
+    return byCommand;
   }
 
   /**
    * Returns the complexity of a command, or null for a command that consists only of subcommands.
    */
   static @Nullable String of(String command) {
-    return command.endsWith("|help") ? "O(1)" : OF.get(command);
+    return command.endsWith("|help") ? "O(1)" : BY_COMMAND.get(command);
   }
 }

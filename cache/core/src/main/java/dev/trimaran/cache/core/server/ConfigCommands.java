@@ -33,7 +33,7 @@ final class ConfigCommands {
   }
 
   static void register(CommandTable table, ServerContext server) {
-    ConfigCommands all = new ConfigCommands(server);
+    ConfigCommands commands = new ConfigCommands(server);
     table.add(
         CommandSpec.named("config")
             .arity(-2)
@@ -42,17 +42,17 @@ final class ConfigCommands {
             .with(
                 spec("get", -3)
                     .does("Returns parameters.", "parameter [parameter ...]")
-                    .runs(all::get))
+                    .runs(commands::get))
             .with(
                 spec("set", -4)
                     .does("Changes parameters.", "parameter value [parameter value ...]")
-                    .runs(all::set))
-            .with(spec("resetstat", 2).does("Resets the statistics.", "").runs(all::resetStat))
+                    .runs(commands::set))
+            .with(spec("resetstat", 2).does("Resets the statistics.", "").runs(commands::resetStat))
             .with(
                 spec("rewrite", 2)
                     .does("Saves the changed parameters so that they survive a restart.", "")
-                    .runs(all::rewrite))
-            .contains());
+                    .runs(commands::rewrite))
+            .container());
   }
 
   private static CommandSpec.Builder spec(String name, int arity) {

@@ -15,13 +15,13 @@ public final class Counters {
 
   private final Map<String, Long> errors = new TreeMap<>();
   private final ExpiryLagHistogram lags = new ExpiryLagHistogram();
-  private final Map<String, LongSupplier> extra = new LinkedHashMap<>();
+  private final Map<String, LongSupplier> extraFields = new LinkedHashMap<>();
   private final Map<String, Supplier<Map<String, String>>> sections = new TreeMap<>();
   private final List<Runnable> resets = new ArrayList<>();
   private long commands;
   private long errorCount;
 
-  public void ran() {
+  public void countCommand() {
     commands++;
   }
 
@@ -49,13 +49,13 @@ public final class Counters {
   }
 
   /** Returns the maximum expiry lag, in milliseconds. */
-  public long longestExpiryLag() {
-    return lags.longest();
+  public long maxExpiryLag() {
+    return lags.maxLag();
   }
 
   /** Adds a field from another component to the {@code trimaran} section of {@code INFO}. */
   public void info(String field, LongSupplier source) {
-    extra.put(field, source);
+    extraFields.put(field, source);
   }
 
   /** Adds an {@code INFO} section whose fields and values another component supplies. */
@@ -69,13 +69,13 @@ public final class Counters {
   }
 
   /** Adds an action to run on each {@link #reset}. */
-  public void onReset(Runnable also) {
-    resets.add(also);
+  public void onReset(Runnable action) {
+    resets.add(action);
   }
 
   /** Returns the fields added by other components, in registration order. */
-  Map<String, LongSupplier> extra() {
-    return extra;
+  Map<String, LongSupplier> extraFields() {
+    return extraFields;
   }
 
   public long commands() {

@@ -147,8 +147,8 @@ final class DebugCommand {
     } catch (NumberFormatException e) {
       seconds = 0;
     }
-    double kept = Math.min(MAX_SECONDS, Math.max(0, seconds));
-    server.process().sleep((long) (kept * 1e6));
+    double clamped = Math.min(MAX_SECONDS, Math.max(0, seconds));
+    server.process().sleep((long) (clamped * 1e6));
     call.reply().ok();
   }
 

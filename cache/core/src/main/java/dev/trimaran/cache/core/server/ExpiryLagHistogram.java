@@ -10,28 +10,28 @@ import java.util.Arrays;
 final class ExpiryLagHistogram {
 
   private static final int SUB_BITS = 3;
-  private static final int SUBS = 1 << SUB_BITS;
+  private static final int SUB_BUCKETS = 1 << SUB_BITS;
 
-  private final long[] buckets = new long[(Long.SIZE - SUB_BITS) * SUBS];
+  private final long[] buckets = new long[(Long.SIZE - SUB_BITS) * SUB_BUCKETS];
   private long count;
-  private long longest;
+  private long maxLag;
 
   void add(long lateMs) {
     long lag = Math.max(0, lateMs);
     buckets[bucketOf(lag)]++;
     count++;
-    longest = Math.max(longest, lag);
+    maxLag = Math.max(maxLag, lag);
   }
 
   private static int bucketOf(long lag) {
     int exponent = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(lag) - SUB_BITS - 1);
-    return exponent * SUBS + (int) (lag >>> exponent);
+    return exponent * SUB_BUCKETS + (int) (lag >>> exponent);
   }
 
   /** Returns the largest value in a bucket. */
-  private static long last(int number) {
-    int exponent = Math.max(0, number / SUBS - 1);
-    return ((number - (long) exponent * SUBS + 1) << exponent) - 1;
+  private static long upperBound(int number) {
+    int exponent = Math.max(0, number / SUB_BUCKETS - 1);
+    return ((number - (long) exponent * SUB_BUCKETS + 1) << exponent) - 1;
   }
 
   /** Returns the given percentile in milliseconds, or 0 if the histogram is empty. */
@@ -41,19 +41,19 @@ final class ExpiryLagHistogram {
     for (int i = 0; i < buckets.length; i++) {
       seen += buckets[i];
       if (seen >= wanted) {
-        return Math.min(last(i), longest);
+        return Math.min(upperBound(i), maxLag);
       }
     }
     return 0;
   }
 
-  long longest() {
-    return longest;
+  long maxLag() {
+    return maxLag;
   }
 
   void clear() {
     Arrays.fill(buckets, 0);
     count = 0;
-    longest = 0;
+    maxLag = 0;
   }
 }

@@ -49,7 +49,7 @@ final class Export {
    * The divisor that limits the size of the file: the file may be at most 1/{@value} of the heap
    * budget for entries. The limit is needed because two copies of the file briefly exist in memory.
    */
-  private static final int PARTS = 6;
+  private static final int MEMORY_DIVISOR = 6;
 
   private final Serializer serializer = new Serializer();
   private final RdbOutput out = new RdbOutput();
@@ -82,7 +82,7 @@ final class Export {
     if (!call.session().wantsExport()) {
       throw NO_REPLICAS;
     }
-    Reply file = new Reply(call.databases().memory() / PARTS);
+    Reply file = new Reply(call.databases().memory() / MEMORY_DIVISOR);
     new Export(file).write(call.databases(), libraries);
     if (file.hasOverflowed()) {
       throw TOO_LARGE;
@@ -122,8 +122,8 @@ final class Export {
     file.raw(value, 1, value.length - 1 - FOOTER);
   }
 
-  private void put(RdbOutput some) {
-    byte[] bytes = some.finish();
+  private void put(RdbOutput output) {
+    byte[] bytes = output.finish();
     file.raw(bytes, 0, bytes.length - FOOTER);
   }
 }

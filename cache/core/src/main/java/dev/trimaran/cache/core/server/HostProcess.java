@@ -39,18 +39,18 @@ public interface HostProcess {
   default void resetCounters() {}
 
   /** A persistence problem that could cause new writes to be lost. */
-  enum Danger {
+  enum DiskProblem {
     NONE,
     /** Save points are configured, and the last snapshot failed. */
     SNAPSHOT_FAILED,
     /** The disk that holds the append-only log is almost full. */
-    LITTLE_ROOM,
+    ALMOST_FULL,
     /** The disk is full, and the append-only log could not be written. */
-    NO_ROOM
+    FULL
   }
 
-  default Danger danger() {
-    return Danger.NONE;
+  default DiskProblem diskProblem() {
+    return DiskProblem.NONE;
   }
 
   /**
@@ -97,7 +97,7 @@ public interface HostProcess {
    * Shuts the process down, after writing a final snapshot if necessary. Returns an empty string on
    * success, or the text of the error that prevented the shutdown.
    */
-  default String shutdown(Shutdown how) {
+  default String shutdown(Shutdown options) {
     return "ERR Errors trying to SHUTDOWN. Check logs.";
   }
 

@@ -57,7 +57,7 @@ final class InfoCommand {
             .does("Returns information and statistics about the server.", "[section [section ...]]")
             .runs(call -> {
               InfoText text = new InfoText(server.process());
-              for (String section : chosen(call)) {
+              for (String section : selected(call)) {
                 if (!sections.write(section, text, call)) {
                   counts.write(section, text);
                 }
@@ -66,21 +66,21 @@ final class InfoCommand {
             }));
   }
 
-  private static Set<String> chosen(Call call) {
-    Set<String> chosen = new LinkedHashSet<>();
+  private static Set<String> selected(Call call) {
+    Set<String> selected = new LinkedHashSet<>();
     for (int i = 1; i < call.count(); i++) {
       String name = call.arguments().text(i).toLowerCase(Locale.ROOT);
       switch (name) {
-        case "all", "everything" -> chosen.addAll(ALL);
-        case "default" -> chosen.addAll(DEFAULT);
-        default -> chosen.add(name);
+        case "all", "everything" -> selected.addAll(ALL);
+        case "default" -> selected.addAll(DEFAULT);
+        default -> selected.add(name);
       }
     }
     if (call.count() == 1) {
-      chosen.addAll(DEFAULT);
+      selected.addAll(DEFAULT);
     }
     Set<String> ordered = new LinkedHashSet<>(ALL);
-    ordered.retainAll(chosen);
+    ordered.retainAll(selected);
     return ordered;
   }
 }

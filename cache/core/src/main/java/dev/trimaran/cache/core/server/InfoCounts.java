@@ -44,8 +44,11 @@ final class InfoCounts {
         text.section("Trimaran")
             .line("expiry_lag_p50_ms", server.counters().expiryLag(50))
             .line("expiry_lag_p99_ms", server.counters().expiryLag(99))
-            .line("expiry_lag_max_ms", server.counters().longestExpiryLag());
-        server.counters().extra().forEach((field, source) -> text.line(field, source.getAsLong()));
+            .line("expiry_lag_max_ms", server.counters().maxExpiryLag());
+        server
+            .counters()
+            .extraFields()
+            .forEach((field, source) -> text.line(field, source.getAsLong()));
       }
       case "hotkeys", "ring" -> {
         text.section(section.equals("ring") ? "Ring" : "Hotkeys");
@@ -65,13 +68,13 @@ final class InfoCounts {
     text.section("Stats")
         .line("total_connections_received", server.sessions().opened())
         .line("total_commands_processed", server.counters().commands())
-        .known("instantaneous_ops_per_sec", "total_net_input_bytes", "total_net_output_bytes")
+        .fromHost("instantaneous_ops_per_sec", "total_net_input_bytes", "total_net_output_bytes")
         .zeros("total_net_repl_input_bytes", "total_net_repl_output_bytes")
-        .known("instantaneous_input_kbps", "instantaneous_output_kbps", "rejected_connections")
+        .fromHost("instantaneous_input_kbps", "instantaneous_output_kbps", "rejected_connections")
         .zeros("sync_full", "sync_partial_ok", "sync_partial_err")
         .line("expired_keys", databases.expired())
         .line("evicted_keys", databases.evicted())
-        .known("evicted_clients")
+        .fromHost("evicted_clients")
         .line("keyspace_hits", databases.hits())
         .line("keyspace_misses", databases.misses())
         .line("pubsub_channels", server.pubSub().channels())
@@ -84,10 +87,10 @@ final class InfoCounts {
         .line("tracking_total_prefixes", server.tracking().prefixes())
         .zeros("unexpected_error_replies")
         .line("total_error_replies", server.counters().errorCount())
-        .known("total_reads_processed", "total_writes_processed")
+        .fromHost("total_reads_processed", "total_writes_processed")
         .zeros("io_threaded_reads_processed", "io_threaded_writes_processed")
-        .known("client_query_buffer_limit_disconnections")
-        .known("client_output_buffer_limit_disconnections");
+        .fromHost("client_query_buffer_limit_disconnections")
+        .fromHost("client_output_buffer_limit_disconnections");
   }
 
   /**
@@ -95,12 +98,12 @@ final class InfoCounts {
    */
   static void commands(ServerContext server, Consumer<CommandSpec> action) {
     for (CommandSpec spec : server.table().all()) {
-      seen(spec, action);
-      spec.subcommands().forEach(sub -> seen(sub, action));
+      visitIfUsed(spec, action);
+      spec.subcommands().forEach(sub -> visitIfUsed(sub, action));
     }
   }
 
-  private static void seen(CommandSpec spec, Consumer<CommandSpec> action) {
+  private static void visitIfUsed(CommandSpec spec, Consumer<CommandSpec> action) {
     CommandStats stats = spec.stats();
     if (stats.calls() + stats.rejected() + stats.failed() > 0) {
       action.accept(spec);
@@ -109,7 +112,7 @@ final class InfoCounts {
 
   private static void stats(InfoText text, CommandSpec spec) {
     CommandStats stats = spec.stats();
-    double each = stats.calls() == 0 ? 0 : (double) stats.micros() / stats.calls();
+    double average = stats.calls() == 0 ? 0 : (double) stats.micros() / stats.calls();
     text.line(
         "cmdstat_" + spec.name(),
         String.format(
@@ -117,7 +120,7 @@ final class InfoCounts {
             "calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
             stats.calls(),
             stats.micros(),
-            each,
+            average,
             stats.rejected(),
             stats.failed()));
   }

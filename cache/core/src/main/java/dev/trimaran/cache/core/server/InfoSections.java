@@ -24,9 +24,9 @@ final class InfoSections {
       case "replication" -> replication(text);
       case "cpu" ->
           text.section("CPU")
-              .known("used_cpu_sys", "used_cpu_user", "used_cpu_sys_children")
-              .known("used_cpu_user_children", "used_cpu_sys_main_thread")
-              .known("used_cpu_user_main_thread");
+              .fromHost("used_cpu_sys", "used_cpu_user", "used_cpu_sys_children")
+              .fromHost("used_cpu_user_children", "used_cpu_sys_main_thread")
+              .fromHost("used_cpu_user_main_thread");
       case "modules" -> text.section("Modules");
       case "cluster" ->
           text.section("Cluster").line("cluster_enabled", isClusterPort(call) ? 1 : 0);
@@ -43,25 +43,25 @@ final class InfoSections {
 
   private void server(InfoText text, Call call) {
     if (startMs < 0) {
-      startMs = call.session().sinceMs();
+      startMs = call.session().connectedAtMs();
     }
     long upSeconds = Math.max(0, call.now() - startMs) / 1000;
     text.section("Server")
         .line("redis_version", "7.0.15")
         .line("redis_build_id", "trimaran")
         .line("redis_mode", isClusterPort(call) ? "cluster" : "standalone")
-        .known("os")
+        .fromHost("os")
         .line("arch_bits", 64)
         .line("monotonic_clock", "System.nanoTime")
-        .known("multiplexing_api", "process_id")
+        .fromHost("multiplexing_api", "process_id")
         .line("process_supervised", "no")
-        .known("run_id")
+        .fromHost("run_id")
         .line("tcp_port", server.settings().text("port"))
         .line("server_time_usec", call.now() * 1000)
         .line("uptime_in_seconds", upSeconds)
         .line("uptime_in_days", upSeconds / 86_400)
         .line("lru_clock", call.now() / 1000 & 0xFFFFFF)
-        .known("executable")
+        .fromHost("executable")
         .line("config_file", "")
         .line("io_threads_active", 0);
   }
@@ -71,13 +71,13 @@ final class InfoSections {
     long timed = 0;
     for (Session session : server.sessions().all()) {
       blocked += session.clientState().blocked() ? 1 : 0;
-      timed += session.clientState().timesOut() ? 1 : 0;
+      timed += session.clientState().hasTimeout() ? 1 : 0;
     }
     text.section("Clients")
         .line("connected_clients", server.sessions().count())
         .line("cluster_connections", 0)
         .line("maxclients", server.settings().text("maxclients"))
-        .known("client_recent_max_input_buffer", "client_recent_max_output_buffer")
+        .fromHost("client_recent_max_input_buffer", "client_recent_max_output_buffer")
         .line("blocked_clients", blocked)
         .line("tracking_clients", server.tracking().clients())
         .line("clients_in_timeout_table", timed);
@@ -93,45 +93,45 @@ final class InfoSections {
       text.size("used_memory_rss", resident);
     }
     text.size("used_memory_peak", peak)
-        .line("used_memory_peak_perc", share(used, peak))
+        .line("used_memory_peak_perc", percent(used, peak))
         .line("used_memory_overhead", overhead)
         .line("used_memory_dataset", used - overhead)
-        .line("used_memory_dataset_perc", share(used - overhead, used))
-        .known("allocator_allocated", "allocator_active")
-        .known("total_system_memory", "total_system_memory_human");
+        .line("used_memory_dataset_perc", percent(used - overhead, used))
+        .fromHost("allocator_allocated", "allocator_active")
+        .fromHost("total_system_memory", "total_system_memory_human");
     scripts(text);
     text.size("maxmemory", call.databases().maxBytes())
         .line("maxmemory_effective", call.databases().effectiveMaxBytes())
         .line("maxmemory_policy", call.databases().policy().text())
-        .known("allocator_frag_ratio", "allocator_frag_bytes");
+        .fromHost("allocator_frag_ratio", "allocator_frag_bytes");
     if (resident > 0) {
       text.ratio("mem_fragmentation_ratio", used == 0 ? 1 : (double) resident / used)
           .line("mem_fragmentation_bytes", resident - used);
     }
-    text.known("mem_not_counted_for_evict")
+    text.fromHost("mem_not_counted_for_evict")
         .zeros("mem_replication_backlog", "mem_total_replication_buffers", "mem_clients_slaves")
         .line("mem_clients_normal", clientBytes())
         .zeros("mem_cluster_links")
-        .known("mem_aof_buffer")
+        .fromHost("mem_aof_buffer")
         .line("mem_allocator", "slabs")
         .zeros("active_defrag_running", "lazyfree_pending_objects", "lazyfreed_objects");
   }
 
   private void scripts(InfoText text) {
     ServerContext.Scripts scripts = server.scripts();
-    long ofScripts = scripts.interpreter().scriptBytes();
-    long ofFunctions = scripts.interpreter().functionBytes();
-    text.size("used_memory_lua", ofScripts)
-        .line("used_memory_vm_eval", ofScripts)
+    long scriptBytes = scripts.interpreter().scriptBytes();
+    long functionBytes = scripts.interpreter().functionBytes();
+    text.size("used_memory_lua", scriptBytes)
+        .line("used_memory_vm_eval", scriptBytes)
         .line("number_of_cached_scripts", scripts.cache().size())
         .line("number_of_functions", scripts.libraries().functionCount())
         .line("number_of_libraries", scripts.libraries().all().size())
-        .line("used_memory_vm_functions", ofFunctions)
-        .size("used_memory_vm_total", ofScripts + ofFunctions);
+        .line("used_memory_vm_functions", functionBytes)
+        .size("used_memory_vm_total", scriptBytes + functionBytes);
   }
 
-  private static String share(long part, long whole) {
-    return String.format(Locale.ROOT, "%.2f%%", whole == 0 ? 0 : 100.0 * part / whole);
+  private static String percent(long part, long total) {
+    return String.format(Locale.ROOT, "%.2f%%", total == 0 ? 0 : 100.0 * part / total);
   }
 
   private long clientBytes() {
@@ -143,20 +143,21 @@ final class InfoSections {
   }
 
   private void persistence(InfoText text) {
-    boolean logs = server.settings().text("appendonly").equals("yes");
+    boolean aofEnabled = server.settings().text("appendonly").equals("yes");
     text.section("Persistence")
         .zeros("loading", "async_loading")
-        .known("current_fork_perc", "current_save_keys_processed", "current_save_keys_total")
-        .known("rdb_changes_since_last_save", "rdb_bgsave_in_progress", "rdb_last_save_time")
-        .known("rdb_last_bgsave_status", "rdb_last_bgsave_time_sec", "rdb_current_bgsave_time_sec")
-        .known("rdb_saves", "rdb_last_load_keys_expired", "rdb_last_load_keys_loaded")
-        .line("aof_enabled", logs ? 1 : 0)
-        .known("aof_rewrite_in_progress", "aof_rewrite_scheduled", "aof_last_rewrite_time_sec")
-        .known("aof_current_rewrite_time_sec", "aof_last_bgrewrite_status", "aof_rewrites")
-        .known("aof_rewrites_consecutive_failures", "aof_last_write_status");
-    if (logs) {
-      text.known("aof_current_size", "aof_base_size", "aof_pending_rewrite", "aof_buffer_length")
-          .known("aof_pending_bio_fsync");
+        .fromHost("current_fork_perc", "current_save_keys_processed", "current_save_keys_total")
+        .fromHost("rdb_changes_since_last_save", "rdb_bgsave_in_progress", "rdb_last_save_time")
+        .fromHost(
+            "rdb_last_bgsave_status", "rdb_last_bgsave_time_sec", "rdb_current_bgsave_time_sec")
+        .fromHost("rdb_saves", "rdb_last_load_keys_expired", "rdb_last_load_keys_loaded")
+        .line("aof_enabled", aofEnabled ? 1 : 0)
+        .fromHost("aof_rewrite_in_progress", "aof_rewrite_scheduled", "aof_last_rewrite_time_sec")
+        .fromHost("aof_current_rewrite_time_sec", "aof_last_bgrewrite_status", "aof_rewrites")
+        .fromHost("aof_rewrites_consecutive_failures", "aof_last_write_status");
+    if (aofEnabled) {
+      text.fromHost("aof_current_size", "aof_base_size", "aof_pending_rewrite", "aof_buffer_length")
+          .fromHost("aof_pending_bio_fsync");
     }
   }
 
@@ -165,7 +166,7 @@ final class InfoSections {
         .line("role", "master")
         .line("connected_slaves", 0)
         .line("master_failover_state", "no-failover")
-        .known("master_replid")
+        .fromHost("master_replid")
         .line("master_replid2", "0".repeat(40))
         .line("master_repl_offset", 0)
         .line("second_repl_offset", -1)

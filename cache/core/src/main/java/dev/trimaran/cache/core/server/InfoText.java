@@ -25,8 +25,8 @@ final class InfoText {
   }
 
   InfoText line(String field, String value) {
-    String known = process.info(field);
-    text.append(field).append(':').append(known == null ? value : known).append("\r\n");
+    String fromHost = process.info(field);
+    text.append(field).append(':').append(fromHost == null ? value : fromHost).append("\r\n");
     return this;
   }
 
@@ -35,7 +35,7 @@ final class InfoText {
   }
 
   /** Writes each of the given fields for which the host process has a value. */
-  InfoText known(String... fields) {
+  InfoText fromHost(String... fields) {
     for (String field : fields) {
       String value = process.info(field);
       if (value != null) {

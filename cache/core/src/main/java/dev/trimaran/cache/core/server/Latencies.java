@@ -19,7 +19,7 @@ public final class Latencies {
   /** The latency spikes of one event type. */
   static final class History {
     final Deque<Sample> samples = new ArrayDeque<>();
-    long longestMs;
+    long maxMs;
   }
 
   private final Map<String, History> byEvent = new TreeMap<>();
@@ -41,7 +41,7 @@ public final class Latencies {
       return;
     }
     History history = byEvent.computeIfAbsent(event, _ -> new History());
-    history.longestMs = Math.max(history.longestMs, ms);
+    history.maxMs = Math.max(history.maxMs, ms);
     Sample last = history.samples.peekLast();
     long second = nowMs / 1000;
     if (last != null && last.atSeconds == second) {

@@ -27,7 +27,7 @@ final class LatencyGraph {
                 " - high %d ms, low %d ms (all time high %d ms)\n",
                 high,
                 low,
-                history.longestMs))
+                history.maxMs))
         .append("-".repeat(COLUMNS))
         .append('\n');
     for (int row = ROWS; row > 0; row--) {

@@ -21,7 +21,7 @@ public final class Monitors {
 
   private final LongUnaryOperator micros;
   private final Set<Session> sessions = new LinkedHashSet<>();
-  private final List<String> own = new ArrayList<>();
+  private final List<String> deferredLines = new ArrayList<>();
   private @Nullable Session requester;
 
   /**
@@ -54,12 +54,12 @@ public final class Monitors {
    */
   public void send(Session from, CommandSpec spec, Arguments request) {
     if (!spec.is(Flag.ADMIN) && !spec.is(Flag.SKIP_MONITOR)) {
-      show(from, request);
+      broadcast(from, request);
     }
   }
 
   /** Sends a request to the monitors regardless of its command flags. */
-  public void show(Session from, Arguments request) {
+  public void broadcast(Session from, Arguments request) {
     if (sessions.isEmpty()) {
       return;
     }
@@ -82,7 +82,7 @@ public final class Monitors {
       }
       if (session == from) {
         requester = from;
-        own.add(line.toString());
+        deferredLines.add(line.toString());
       } else {
         send(session, line.toString());
       }
@@ -98,12 +98,12 @@ public final class Monitors {
    * Called after a request has been answered. If the client that sent the request is itself a
    * monitor, its monitor line was held back until after the reply, and is sent now.
    */
-  public void answered() {
+  public void flushDeferred() {
     Session session = requester;
     if (session != null) {
       requester = null;
-      own.forEach(line -> send(session, line));
-      own.clear();
+      deferredLines.forEach(line -> send(session, line));
+      deferredLines.clear();
     }
   }
 }

@@ -34,9 +34,9 @@ public final class ObservationCommands {
 
   public static void register(
       CommandTable table, Slowlog slowlog, Latencies latencies, Monitors monitors) {
-    ObservationCommands all = new ObservationCommands(table, slowlog, latencies);
-    all.slowlog();
-    all.latency();
+    ObservationCommands commands = new ObservationCommands(table, slowlog, latencies);
+    commands.slowlog();
+    commands.latency();
     table.add(
         ServerCommands.spec("monitor", 1, "1.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
             .does("Streams the requests that the server processes to this client.", "")
@@ -63,7 +63,7 @@ public final class ObservationCommands {
             .with(
                 sub("slowlog|get", -2)
                     .does("Returns the most recent slow log entries.", "[count]")
-                    .runs(this::slowest))
+                    .runs(this::slowlogGet))
             .with(
                 sub("slowlog|len", 2)
                     .does("Returns the number of slow log entries.", "")
@@ -75,10 +75,10 @@ public final class ObservationCommands {
                       slowlog.clear();
                       call.reply().ok();
                     }))
-            .contains());
+            .container());
   }
 
-  private void slowest(Call call) {
+  private void slowlogGet(Call call) {
     long count = call.count() == 2 ? 10 : call.integer(2, BAD_COUNT);
     if (call.count() > 3 || count < -1) {
       throw BAD_COUNT;
@@ -116,7 +116,7 @@ public final class ObservationCommands {
                 sub("latency|doctor", 2)
                     .does("Summarizes the recorded latency spikes.", "")
                     .runs(this::doctor))
-            .contains());
+            .container());
   }
 
   private void latest(Call call) {
@@ -129,7 +129,7 @@ public final class ObservationCommands {
           reply.bulk(event);
           reply.integer(history.samples.getLast().atSeconds());
           reply.integer(history.samples.getLast().ms());
-          reply.integer(history.longestMs);
+          reply.integer(history.maxMs);
         });
   }
 
@@ -184,24 +184,24 @@ public final class ObservationCommands {
                     "%s: %d latency spikes, the longest %d ms; see SLOWLOG GET for the requests.\n",
                     event,
                     history.samples.size(),
-                    history.longestMs)));
+                    history.maxMs)));
     call.reply()
         .verbatim(
             text.isEmpty() ? "No latency spike has reached the threshold.\n" : text.toString());
   }
 
   private void histogram(Call call) {
-    List<CommandSpec> seen = new ArrayList<>();
+    List<CommandSpec> selected = new ArrayList<>();
     for (CommandSpec spec : table.all()) {
-      collect(call, spec, spec, seen);
-      spec.subcommands().forEach(sub -> collect(call, spec, sub, seen));
+      collect(call, spec, spec, selected);
+      spec.subcommands().forEach(sub -> collect(call, spec, sub, selected));
     }
     Reply reply = call.reply();
-    reply.map(seen.size());
-    for (CommandSpec spec : seen) {
+    reply.map(selected.size());
+    for (CommandSpec spec : selected) {
       CommandStats stats = spec.stats();
       int lastBucket = 0;
-      while (stats.atMost(lastBucket) < stats.calls()) {
+      while (stats.countAtMost(lastBucket) < stats.calls()) {
         lastBucket++;
       }
       reply.bulk(spec.name());
@@ -210,26 +210,26 @@ public final class ObservationCommands {
       reply.integer(stats.calls());
       reply.bulk("histogram_usec");
       int first = 0;
-      while (stats.atMost(first) == 0) {
+      while (stats.countAtMost(first) == 0) {
         first++;
       }
       reply.map(lastBucket - first + 1);
       for (int i = first; i <= lastBucket; i++) {
         reply.integer(1L << i);
-        reply.integer(stats.atMost(i));
+        reply.integer(stats.countAtMost(i));
       }
     }
   }
 
   private static void collect(
-      Call call, CommandSpec container, CommandSpec spec, List<CommandSpec> seen) {
+      Call call, CommandSpec container, CommandSpec spec, List<CommandSpec> selected) {
     boolean wanted = call.count() == 2;
     for (int i = 2; i < call.count(); i++) {
       String name = call.arguments().text(i);
       wanted |= spec.name().equalsIgnoreCase(name) || container.name().equalsIgnoreCase(name);
     }
     if (wanted && spec.stats().calls() > 0) {
-      seen.add(spec);
+      selected.add(spec);
     }
   }
 }

@@ -30,13 +30,13 @@ public final class Parameters {
 
   /** Registers all parameters with Redis's defaults. */
   public static void register(Settings settings, Databases databases, ValueLimits limits) {
-    Parameters all = new Parameters(settings);
-    all.memory(databases);
-    all.observer();
-    all.clients();
-    all.encodings(limits);
-    all.files();
-    all.fixed(databases);
+    Parameters parameters = new Parameters(settings);
+    parameters.memory(databases);
+    parameters.observer();
+    parameters.clients();
+    parameters.encodings(limits);
+    parameters.files();
+    parameters.fixed(databases);
     NoEffectParameters.register(settings);
   }
 
@@ -45,7 +45,7 @@ public final class Parameters {
         name, kind, () -> Long.toString(source.getAsLong()), v -> sink.accept(Long.parseLong(v)));
   }
 
-  private void kept(String name, ParameterType kind, String value) {
+  private void stored(String name, ParameterType kind, String value) {
     settings.add(name, kind, value, _ -> {});
   }
 
@@ -63,7 +63,7 @@ public final class Parameters {
         () -> databases.policy().text(),
         text -> databases.policy(Objects.requireNonNull(Policy.of(text))));
     settings.fixed("maxmemory-eviction-tenacity", "10");
-    kept("maxmemory-clients", ParameterType.memoryOrPercent(), "0");
+    stored("maxmemory-clients", ParameterType.memoryOrPercent(), "0");
   }
 
   private void encodings(ValueLimits limits) {
@@ -80,12 +80,12 @@ public final class Parameters {
     settings.alias("hash-max-ziplist-value", "hash-max-listpack-value");
     settings.alias("zset-max-ziplist-entries", "zset-max-listpack-entries");
     settings.alias("zset-max-ziplist-value", "zset-max-listpack-value");
-    kept(
+    stored(
         "list-max-listpack-size",
         ParameterType.integer(Integer.MIN_VALUE, Integer.MAX_VALUE),
         "-2");
     settings.alias("list-max-ziplist-size", "list-max-listpack-size");
-    kept("list-compress-depth", ParameterType.integer(0, Integer.MAX_VALUE), "0");
+    stored("list-compress-depth", ParameterType.integer(0, Integer.MAX_VALUE), "0");
     live(
         "hll-sparse-max-bytes",
         size,
@@ -96,35 +96,35 @@ public final class Parameters {
   }
 
   private void observer() {
-    kept("slowlog-log-slower-than", ParameterType.integer(-1, Long.MAX_VALUE), "10000");
-    kept("slowlog-max-len", ParameterType.integer(0, 100_000), "128");
-    kept("latency-monitor-threshold", ParameterType.integer(0, Long.MAX_VALUE), "0");
-    kept("latency-tracking", ParameterType.flag(), "yes");
-    kept(
+    stored("slowlog-log-slower-than", ParameterType.integer(-1, Long.MAX_VALUE), "10000");
+    stored("slowlog-max-len", ParameterType.integer(0, 100_000), "128");
+    stored("latency-monitor-threshold", ParameterType.integer(0, Long.MAX_VALUE), "0");
+    stored("latency-tracking", ParameterType.flag(), "yes");
+    stored(
         "latency-tracking-info-percentiles",
-        ParameterType.special(Percentiles::normal),
+        ParameterType.custom(Percentiles::normalize),
         "50 99 99.9");
-    kept("tracking-table-max-keys", ParameterType.integer(0, Long.MAX_VALUE), "1000000");
-    kept("acllog-max-len", ParameterType.integer(0, 100_000), "128");
+    stored("tracking-table-max-keys", ParameterType.integer(0, Long.MAX_VALUE), "1000000");
+    stored("acllog-max-len", ParameterType.integer(0, 100_000), "128");
   }
 
   private void clients() {
-    kept("maxclients", ParameterType.integer(1, Integer.MAX_VALUE), "10000");
-    kept("timeout", ParameterType.integer(0, Integer.MAX_VALUE), "0");
-    kept("tcp-keepalive", ParameterType.integer(0, Integer.MAX_VALUE), "300");
-    kept("proto-max-bulk-len", ParameterType.memory(1 << 20), "536870912");
-    kept("client-query-buffer-limit", ParameterType.memory(1 << 20), "1073741824");
+    stored("maxclients", ParameterType.integer(1, Integer.MAX_VALUE), "10000");
+    stored("timeout", ParameterType.integer(0, Integer.MAX_VALUE), "0");
+    stored("tcp-keepalive", ParameterType.integer(0, Integer.MAX_VALUE), "300");
+    stored("proto-max-bulk-len", ParameterType.memory(1 << 20), "536870912");
+    stored("client-query-buffer-limit", ParameterType.memory(1 << 20), "1073741824");
     String outputs = "client-output-buffer-limit";
-    kept(
+    stored(
         outputs,
-        ParameterType.special(text -> OutputLimits.merge(settings.text(outputs), text)),
+        ParameterType.custom(text -> OutputLimits.merge(settings.text(outputs), text)),
         OutputLimits.DEFAULT);
   }
 
   private void files() {
-    kept("stop-writes-on-bgsave-error", ParameterType.flag(), "yes");
-    kept("auto-aof-rewrite-percentage", ParameterType.integer(0, Integer.MAX_VALUE), "100");
-    kept("auto-aof-rewrite-min-size", ParameterType.memory(0), "67108864");
+    stored("stop-writes-on-bgsave-error", ParameterType.flag(), "yes");
+    stored("auto-aof-rewrite-percentage", ParameterType.integer(0, Integer.MAX_VALUE), "100");
+    stored("auto-aof-rewrite-min-size", ParameterType.memory(0), "67108864");
   }
 
   /** Registers the read-only parameters. */

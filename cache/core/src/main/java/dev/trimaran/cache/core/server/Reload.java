@@ -46,7 +46,7 @@ final class Reload {
   private final Handler restore;
 
   private Reload(Call original, CommandTable table) {
-    call = new Call(original.databases(), original.randomness(), new Silence(table));
+    call = new Call(original.databases(), original.randomness(), new QuietEffects(table));
     CommandSpec spec = table.find(RESTORE, 0, RESTORE.length);
     restore =
         Objects.requireNonNull(spec == null ? null : spec.handler(), "RESTORE is not registered");
@@ -66,15 +66,15 @@ final class Reload {
   }
 
   /**
-   * Replaces all entries with copies of the entries in {@code others}. For {@code DEBUG RELOAD},
-   * {@code others} is the live databases themselves.
+   * Replaces all entries with copies of the entries in {@code sources}. For {@code DEBUG RELOAD},
+   * {@code sources} is the live databases themselves.
    */
-  static void from(Databases others, Call call, CommandTable table) {
+  static void from(Databases sources, Call call, CommandTable table) {
     Reload reload = new Reload(call, table);
     for (int number = 0; number < call.databases().count(); number++) {
       Keyspace keys = call.databases().database(number);
-      Keyspace source = others.database(number);
-      call.effects().emptied(keys, source);
+      Keyspace source = sources.database(number);
+      call.effects().beforeFlush(keys, source);
       if (source != keys) {
         keys.clear();
       }
@@ -108,14 +108,14 @@ final class Reload {
     if (handle == Keyspace.ABSENT) {
       return; // The key has expired.
     }
-    long soft = source.soft().get(handle);
+    long soft = source.softTtls().get(handle);
     byte[] expiryTime = Long.toString(Math.max(0, source.expiryTime(handle))).getBytes(US_ASCII);
     byte[] payload = serializer.serialize(source, handle);
     Arguments request = Arguments.of(RESTORE, key, expiryTime, payload, REPLACE, ABSTTL);
     restore.run(call.begin(session, request, ignored, false));
     ignored.clear();
     if (soft != Keyspace.NO_EXPIRY) {
-      keys.soft().set(keys.find(key, 0, key.length, Access.PEEK), soft);
+      keys.softTtls().set(keys.find(key, 0, key.length, Access.PEEK), soft);
     }
   }
 
@@ -123,17 +123,17 @@ final class Reload {
    * Discards the change reports for restored values. Keyspace events are passed only to periodic
    * tasks, such as hash field expiry, which need them to stay up to date.
    */
-  private record Silence(CommandTable table) implements Effects {
+  private record QuietEffects(CommandTable table) implements Effects {
     @Override
     public void modified(Keyspace keys, byte[] key, int offset, int length) {}
 
     @Override
     public void event(Keyspace keys, KeyEvent kind, String event, View key) {
-      table.happened(keys, kind, event, key);
+      table.onEvent(keys, kind, event, key);
     }
 
     @Override
-    public void emptied(Keyspace keys, Keyspace by) {}
+    public void beforeFlush(Keyspace keys, Keyspace by) {}
 
     @Override
     public void journal(int database, Arguments request) {}

@@ -27,9 +27,9 @@ import dev.trimaran.cache.core.reply.Reply;
  */
 public final class ServerCommands {
 
-  private static final CommandException NO_FIRST =
+  private static final CommandException BAD_FIRST_INDEX =
       new CommandException("ERR invalid first DB index");
-  private static final CommandException NO_SECOND =
+  private static final CommandException BAD_SECOND_INDEX =
       new CommandException("ERR invalid second DB index");
   private static final Word ASYNC = Word.of("ASYNC");
   private static final Word SYNC = Word.of("SYNC");
@@ -50,10 +50,10 @@ public final class ServerCommands {
   }
 
   public static void register(CommandTable table, ServerContext server) {
-    ServerCommands all = new ServerCommands(server);
-    all.databaseCommands(table);
-    all.replication(table);
-    all.process(table);
+    ServerCommands commands = new ServerCommands(server);
+    commands.databaseCommands(table);
+    commands.replication(table);
+    commands.process(table);
     ConfigCommands.register(table, server);
     DebugCommand.register(table, server);
     Export.register(table, server.scripts().libraries());
@@ -76,7 +76,7 @@ public final class ServerCommands {
             .runs(call -> {
               checkMode(call);
               for (int i = 0; i < call.databases().count(); i++) {
-                empty(call, call.databases().database(i));
+                flush(call, call.databases().database(i));
               }
               call.effects().flushed();
               call.reply().ok();
@@ -86,7 +86,7 @@ public final class ServerCommands {
             .does("Removes all keys of the database.", "[ASYNC|SYNC]")
             .runs(call -> {
               checkMode(call);
-              empty(call, call.keys());
+              flush(call, call.keys());
               call.effects().flushed();
               call.reply().ok();
             }));
@@ -120,30 +120,30 @@ public final class ServerCommands {
     call.reply().ok();
   }
 
-  private static void empty(Call call, Keyspace keys) {
+  private static void flush(Call call, Keyspace keys) {
     call.dirty(Math.max(1, keys.size()));
-    call.effects().emptied(keys, keys);
+    call.effects().beforeFlush(keys, keys);
     keys.clear();
   }
 
   private void swap(Call call) {
-    int first = number(call, 1, NO_FIRST);
-    int second = number(call, 2, NO_SECOND);
+    int first = number(call, 1, BAD_FIRST_INDEX);
+    int second = number(call, 2, BAD_SECOND_INDEX);
     Keyspace one = call.database(first);
     Keyspace other = call.database(second);
     if (one != other) {
-      call.effects().emptied(one, other);
-      call.effects().emptied(other, one);
+      call.effects().beforeFlush(one, other);
+      call.effects().beforeFlush(other, one);
       call.databases().swap(first, second);
     }
     call.dirty(1);
     call.reply().ok();
   }
 
-  private static int number(Call call, int index, CommandException otherwise) {
-    long number = call.integer(index, otherwise);
+  private static int number(Call call, int index, CommandException error) {
+    long number = call.integer(index, error);
     if (number < Integer.MIN_VALUE || number > Integer.MAX_VALUE) {
-      throw otherwise;
+      throw error;
     }
     return (int) number;
   }

@@ -54,11 +54,11 @@ public record Shutdown(Save save, boolean force) {
       if (request.is(i, FORCE)) {
         force = true;
       } else if (!request.is(i, NOW)) {
-        Save asked = save(request, i);
-        if (save != Save.IF_DUE && save != asked) {
+        Save requested = save(request, i);
+        if (save != Save.IF_DUE && save != requested) {
           throw CommandErrors.SYNTAX;
         }
-        save = asked;
+        save = requested;
       }
     }
     return new Shutdown(save, force);

@@ -57,10 +57,10 @@ public final class Slowlog {
                 String.format(
                     Locale.ROOT, "... (%d more arguments)", request.count() - MAX_ARGUMENTS + 1));
       } else if (length > MAX_BYTES) {
-        byte[] more = utf8(String.format(Locale.ROOT, "... (%d more bytes)", length - MAX_BYTES));
-        byte[] shown = Arrays.copyOf(request.copy(i), MAX_BYTES + more.length);
-        System.arraycopy(more, 0, shown, MAX_BYTES, more.length);
-        arguments[i] = shown;
+        byte[] suffix = utf8(String.format(Locale.ROOT, "... (%d more bytes)", length - MAX_BYTES));
+        byte[] truncated = Arrays.copyOf(request.copy(i), MAX_BYTES + suffix.length);
+        System.arraycopy(suffix, 0, truncated, MAX_BYTES, suffix.length);
+        arguments[i] = truncated;
       } else {
         arguments[i] = request.copy(i);
       }

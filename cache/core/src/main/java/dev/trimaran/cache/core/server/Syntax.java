@@ -28,7 +28,7 @@ record Syntax(
 
   /** Parses a syntax string into its arguments, in order. */
   static List<Syntax> parse(String text) {
-    List<Syntax> all = new ArrayList<>();
+    List<Syntax> arguments = new ArrayList<>();
     List<String> words = split(text.strip(), ' ');
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
@@ -38,8 +38,8 @@ record Syntax(
       if (repeats) {
         inner = inner.substring(0, inner.length() - 4);
         int length = split(inner, ' ').size();
-        if (ends(words.subList(0, i), split(inner, ' '))) {
-          repeat(all, length);
+        if (endsWith(words.subList(0, i), split(inner, ' '))) {
+          repeat(arguments, length);
           continue;
         }
       }
@@ -47,26 +47,27 @@ record Syntax(
       if (token && i + 1 < words.size() && isName(words.get(i + 1))) {
         inner = inner + " " + words.get(++i);
       }
-      all.add(argument(inner, bracket, repeats));
+      arguments.add(argument(inner, bracket, repeats));
     }
-    return all;
+    return arguments;
   }
 
-  private static boolean ends(List<String> words, List<String> with) {
-    return words.size() >= with.size()
-        && words.subList(words.size() - with.size(), words.size()).equals(with);
+  private static boolean endsWith(List<String> words, List<String> suffix) {
+    return words.size() >= suffix.size()
+        && words.subList(words.size() - suffix.size(), words.size()).equals(suffix);
   }
 
   /** Replaces the last {@code length} arguments with one repeatable argument. */
-  private static void repeat(List<Syntax> all, int length) {
-    int from = Math.max(0, all.size() - length);
-    List<Syntax> parts = new ArrayList<>(all.subList(from, all.size()));
-    all.subList(from, all.size()).clear();
+  private static void repeat(List<Syntax> arguments, int length) {
+    int from = Math.max(0, arguments.size() - length);
+    List<Syntax> parts = new ArrayList<>(arguments.subList(from, arguments.size()));
+    arguments.subList(from, arguments.size()).clear();
     if (parts.size() == 1) {
-      Syntax one = parts.get(0);
-      all.add(new Syntax(one.name, one.type, one.token, one.optional, true, one.parts));
+      Syntax single = parts.get(0);
+      arguments.add(
+          new Syntax(single.name, single.type, single.token, single.optional, true, single.parts));
     } else {
-      all.add(new Syntax("data", "block", "", false, true, parts));
+      arguments.add(new Syntax("data", "block", "", false, true, parts));
     }
   }
 

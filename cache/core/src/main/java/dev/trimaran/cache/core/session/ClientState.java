@@ -45,7 +45,7 @@ public interface ClientState {
   }
 
   /** Returns whether the client's last request is blocked with a timeout. */
-  default boolean timesOut() {
+  default boolean hasTimeout() {
     return false;
   }
 

@@ -12,7 +12,7 @@ public interface Identity {
         }
 
         @Override
-        public boolean unlimited() {
+        public boolean isUnrestricted() {
           return true;
         }
 
@@ -26,7 +26,7 @@ public interface Identity {
   String name();
 
   /** Returns whether the user has all permissions, so that checks can be skipped. */
-  boolean unlimited();
+  boolean isUnrestricted();
 
   /**
    * Returns whether the user may read every key with the given command. This permission is required

@@ -26,7 +26,7 @@ public interface Outbox {
    * Applies {@code CLIENT UNBLOCK} to this client's request if the request is blocked on another
    * node. Returns false if there is no such request.
    */
-  default boolean unblockElsewhere(boolean asError) {
+  default boolean unblockRemote(boolean asError) {
     return false;
   }
 
@@ -61,8 +61,8 @@ public interface Outbox {
   }
 
   /** Sets whether the client has subscriptions, in which case different limits apply. */
-  default void listening(boolean is) {}
+  default void listening(boolean value) {}
 
   /** Sets whether the client still has to authenticate, in which case stricter limits apply. */
-  default void unauthenticated(boolean is) {}
+  default void unauthenticated(boolean value) {}
 }

@@ -39,13 +39,13 @@ public final class Session {
   private boolean inScript;
   private boolean monitor;
   private boolean closing;
-  private long sinceMs;
+  private long connectedAtMs;
   private long lastRequestMs;
   private String lastCommand = "NULL";
 
   /** Creates a session without a client. Messages to it are discarded. */
   public Session(long id) {
-    this(id, ClientState.NONE, new Silence());
+    this(id, ClientState.NONE, new NullOutbox());
   }
 
   public Session(long id, ClientState clientState, Outbox outbox) {
@@ -98,8 +98,8 @@ public final class Session {
     return wantsExport;
   }
 
-  public void wantsExport(boolean is) {
-    wantsExport = is;
+  public void wantsExport(boolean value) {
+    wantsExport = value;
   }
 
   /** Returns the name of the client library ({@code CLIENT SETINFO}), or an empty string. */
@@ -135,9 +135,9 @@ public final class Session {
     return authenticated;
   }
 
-  public void authenticated(boolean is) {
-    authenticated = is;
-    outbox.unauthenticated(!is);
+  public void authenticated(boolean value) {
+    authenticated = value;
+    outbox.unauthenticated(!value);
   }
 
   public ReplyMode replyMode() {
@@ -156,16 +156,16 @@ public final class Session {
     return noEvict;
   }
 
-  public void noEvict(boolean is) {
-    noEvict = is;
+  public void noEvict(boolean value) {
+    noEvict = value;
   }
 
   public Port port() {
     return port;
   }
 
-  public void port(Port where) {
-    port = where;
+  public void port(Port value) {
+    port = value;
   }
 
   /** Returns the consistency levels set by the client, or null if the configured defaults apply. */
@@ -185,8 +185,8 @@ public final class Session {
     return noTouch;
   }
 
-  public void noTouch(boolean is) {
-    noTouch = is;
+  public void noTouch(boolean value) {
+    noTouch = value;
   }
 
   /** Returns whether the current requests come from a script that this client started. */
@@ -194,8 +194,8 @@ public final class Session {
     return inScript;
   }
 
-  public void inScript(boolean is) {
-    inScript = is;
+  public void inScript(boolean value) {
+    inScript = value;
   }
 
   /** Returns whether the client is in {@code MONITOR} mode. */
@@ -203,8 +203,8 @@ public final class Session {
     return monitor;
   }
 
-  public void monitor(boolean is) {
-    monitor = is;
+  public void monitor(boolean value) {
+    monitor = value;
   }
 
   /** Returns whether the connection will be closed after its pending replies have been sent. */
@@ -219,12 +219,12 @@ public final class Session {
   }
 
   /** Returns the time at which the client connected, in milliseconds since the epoch. */
-  public long sinceMs() {
-    return sinceMs;
+  public long connectedAtMs() {
+    return connectedAtMs;
   }
 
-  public void since(long nowMs) {
-    sinceMs = nowMs;
+  public void connectedAt(long nowMs) {
+    connectedAtMs = nowMs;
     lastRequestMs = nowMs;
   }
 
@@ -243,7 +243,7 @@ public final class Session {
     lastCommand = command;
   }
 
-  private static final class Silence implements Outbox {
+  private static final class NullOutbox implements Outbox {
     private final Reply reply = new Reply();
 
     @Override

@@ -9,10 +9,10 @@ import java.util.Arrays;
  */
 final class IntegerSet {
 
-  private static final int OWN_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
-  private static final int FIRST_BYTES = 8;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
+  private static final int INITIAL_BYTES = 8;
 
-  private byte[] data = new byte[FIRST_BYTES];
+  private byte[] data = new byte[INITIAL_BYTES];
   private int width = Short.BYTES;
   private int size;
 
@@ -21,7 +21,7 @@ final class IntegerSet {
   }
 
   long bytes() {
-    return OWN_BYTES + (long) data.length;
+    return SHALLOW_BYTES + (long) data.length;
   }
 
   long get(int index) {
@@ -74,11 +74,11 @@ final class IntegerSet {
   }
 
   IntegerSet copy() {
-    IntegerSet made = new IntegerSet();
-    made.data = Arrays.copyOf(data, Math.max(FIRST_BYTES, size * width));
-    made.width = width;
-    made.size = size;
-    return made;
+    IntegerSet result = new IntegerSet();
+    result.data = Arrays.copyOf(data, Math.max(INITIAL_BYTES, size * width));
+    result.width = width;
+    result.size = size;
+    return result;
   }
 
   /** Returns the index of a value, or {@code -(insertion point) - 1} if it is not present. */
@@ -110,7 +110,7 @@ final class IntegerSet {
       values[i] = get(i);
     }
     width = to;
-    data = new byte[Math.max(FIRST_BYTES, (size + 1) * to)];
+    data = new byte[Math.max(INITIAL_BYTES, (size + 1) * to)];
     for (int i = 0; i < size; i++) {
       write(i, values[i]);
     }

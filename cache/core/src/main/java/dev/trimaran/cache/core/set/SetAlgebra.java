@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The commands for intersections, unions and differences of sets. */
 final class SetAlgebra {
 
-  private static final CommandException MANY_KEYS =
+  private static final CommandException TOO_MANY_KEYS =
       new CommandException("ERR Number of keys can't be greater than number of args");
   private static final Word LIMIT = Word.of("LIMIT");
 
@@ -54,12 +54,12 @@ final class SetAlgebra {
   }
 
   void countIntersection(Call call) {
-    long keys = call.integer(1, CommandErrors.NO_NUMKEYS);
+    long keys = call.integer(1, CommandErrors.INVALID_NUMKEYS);
     if (keys < 1) {
-      throw CommandErrors.NO_NUMKEYS;
+      throw CommandErrors.INVALID_NUMKEYS;
     }
     if (keys > call.count() - 2) {
-      throw MANY_KEYS;
+      throw TOO_MANY_KEYS;
     }
     int end = 2 + (int) keys;
     long limit = 0;
@@ -90,7 +90,7 @@ final class SetAlgebra {
 
   private SetValue intersection(Call call, List<@Nullable SetValue> sets) {
     SetValue result = empty(call);
-    forCommon(
+    forEachCommon(
         sets,
         member -> {
           result.add(member, limits);
@@ -101,20 +101,20 @@ final class SetAlgebra {
 
   private static long count(List<@Nullable SetValue> sets, long limit) {
     long[] count = new long[1];
-    forCommon(sets, _ -> ++count[0] < limit);
+    forEachCommon(sets, _ -> ++count[0] < limit);
     return count[0];
   }
 
   /** Receives members. Returning false stops the iteration. */
-  private interface Taker {
-    boolean take(View member);
+  private interface MemberVisitor {
+    boolean visit(View member);
   }
 
   /**
    * Visits the members common to all sets, by iterating over the smallest set and probing the
    * others.
    */
-  private static void forCommon(List<@Nullable SetValue> sets, Taker taker) {
+  private static void forEachCommon(List<@Nullable SetValue> sets, MemberVisitor visitor) {
     List<SetValue> present = new ArrayList<>();
     for (SetValue set : sets) {
       if (set == null) {
@@ -126,11 +126,11 @@ final class SetAlgebra {
     SetValue.Cursor cursor = present.getFirst().cursor();
     View member = new View();
     while (cursor.next(member)) {
-      int having = 1;
-      while (having < present.size() && present.get(having).has(member)) {
-        having++;
+      int matched = 1;
+      while (matched < present.size() && present.get(matched).has(member)) {
+        matched++;
       }
-      if (having == present.size() && !taker.take(member)) {
+      if (matched == present.size() && !visitor.visit(member)) {
         return;
       }
     }
@@ -140,7 +140,7 @@ final class SetAlgebra {
     SetValue result = empty(call);
     for (SetValue set : sets) {
       if (set != null) {
-        set.forEach((member, none) -> result.add(member, limits));
+        set.forEach((member, unused) -> result.add(member, limits));
       }
     }
     return result;
@@ -154,7 +154,7 @@ final class SetAlgebra {
     }
     List<@Nullable SetValue> others = sets.subList(1, sets.size());
     PackedTable.Visitor keep =
-        (member, none) -> {
+        (member, unused) -> {
           for (SetValue other : others) {
             if (other != null && other.has(member)) {
               return;

@@ -54,7 +54,7 @@ public final class SetCommands {
             .runs(members::move));
     table.add(
         spec("sismember", 3, "1.0.0", READONLY, FAST)
-            .key(KeyUse.ABOUT)
+            .key(KeyUse.METADATA)
             .does("Returns whether a value is a member of the set.", "key member")
             .runs(members::has));
     table.add(
@@ -63,7 +63,7 @@ public final class SetCommands {
             .runs(members::hasMany));
     table.add(
         spec("scard", 2, "1.0.0", READONLY, FAST)
-            .key(KeyUse.ABOUT)
+            .key(KeyUse.METADATA)
             .does("Returns the number of members.", "key")
             .runs(members::size));
     table.add(

@@ -37,14 +37,14 @@ final class SetMembers {
       added += set.add(member.of(call.arguments(), i), limits) ? 1 : 0;
     }
     if (added > 0) {
-      stored(call, 1, handle, set);
+      store(call, 1, handle, set);
       call.changed(KeyEvent.SET, "sadd", 1);
       call.dirty(added - 1);
     }
     call.reply().integer(added);
   }
 
-  private static void stored(Call call, int key, long handle, SetValue set) {
+  private static void store(Call call, int key, long handle, SetValue set) {
     if (handle == Keyspace.ABSENT) {
       call.put(key, set, Keyspace.NO_EXPIRY);
     } else {
@@ -66,7 +66,7 @@ final class SetMembers {
     if (removed > 0) {
       call.changed(KeyEvent.SET, "srem", 1);
       call.dirty(removed - 1);
-      call.settle(1, handle, set);
+      call.finishUpdate(1, handle, set);
     }
     call.reply().integer(removed);
   }
@@ -91,14 +91,14 @@ final class SetMembers {
       return;
     }
     call.changed(KeyEvent.SET, "srem", 1);
-    call.settle(1, from, source);
+    call.finishUpdate(1, from, source);
     to = call.find(2, Access.PEEK);
     SetValue target =
         to == Keyspace.ABSENT
             ? new SetValue(call.randomness().nextLong())
             : (SetValue) call.keys().collection(to);
     if (target.add(member, limits)) {
-      stored(call, 2, to, target);
+      store(call, 2, to, target);
       call.changed(KeyEvent.SET, "sadd", 2);
     }
     call.reply().integer(1);
@@ -136,6 +136,6 @@ final class SetMembers {
   /** Writes all members as a set reply. */
   static void writeReply(Reply reply, SetValue set) {
     reply.set(set.size());
-    set.forEach((member, none) -> reply.bulk(member.array(), member.offset(), member.length()));
+    set.forEach((member, unused) -> reply.bulk(member.array(), member.offset(), member.length()));
   }
 }

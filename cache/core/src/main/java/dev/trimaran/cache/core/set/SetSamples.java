@@ -37,7 +37,7 @@ final class SetSamples {
         set.scan(
             cursor,
             request.count(),
-            (found, none) -> {
+            (found, unused) -> {
               if (request.accepts(found)) {
                 request.found(found);
               }
@@ -70,7 +70,7 @@ final class SetSamples {
       }
     } else {
       reply.array((int) Math.min(count, set.size()));
-      Sample.distinct(set, count, call.randomness(), (found, none) -> bulk(reply, found));
+      Sample.distinct(set, count, call.randomness(), (found, unused) -> bulk(reply, found));
     }
   }
 
@@ -97,7 +97,7 @@ final class SetSamples {
     set.remove(member.of(popped));
     call.journal(Arguments.of(SREM, call.arguments().copy(1), popped));
     call.changed(KeyEvent.SET, "spop", 1);
-    call.settle(1, handle, set);
+    call.finishUpdate(1, handle, set);
     call.reply().bulk(popped);
   }
 
@@ -118,7 +118,7 @@ final class SetSamples {
     }
     Reply reply = call.reply();
     List<byte[]> popped = new ArrayList<>((int) count);
-    Sample.distinct(set, count, call.randomness(), (found, none) -> popped.add(found.copy()));
+    Sample.distinct(set, count, call.randomness(), (found, unused) -> popped.add(found.copy()));
     reply.set(popped.size());
     for (byte[] each : popped) {
       set.remove(member.of(each));
@@ -127,7 +127,7 @@ final class SetSamples {
     journalRemoval(call, popped);
     call.changed(KeyEvent.SET, "spop", 1);
     call.dirty(popped.size() - 1);
-    call.settle(1, handle, set);
+    call.finishUpdate(1, handle, set);
   }
 
   private static void popAll(Call call, long handle, SetValue set) {
@@ -142,11 +142,11 @@ final class SetSamples {
   private static void journalRemoval(Call call, List<byte[]> popped) {
     byte[] key = call.arguments().copy(1);
     for (int from = 0; from < popped.size(); from += JOURNAL_BATCH) {
-      List<byte[]> words = new ArrayList<>();
-      words.add(SREM);
-      words.add(key);
-      words.addAll(popped.subList(from, Math.min(popped.size(), from + JOURNAL_BATCH)));
-      call.journal(Arguments.of(words.toArray(byte[][]::new)));
+      List<byte[]> args = new ArrayList<>();
+      args.add(SREM);
+      args.add(key);
+      args.addAll(popped.subList(from, Math.min(popped.size(), from + JOURNAL_BATCH)));
+      call.journal(Arguments.of(args.toArray(byte[][]::new)));
     }
   }
 }

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SetValue implements CollectionValue, Sampleable {
 
-  private static final int OWN_BYTES = Bytes.OBJECT + 24;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 24;
   private static final int LIST_MEMBERS = 64;
   private static final int LIST_BYTES = 2048;
   private static final long MAX_INTEGERS = 1L << 27;
-  private static final View NOTHING = new View();
+  private static final View EMPTY = new View();
 
   private final long seed;
   private @Nullable IntegerSet integers = new IntegerSet();
@@ -50,7 +50,7 @@ public final class SetValue implements CollectionValue, Sampleable {
 
   @Override
   public long bytes() {
-    return OWN_BYTES
+    return SHALLOW_BYTES
         + (integers == null ? 0 : integers.bytes())
         + (list == null ? 0 : list.bytes())
         + (table == null ? 0 : table.bytes());
@@ -74,27 +74,27 @@ public final class SetValue implements CollectionValue, Sampleable {
   }
 
   @Override
-  public int warm(Arguments members) {
+  public int prefetch(Arguments members) {
     PackedTable large = table;
-    return large == null ? 0 : large.warm(members);
+    return large == null ? 0 : large.prefetch(members);
   }
 
   @Override
   public SetValue copy() {
-    SetValue made = new SetValue(seed);
+    SetValue result = new SetValue(seed);
     if (integers != null) {
-      made.integers = integers.copy();
-      return made;
+      result.integers = integers.copy();
+      return result;
     }
-    made.integers = null;
+    result.integers = null;
     if (list != null) {
-      made.list = list.copy();
+      result.list = list.copy();
     } else {
       PackedTable copied = new PackedTable(seed);
-      made.table = copied;
+      result.table = copied;
       forEach(copied::put);
     }
-    return made;
+    return result;
   }
 
   public boolean has(View member) {
@@ -111,28 +111,28 @@ public final class SetValue implements CollectionValue, Sampleable {
       if (member.isInteger()) {
         boolean added = numbers.add(member.integer());
         if (added && numbers.size() > Math.min(MAX_INTEGERS, limits.setIntegers())) {
-          makeStrings(numbers);
+          convertToStrings(numbers);
         }
         return added;
       }
-      makeStrings(numbers);
+      convertToStrings(numbers);
     }
-    PackedList few = list;
-    if (few == null) {
-      return table().put(member, NOTHING);
+    PackedList small = list;
+    if (small == null) {
+      return table().put(member, EMPTY);
     }
-    if (few.find(member, 1) >= 0) {
+    if (small.find(member, 1) >= 0) {
       return false;
     }
-    if (few.count() < LIST_MEMBERS && (long) few.end() + member.length() <= LIST_BYTES) {
-      few.add(member);
+    if (small.count() < LIST_MEMBERS && (long) small.end() + member.length() <= LIST_BYTES) {
+      small.add(member);
       return true;
     }
-    PackedTable made = new PackedTable(seed);
-    forEach(made::put);
-    table = made;
+    PackedTable result = new PackedTable(seed);
+    forEach(result::put);
+    table = result;
     list = null;
-    return made.put(member, NOTHING);
+    return result.put(member, EMPTY);
   }
 
   /** Removes a member. Returns whether it was present. */
@@ -140,27 +140,27 @@ public final class SetValue implements CollectionValue, Sampleable {
     if (integers != null) {
       return member.isInteger() && integers.remove(member.integer());
     }
-    PackedList few = list;
-    if (few == null) {
+    PackedList small = list;
+    if (small == null) {
       return table().remove(member);
     }
-    int at = few.find(member, 1);
+    int at = small.find(member, 1);
     if (at < 0) {
       return false;
     }
-    few.remove(at, 1);
+    small.remove(at, 1);
     return true;
   }
 
-  private void makeStrings(IntegerSet numbers) {
+  private void convertToStrings(IntegerSet numbers) {
     if (numbers.size() < LIST_MEMBERS) {
-      PackedList few = new PackedList();
-      forEach((member, none) -> few.add(member));
-      list = few;
+      PackedList small = new PackedList();
+      forEach((member, unused) -> small.add(member));
+      list = small;
     } else {
-      PackedTable many = new PackedTable(seed);
-      forEach(many::put);
-      table = many;
+      PackedTable large = new PackedTable(seed);
+      forEach(large::put);
+      table = large;
     }
     integers = null;
   }
@@ -178,13 +178,13 @@ public final class SetValue implements CollectionValue, Sampleable {
   /** Iterates over all members. An integer array is visited in ascending order. */
   public final class Cursor {
     private final PackedTable.@Nullable Cursor inner = table == null ? null : table.cursor();
-    private final View nothing = new View();
+    private final View ignored = new View();
     private int at;
 
     /** Points the view at the next member. Returns false at the end. */
     public boolean next(View member) {
       if (inner != null) {
-        return inner.next(member, nothing);
+        return inner.next(member, ignored);
       }
       if (integers != null) {
         if (at == integers.size()) {
@@ -196,7 +196,7 @@ public final class SetValue implements CollectionValue, Sampleable {
       if (list == null || at >= list.end()) {
         return false;
       }
-      list.show(at, member);
+      list.view(at, member);
       at = list.next(at);
       return true;
     }
@@ -207,7 +207,7 @@ public final class SetValue implements CollectionValue, Sampleable {
     Cursor cursor = cursor();
     View member = new View();
     while (cursor.next(member)) {
-      visitor.visit(member, NOTHING);
+      visitor.visit(member, EMPTY);
     }
   }
 
@@ -234,7 +234,7 @@ public final class SetValue implements CollectionValue, Sampleable {
     if (integers != null) {
       member.ofInteger(integers.get(randomness.nextInt(integers.size())));
     } else if (list != null) {
-      list.show(list.at(randomness.nextInt(list.count())), member);
+      list.view(list.at(randomness.nextInt(list.count())), member);
     } else {
       table().random(randomness, member, value);
     }

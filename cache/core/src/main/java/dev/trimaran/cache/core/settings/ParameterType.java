@@ -16,7 +16,7 @@ public interface ParameterType {
    * @throws IllegalArgumentException if the value is invalid; {@code CONFIG SET} returns the
    *     message
    */
-  String normal(String text);
+  String normalize(String text);
 
   /** Accepts any text. */
   static ParameterType text() {
@@ -41,11 +41,11 @@ public interface ParameterType {
       if (!Numbers.isInteger(bytes, 0, bytes.length)) {
         throw new IllegalArgumentException("argument couldn't be parsed into an integer");
       }
-      return within(Numbers.parse(bytes, 0, bytes.length), min, max);
+      return checkRange(Numbers.parse(bytes, 0, bytes.length), min, max);
     };
   }
 
-  private static String within(long value, long min, long max) {
+  private static String checkRange(long value, long min, long max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(
           String.format(Locale.ROOT, "argument must be between %d and %d inclusive", min, max));
@@ -55,7 +55,7 @@ public interface ParameterType {
 
   /** Accepts a size in bytes with an optional unit, such as {@code 100mb}. */
   static ParameterType memory(long min) {
-    return text -> within(MemorySize.parse(text), min, Long.MAX_VALUE);
+    return text -> checkRange(MemorySize.parse(text), min, Long.MAX_VALUE);
   }
 
   /** Accepts a size as for {@link #memory}, or a percentage such as {@code 5%}. */
@@ -81,19 +81,19 @@ public interface ParameterType {
 
   /** Accepts one of the given words. */
   static ParameterType oneOf(String... words) {
-    List<String> all = Arrays.asList(words);
+    List<String> allowed = Arrays.asList(words);
     return text -> {
       String lower = text.toLowerCase(Locale.ROOT);
-      if (!all.contains(lower)) {
+      if (!allowed.contains(lower)) {
         throw new IllegalArgumentException(
-            "argument(s) must be one of the following: " + String.join(", ", all));
+            "argument(s) must be one of the following: " + String.join(", ", allowed));
       }
       return lower;
     };
   }
 
   /** Validates and normalizes values with a custom function. */
-  static ParameterType special(UnaryOperator<String> normal) {
-    return normal::apply;
+  static ParameterType custom(UnaryOperator<String> normalize) {
+    return normalize::apply;
   }
 }

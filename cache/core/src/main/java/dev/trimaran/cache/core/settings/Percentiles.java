@@ -16,8 +16,8 @@ public final class Percentiles {
    *
    * @throws IllegalArgumentException with Redis's error message if the list is invalid
    */
-  public static String normal(String text) {
-    StringJoiner normal = new StringJoiner(" ");
+  public static String normalize(String text) {
+    StringJoiner normalize = new StringJoiner(" ");
     for (String word : words(text)) {
       if (!word.matches(NUMBER)) {
         throw new IllegalArgumentException("Invalid " + NAME + " parameters");
@@ -26,9 +26,9 @@ public final class Percentiles {
       if (percent < 0 || percent > 100) {
         throw new IllegalArgumentException(NAME + " parameters should sit between [0.0,100.0]");
       }
-      normal.add(BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString());
+      normalize.add(BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString());
     }
-    return normal.toString();
+    return normalize.toString();
   }
 
   /** Returns the configured percentiles as strings. */

@@ -105,7 +105,7 @@ public final class Settings {
     return List.copyOf(byName.keySet());
   }
 
-  public boolean knows(String name) {
+  public boolean contains(String name) {
     return byName.containsKey(name.toLowerCase(Locale.ROOT));
   }
 
@@ -125,13 +125,13 @@ public final class Settings {
    */
   public void set(String name, String value) {
     Parameter parameter = parameter(name);
-    parameter.value = parameter.kind.normal(value);
+    parameter.value = parameter.kind.normalize(value);
     parameter.onChange.accept(parameter.value);
   }
 
   /** Changes several parameters atomically on behalf of a client. */
   public void change(Map<String, String> values) {
-    Map<Parameter, String> normal = new LinkedHashMap<>();
+    Map<Parameter, String> normalized = new LinkedHashMap<>();
     List<String> names = new ArrayList<>();
     values.forEach((name, value) -> {
       Parameter parameter = byName.get(name.toLowerCase(Locale.ROOT));
@@ -140,18 +140,18 @@ public final class Settings {
             "ERR Unknown option or number of arguments for CONFIG SET - '" + name + "'");
       }
       if (parameter.fixed) {
-        throw failed(name, "can't set immutable config");
+        throw setFailure(name, "can't set immutable config");
       }
       try {
-        if (normal.put(parameter, parameter.kind.normal(value)) != null) {
-          throw failed(name, "duplicate parameter");
+        if (normalized.put(parameter, parameter.kind.normalize(value)) != null) {
+          throw setFailure(name, "duplicate parameter");
         }
         names.add(name);
       } catch (IllegalArgumentException e) {
-        throw failed(name, String.valueOf(e.getMessage()));
+        throw setFailure(name, String.valueOf(e.getMessage()));
       }
     });
-    normal.forEach((parameter, value) -> {
+    normalized.forEach((parameter, value) -> {
       parameter.value = value;
       parameter.onChange.accept(value);
     });
@@ -171,8 +171,8 @@ public final class Settings {
     return lines.toString();
   }
 
-  private static CommandException failed(String name, String why) {
+  private static CommandException setFailure(String name, String reason) {
     return new CommandException(
-        "ERR CONFIG SET failed (possibly related to argument '%s') - %s".formatted(name, why));
+        "ERR CONFIG SET failed (possibly related to argument '%s') - %s".formatted(name, reason));
   }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sort {
 
-  private static final byte[] NOTHING = new byte[0];
+  private static final byte[] EMPTY = new byte[0];
   private static final byte[] DEL = "DEL".getBytes(US_ASCII);
   private static final byte[] RPUSH = "RPUSH".getBytes(US_ASCII);
 
@@ -49,8 +49,9 @@ final class Sort {
     List<byte[]> elements = handle == Keyspace.ABSENT ? new ArrayList<>() : elements(handle, type);
     // A set has no defined order. Sort it before storing the result, even if the request asks for
     // no sorting, so that every replica stores the same list.
-    boolean bytesOfSet = request.unsorted() && type == ValueType.SET && request.storeArgument() > 0;
-    if (bytesOfSet) {
+    boolean sortsSetByBytes =
+        request.unsorted() && type == ValueType.SET && request.storeArgument() > 0;
+    if (sortsSetByBytes) {
       elements = sorted(elements, true, null);
     } else if (!request.unsorted()) {
       elements = sorted(elements, request.alpha(), request.by());
@@ -137,7 +138,7 @@ final class Sort {
     } else {
       ListValue list = new ListValue();
       View element = new View();
-      results.forEach(each -> list.push(false, element.of(each == null ? NOTHING : each)));
+      results.forEach(each -> list.push(false, element.of(each == null ? EMPTY : each)));
       call.put(key, list, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.LIST, "sortstore", key);
       if (request.by() != null || !request.get().isEmpty()) {
@@ -152,9 +153,9 @@ final class Sort {
    * request must not read keys that it does not name, but {@code BY} and {@code GET} patterns do.
    */
   private void journal(List<byte @Nullable []> results, byte[] key) {
-    List<byte[]> words = new ArrayList<>(List.of(RPUSH, key));
-    results.forEach(each -> words.add(each == null ? NOTHING : each));
+    List<byte[]> args = new ArrayList<>(List.of(RPUSH, key));
+    results.forEach(each -> args.add(each == null ? EMPTY : each));
     call.journal(Arguments.of(DEL, key));
-    call.journal(Arguments.of(words.toArray(byte[][]::new)));
+    call.journal(Arguments.of(args.toArray(byte[][]::new)));
   }
 }

@@ -40,11 +40,11 @@ record SortRequest(
   private static final Word GET = Word.of("GET");
 
   static SortRequest read(Call call, boolean mayStore) {
-    return new Reading(call, mayStore).read();
+    return new Parser(call, mayStore).read();
   }
 
   /** Accumulates the options during parsing. */
-  private static final class Reading {
+  private static final class Parser {
     private final Call call;
     private final boolean mayStore;
     private final List<byte[]> get = new ArrayList<>();
@@ -55,7 +55,7 @@ record SortRequest(
     private boolean alpha;
     private int storeArgument;
 
-    Reading(Call call, boolean mayStore) {
+    Parser(Call call, boolean mayStore) {
       this.call = call;
       this.mayStore = mayStore;
     }
@@ -72,30 +72,30 @@ record SortRequest(
 
     /** Parses one option, and returns the number of arguments consumed. */
     private int option(int at) {
-      Arguments all = call.arguments();
-      int left = call.count() - at - 1;
-      if (all.is(at, ASC)) {
+      Arguments args = call.arguments();
+      int remaining = call.count() - at - 1;
+      if (args.is(at, ASC)) {
         descending = false;
         return 1;
-      } else if (all.is(at, DESC)) {
+      } else if (args.is(at, DESC)) {
         descending = true;
         return 1;
-      } else if (all.is(at, ALPHA)) {
+      } else if (args.is(at, ALPHA)) {
         alpha = true;
         return 1;
-      } else if (all.is(at, LIMIT) && left >= 2) {
+      } else if (args.is(at, LIMIT) && remaining >= 2) {
         offset = call.integer(at + 1);
         limit = call.integer(at + 2);
         return 3;
-      } else if (mayStore && all.is(at, STORE) && left >= 1) {
+      } else if (mayStore && args.is(at, STORE) && remaining >= 1) {
         storeArgument = at + 1;
         return 2;
-      } else if (all.is(at, BY) && left >= 1) {
-        by = all.copy(at + 1);
+      } else if (args.is(at, BY) && remaining >= 1) {
+        by = args.copy(at + 1);
         checkPatternAllowed(indexOf(by, (byte) '*') >= 0, "BY");
         return 2;
-      } else if (all.is(at, GET) && left >= 1) {
-        get.add(all.copy(at + 1));
+      } else if (args.is(at, GET) && remaining >= 1) {
+        get.add(args.copy(at + 1));
         checkPatternAllowed(true, "GET");
         return 2;
       }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record WeightedElement(byte[] element, double number, byte @Nullable [] text) {
 
-  private static final CommandException NO_NUMBER =
+  private static final CommandException NOT_A_NUMBER =
       new CommandException("ERR One or more scores can't be converted into double");
 
   /**
@@ -38,14 +38,14 @@ record WeightedElement(byte[] element, double number, byte @Nullable [] text) {
     if (alpha || weight == null) {
       return new WeightedElement(element, 0, weight);
     }
-    return new WeightedElement(element, parsed(weight), weight);
+    return new WeightedElement(element, parseWeight(weight), weight);
   }
 
   /**
    * Parses a weight like C's {@code strtod}: leading whitespace is skipped, a zero byte ends the
    * text, and empty text is 0.
    */
-  private static double parsed(byte[] weight) {
+  private static double parseWeight(byte[] weight) {
     int end = SortRequest.indexOf(weight, (byte) 0);
     end = end < 0 ? weight.length : end;
     if (end == 0) {
@@ -57,7 +57,7 @@ record WeightedElement(byte[] element, double number, byte @Nullable [] text) {
     }
     Double number = Numbers.parseDouble(weight, from, end - from);
     if (number == null) {
-      throw NO_NUMBER;
+      throw NOT_A_NUMBER;
     }
     return number + 0.0; // Turns -0 into 0, so that the two compare as equal.
   }

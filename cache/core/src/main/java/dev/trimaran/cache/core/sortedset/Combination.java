@@ -24,15 +24,15 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
     Source[] sorted = Source.bySize(sources);
     Source smallest = sorted[0];
     smallest.forEach((member, score) -> {
-      double all = orZero(smallest.weight() * score);
+      double combined = orZero(smallest.weight() * score);
       for (int i = 1; i < sorted.length; i++) {
         double other = sorted[i].score(member);
         if (Double.isNaN(other)) {
           return;
         }
-        all = aggregate.of(all, other * sorted[i].weight());
+        combined = aggregate.of(combined, other * sorted[i].weight());
       }
-      result.put(member, all, limits);
+      result.put(member, combined, limits);
     });
   }
 

@@ -20,7 +20,7 @@ record LexRange(Bound min, Bound max) implements Range {
 
   private static final CommandException INVALID =
       new CommandException("ERR min or max not valid string range item");
-  private static final int WALKED = 128;
+  private static final int MAX_SCANNED_SIZE = 128;
 
   static LexRange of(Call call, int min, int max) {
     Bound low = bound(call.arguments(), min, true);
@@ -50,17 +50,17 @@ record LexRange(Bound min, Bound max) implements Range {
 
   @Override
   public Span in(RankedMembers members, boolean reverse) {
-    if (members.size() > WALKED) {
+    if (members.size() > MAX_SCANNED_SIZE) {
       return new Span(members.countBefore(min), members.countBefore(max));
     }
-    if (members.size() == 0 || isBeyond(members)) {
+    if (members.size() == 0 || isDisjoint(members)) {
       return Span.NONE;
     }
     return reverse ? walkBack(members) : walk(members);
   }
 
   /** Returns whether the first member is above the range or the last member is below it. */
-  private boolean isBeyond(RankedMembers members) {
+  private boolean isDisjoint(RankedMembers members) {
     View member = new View();
     RankedMembers.Cursor first = members.ascending(0);
     first.next(member);

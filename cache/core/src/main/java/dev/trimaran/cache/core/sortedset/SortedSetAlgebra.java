@@ -16,7 +16,7 @@ import dev.trimaran.cache.core.reply.Reply;
  */
 final class SortedSetAlgebra {
 
-  private static final CommandException WEIGHT =
+  private static final CommandException BAD_WEIGHT =
       new CommandException("ERR weight value is not a float");
   private static final Word WEIGHTS = Word.of("WEIGHTS");
   private static final Word AGGREGATE = Word.of("AGGREGATE");
@@ -33,7 +33,7 @@ final class SortedSetAlgebra {
   private final ValueLimits limits;
   private final View member = new View();
   private Aggregate aggregate = Aggregate.SUM;
-  private boolean scores;
+  private boolean withScores;
   private long limit;
 
   SortedSetAlgebra(ValueLimits limits) {
@@ -82,16 +82,16 @@ final class SortedSetAlgebra {
   private void reply(Call call, Operation operation, String name) {
     SortedSetValue result = result(call, operation, 1, name);
     Reply reply = call.reply();
-    SortedSets.head(reply, result.size(), scores);
+    SortedSets.writeHeader(reply, result.size(), withScores);
     RankedMembers.Cursor cursor = result.members().ascending(0);
     while (cursor.next(member)) {
-      SortedSets.element(reply, member, cursor.score(), scores);
+      SortedSets.writeElement(reply, member, cursor.score(), withScores);
     }
   }
 
   private void store(Call call, Operation operation, String name) {
     SortedSetValue result = result(call, operation, 2, name);
-    result.fit(limits);
+    result.markListpackIfSmall(limits);
     SortedSets.replace(call, 1, result, name);
     call.reply().integer(result.size());
   }
@@ -99,16 +99,16 @@ final class SortedSetAlgebra {
   private SortedSetValue result(Call call, Operation operation, int numkeys, String name) {
     Source[] sources = sources(call, numkeys, name);
     aggregate = Aggregate.SUM;
-    scores = false;
+    withScores = false;
     int at = numkeys + 1 + sources.length;
     while (at < call.count()) {
       at = option(call, operation != Operation.DIFF, at, sources);
-      if (at == 0 || scores && numkeys == 2) {
+      if (at == 0 || withScores && numkeys == 2) {
         throw CommandErrors.SYNTAX;
       }
     }
     SortedSetValue result = SortedSets.empty(call);
-    result.unlist();
+    result.markSkiplist();
     Combination combination = new Combination(result, aggregate, limits);
     switch (operation) {
       case UNION -> combination.union(sources);
@@ -119,21 +119,21 @@ final class SortedSetAlgebra {
   }
 
   /** Parses one option. Returns the index of the next argument, or 0 if the option is invalid. */
-  private int option(Call call, boolean weighs, int at, Source[] sources) {
+  private int option(Call call, boolean allowsWeights, int at, Source[] sources) {
     Arguments arguments = call.arguments();
-    int left = call.count() - at;
-    if (weighs && left > sources.length && arguments.is(at, WEIGHTS)) {
+    int remaining = call.count() - at;
+    if (allowsWeights && remaining > sources.length && arguments.is(at, WEIGHTS)) {
       for (int i = 0; i < sources.length; i++) {
-        sources[i].weight(call.number(at + 1 + i, WEIGHT));
+        sources[i].weight(call.number(at + 1 + i, BAD_WEIGHT));
       }
       return at + 1 + sources.length;
     }
-    if (weighs && left >= 2 && arguments.is(at, AGGREGATE)) {
+    if (allowsWeights && remaining >= 2 && arguments.is(at, AGGREGATE)) {
       aggregate = Aggregate.of(arguments, at + 1);
       return at + 2;
     }
     if (arguments.is(at, WITHSCORES)) {
-      scores = true;
+      withScores = true;
       return at + 1;
     }
     return 0;

@@ -75,7 +75,7 @@ public final class SortedSetCommands {
             .runs(reads::scores));
     table.add(
         spec("zcard", 2, "1.2.0", READONLY, FAST)
-            .key(KeyUse.ABOUT)
+            .key(KeyUse.METADATA)
             .does("Returns the number of members.", "key")
             .runs(reads::size));
     table.add(

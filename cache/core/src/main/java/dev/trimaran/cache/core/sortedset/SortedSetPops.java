@@ -59,15 +59,15 @@ final class SortedSetPops {
   /** Describes which members to pop from the sorted set at a key, and the shape of the reply. */
   private record Pop(int key, boolean highest, int members, boolean nested) {}
 
-  private void take(Call call, Pop what, long handle, SortedSetValue set) {
+  private void take(Call call, Pop spec, long handle, SortedSetValue set) {
     Reply reply = call.reply();
-    call.changed(KeyEvent.SORTED_SET, what.highest ? "zpopmax" : "zpopmin", what.key);
-    for (int i = 0; i < what.members; i++) {
+    call.changed(KeyEvent.SORTED_SET, spec.highest ? "zpopmax" : "zpopmin", spec.key);
+    for (int i = 0; i < spec.members; i++) {
       RankedMembers members = set.members();
       RankedMembers.Cursor cursor =
-          what.highest ? members.descending(members.size() - 1) : members.ascending(0);
+          spec.highest ? members.descending(members.size() - 1) : members.ascending(0);
       cursor.next(member);
-      if (what.nested) {
+      if (spec.nested) {
         reply.array(2);
       }
       byte[] copy = member.copy();
@@ -75,8 +75,8 @@ final class SortedSetPops {
       reply.number(cursor.score());
       set.remove(member.of(copy));
     }
-    call.dirty(what.members - 1);
-    call.settle(what.key, handle, set);
+    call.dirty(spec.members - 1);
+    call.finishUpdate(spec.key, handle, set);
   }
 
   // Commands that pop from the first non-empty key, optionally blocking.
@@ -92,10 +92,10 @@ final class SortedSetPops {
   /**
    * Runs {@code ZMPOP} or {@code BZMPOP}. {@code numkeys} is the index of the key count argument.
    */
-  private void popFirst(Call call, int numkeys, boolean waits) {
-    long keys = call.integer(numkeys, CommandErrors.NO_NUMKEYS);
+  private void popFirst(Call call, int numkeys, boolean blocking) {
+    long keys = call.integer(numkeys, CommandErrors.INVALID_NUMKEYS);
     if (keys < 1) {
-      throw CommandErrors.NO_NUMKEYS;
+      throw CommandErrors.INVALID_NUMKEYS;
     }
     if (keys >= call.count() - numkeys - 1) {
       throw CommandErrors.SYNTAX;
@@ -110,15 +110,15 @@ final class SortedSetPops {
       if (end + 2 == call.count() || !call.arguments().is(end + 1, COUNT)) {
         throw CommandErrors.SYNTAX;
       }
-      count = call.integer(end + 2, CommandErrors.NO_COUNT);
+      count = call.integer(end + 2, CommandErrors.INVALID_COUNT);
       if (count < 1) {
-        throw CommandErrors.NO_COUNT;
+        throw CommandErrors.INVALID_COUNT;
       }
       if (end + 3 < call.count()) {
         throw CommandErrors.SYNTAX;
       }
     }
-    long deadline = waits ? Timeout.deadlineMs(call, 1) : Keyspace.NO_EXPIRY;
+    long deadline = blocking ? Timeout.deadlineMs(call, 1) : Keyspace.NO_EXPIRY;
     int key = firstPresent(call, numkeys + 1, end);
     if (key > 0) {
       popFrom(call, key, highest, count);
@@ -135,8 +135,8 @@ final class SortedSetPops {
     reply.array(2);
     bulk(reply, call.arguments(), key);
     reply.array(taken);
-    byte[] many = Long.toString(count).getBytes(StandardCharsets.US_ASCII);
-    call.journal(Arguments.of(highest ? ZPOPMAX : ZPOPMIN, call.arguments().copy(key), many));
+    byte[] countText = Long.toString(count).getBytes(StandardCharsets.US_ASCII);
+    call.journal(Arguments.of(highest ? ZPOPMAX : ZPOPMIN, call.arguments().copy(key), countText));
     take(call, new Pop(key, highest, taken, true), handle, set);
   }
 
@@ -178,7 +178,7 @@ final class SortedSetPops {
 
   private static void await(Call call, long deadline) {
     if (deadline != Keyspace.NO_EXPIRY && call.mayBlock()) {
-      call.block(deadline, late -> late.reply().nilArray());
+      call.block(deadline, timedOut -> timedOut.reply().nilArray());
     } else {
       call.reply().nilArray();
     }

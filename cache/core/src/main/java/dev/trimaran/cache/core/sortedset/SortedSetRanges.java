@@ -43,10 +43,10 @@ final class SortedSetRanges {
   private final ValueLimits limits;
   private final View member = new View();
   private By by = By.RANK;
-  private boolean byIsFree;
+  private boolean allowsBy;
   private boolean reverse;
-  private boolean reverseIsFree;
-  private boolean scores;
+  private boolean allowsRev;
+  private boolean withScores;
   private long offset;
   private long limit;
 
@@ -84,12 +84,12 @@ final class SortedSetRanges {
     reply(call);
   }
 
-  private void begin(By by, boolean byIsFree, boolean reverse, boolean reverseIsFree) {
+  private void begin(By by, boolean allowsBy, boolean reverse, boolean allowsRev) {
     this.by = by;
-    this.byIsFree = byIsFree;
+    this.allowsBy = allowsBy;
     this.reverse = reverse;
-    this.reverseIsFree = reverseIsFree;
-    scores = false;
+    this.allowsRev = allowsRev;
+    withScores = false;
     offset = 0;
     limit = -1;
   }
@@ -104,10 +104,10 @@ final class SortedSetRanges {
       return;
     }
     Span span = range.in(set.members(), reverse).limited(offset, limit, reverse);
-    SortedSets.head(reply, span.size(), scores);
+    SortedSets.writeHeader(reply, span.size(), withScores);
     RankedMembers.Cursor cursor = cursor(set, span);
     for (int i = 0; i < span.size() && cursor.next(member); i++) {
-      SortedSets.element(reply, member, cursor.score(), scores);
+      SortedSets.writeElement(reply, member, cursor.score(), withScores);
     }
   }
 
@@ -139,20 +139,20 @@ final class SortedSetRanges {
     Arguments arguments = call.arguments();
     for (int i = first; i < call.count(); i++) {
       if (!stores && arguments.is(i, WITHSCORES)) {
-        scores = true;
+        withScores = true;
       } else if (arguments.is(i, LIMIT) && i + 2 < call.count()) {
         offset = call.integer(i + 1);
         limit = call.integer(i + 2);
         i += 2;
-      } else if (reverseIsFree && arguments.is(i, REV)) {
+      } else if (allowsRev && arguments.is(i, REV)) {
         reverse = true;
-        reverseIsFree = false;
-      } else if (byIsFree && arguments.is(i, BYLEX)) {
+        allowsRev = false;
+      } else if (allowsBy && arguments.is(i, BYLEX)) {
         by = By.LEX;
-        byIsFree = false;
-      } else if (byIsFree && arguments.is(i, BYSCORE)) {
+        allowsBy = false;
+      } else if (allowsBy && arguments.is(i, BYSCORE)) {
         by = By.SCORE;
-        byIsFree = false;
+        allowsBy = false;
       } else {
         throw CommandErrors.SYNTAX;
       }
@@ -163,7 +163,7 @@ final class SortedSetRanges {
       }
       offset = 0;
     }
-    if (scores && by == By.LEX) {
+    if (withScores && by == By.LEX) {
       throw LEX_SCORES;
     }
   }
@@ -211,7 +211,7 @@ final class SortedSetRanges {
       removed.forEach(each -> set.remove(member.of(each)));
       call.changed(KeyEvent.SORTED_SET, event, 1);
       call.dirty(removed.size() - 1);
-      call.settle(1, handle, set);
+      call.finishUpdate(1, handle, set);
     }
     call.reply().integer(span.size());
   }

@@ -94,7 +94,7 @@ final class SortedSetReads {
                 (found, score) -> {
                   if (request.accepts(found)) {
                     request.found(found);
-                    request.found(scanned(set, score));
+                    request.found(formatScore(set, score));
                   }
                 });
     request.writeReply(call.reply(), next);
@@ -104,14 +104,16 @@ final class SortedSetReads {
    * Formats a score for {@code ZSCAN}. As in Redis, a whole-number score is written without an
    * exponent if {@code OBJECT ENCODING} reports the set as {@code listpack}.
    */
-  private View scanned(SortedSetValue set, double score) {
-    boolean whole = score == (long) score && Math.abs(score) < MAX_PLAIN_INTEGER;
-    return whole && set.isListed() ? text.ofInteger((long) score) : text.of(Numbers.format(score));
+  private View formatScore(SortedSetValue set, double score) {
+    boolean integral = score == (long) score && Math.abs(score) < MAX_PLAIN_INTEGER;
+    return integral && set.isListpack()
+        ? text.ofInteger((long) score)
+        : text.of(Numbers.format(score));
   }
 
   void random(Call call) {
     if (call.count() == 2) {
-      one(call);
+      randomMember(call);
       return;
     }
     long count = Sample.count(call, 2);
@@ -129,16 +131,17 @@ final class SortedSetReads {
       repeated(call, set, Sample.draws(count, set), scores);
     } else {
       Reply reply = call.reply();
-      SortedSets.head(reply, (int) Math.min(count, set.size()), scores);
+      SortedSets.writeHeader(reply, (int) Math.min(count, set.size()), scores);
       Sample.distinct(
           set,
           count,
           call.randomness(),
-          (found, none) -> SortedSets.element(reply, found, scores ? set.score(found) : 0, scores));
+          (found, unused) ->
+              SortedSets.writeElement(reply, found, scores ? set.score(found) : 0, scores));
     }
   }
 
-  private void one(Call call) {
+  private void randomMember(Call call) {
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
     if (set == null) {
       call.reply().nil();
@@ -149,10 +152,10 @@ final class SortedSetReads {
   }
 
   private void repeated(Call call, SortedSetValue set, int draws, boolean scores) {
-    SortedSets.head(call.reply(), draws, scores);
+    SortedSets.writeHeader(call.reply(), draws, scores);
     for (int i = 0; i < draws; i++) {
       double score = set.members().random(call.randomness(), member);
-      SortedSets.element(call.reply(), member, score, scores);
+      SortedSets.writeElement(call.reply(), member, score, scores);
     }
   }
 }

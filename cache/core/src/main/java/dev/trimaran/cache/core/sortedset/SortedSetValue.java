@@ -20,11 +20,11 @@ import java.util.List;
  */
 public final class SortedSetValue implements CollectionValue, Sampleable {
 
-  private static final int OWN_BYTES = Bytes.OBJECT + 24;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT + 24;
 
   private final long seed;
   private final RankedMembers members;
-  private boolean listed = true;
+  private boolean reportsListpack = true;
 
   /**
    * Creates an empty sorted set, which must be filled before it is stored.
@@ -43,12 +43,12 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
 
   @Override
   public long bytes() {
-    return OWN_BYTES + members.bytes();
+    return SHALLOW_BYTES + members.bytes();
   }
 
   @Override
   public String encoding() {
-    return listed ? "listpack" : "skiplist";
+    return reportsListpack ? "listpack" : "skiplist";
   }
 
   @Override
@@ -57,16 +57,16 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
   }
 
   @Override
-  public int warm(Arguments wanted) {
-    return members.warm(wanted);
+  public int prefetch(Arguments wanted) {
+    return members.prefetch(wanted);
   }
 
   @Override
   public SortedSetValue copy() {
-    SortedSetValue made = new SortedSetValue(seed);
-    made.listed = listed;
-    members.forEach(made.members::put);
-    return made;
+    SortedSetValue result = new SortedSetValue(seed);
+    result.reportsListpack = reportsListpack;
+    members.forEach(result.members::put);
+    return result;
   }
 
   /** Returns the underlying ordered collection. The caller must not modify it. */
@@ -92,13 +92,13 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
    * {@link #score} as {@code before}, or NaN if the member does not exist.
    */
   boolean put(View member, double before, double score, ValueLimits limits) {
-    if (listed
+    if (reportsListpack
         && Double.isNaN(before)
         && (member.length() > limits.sortedSetValue()
             || members.size() >= limits.sortedSetEntries())) {
-      listed = false;
+      reportsListpack = false;
     }
-    return members.put(member, before, listed && score == 0 ? 0.0 : score);
+    return members.put(member, before, reportsListpack && score == 0 ? 0.0 : score);
   }
 
   /** Removes a member. Returns whether it existed. */
@@ -106,17 +106,20 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
     return members.remove(member);
   }
 
-  boolean isListed() {
-    return listed;
+  boolean isListpack() {
+    return reportsListpack;
   }
 
-  /** Sets the reported encoding to {@code skiplist}. Only {@link #fit} changes it back. */
-  void unlist() {
-    listed = false;
+  /**
+   * Sets the reported encoding to {@code skiplist}. Only {@link #markListpackIfSmall} changes it
+   * back.
+   */
+  void markSkiplist() {
+    reportsListpack = false;
   }
 
   /** Sets the reported encoding back to {@code listpack} if the set is within the size limits. */
-  void fit(ValueLimits limits) {
+  void markListpackIfSmall(ValueLimits limits) {
     if (members.size() > limits.sortedSetEntries()) {
       return;
     }
@@ -128,8 +131,8 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
         zeros.add(member.copy());
       }
     });
-    listed = fits[0];
-    if (listed) {
+    reportsListpack = fits[0];
+    if (reportsListpack) {
       zeros.forEach(member -> members.put(new View().of(member), 0.0));
     }
   }
@@ -141,7 +144,7 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
 
   @Override
   public void forEach(PackedTable.Visitor visitor) {
-    View nothing = new View();
-    members.forEach((member, score) -> visitor.visit(member, nothing));
+    View empty = new View();
+    members.forEach((member, score) -> visitor.visit(member, empty));
   }
 }

@@ -29,11 +29,11 @@ final class SortedSetWrites {
   private static final Word LT = Word.of("LT");
   private static final Word CH = Word.of("CH");
   private static final Word INCR = Word.of("INCR");
-  private static final int FEW_SCORES = 16;
+  private static final int INITIAL_SCORES = 16;
 
   private final ValueLimits limits;
   private final View member = new View();
-  private double[] scores = new double[FEW_SCORES];
+  private double[] scores = new double[INITIAL_SCORES];
   private boolean nx;
   private boolean xx;
   private boolean gt;
@@ -114,8 +114,8 @@ final class SortedSetWrites {
       store(call, handle, set);
     }
     writeReply(call, last);
-    if (scores.length > FEW_SCORES) {
-      scores = new double[FEW_SCORES];
+    if (scores.length > INITIAL_SCORES) {
+      scores = new double[INITIAL_SCORES];
     }
   }
 
@@ -145,20 +145,20 @@ final class SortedSetWrites {
   /**
    * Adds or updates one member. Returns its new score, or NaN if the options prevented the change.
    */
-  private double put(SortedSetValue set, View member, double wanted) {
+  private double put(SortedSetValue set, View member, double requested) {
     double before = set.score(member);
     if (Double.isNaN(before)) {
       if (xx) {
         return Double.NaN;
       }
-      set.put(member, before, wanted, limits);
+      set.put(member, before, requested, limits);
       added++;
-      return wanted;
+      return requested;
     }
     if (nx) {
       return Double.NaN;
     }
-    double score = wanted;
+    double score = requested;
     if (incr) {
       score += before;
       if (Double.isNaN(score)) {
@@ -209,7 +209,7 @@ final class SortedSetWrites {
     if (removed > 0) {
       call.changed(KeyEvent.SORTED_SET, "zrem", 1);
       call.dirty(removed - 1);
-      call.settle(1, handle, set);
+      call.finishUpdate(1, handle, set);
     }
     call.reply().integer(removed);
   }

@@ -37,17 +37,17 @@ final class SortedSets {
   }
 
   /** Writes the header of an array of members, optionally with scores. */
-  static void head(Reply reply, int members, boolean scores) {
-    reply.array(scores && !reply.resp3() ? 2 * members : members);
+  static void writeHeader(Reply reply, int members, boolean withScores) {
+    reply.array(withScores && !reply.resp3() ? 2 * members : members);
   }
 
   /** Writes a member and optionally its score. In RESP3, the pair is a nested array. */
-  static void element(Reply reply, View member, double score, boolean scores) {
-    if (scores && reply.resp3()) {
+  static void writeElement(Reply reply, View member, double score, boolean withScores) {
+    if (withScores && reply.resp3()) {
       reply.array(2);
     }
     reply.bulk(member.array(), member.offset(), member.length());
-    if (scores) {
+    if (withScores) {
       reply.number(score);
     }
   }

@@ -67,7 +67,7 @@ final class Source {
     if (collection instanceof SortedSetValue sorted) {
       sorted.members().forEach(visitor);
     } else if (collection instanceof SetValue set) {
-      set.forEach((member, none) -> visitor.visit(member, 1));
+      set.forEach((member, unused) -> visitor.visit(member, 1));
     }
   }
 
@@ -101,11 +101,11 @@ final class Source {
     View member = new View();
     long count = 0;
     while (count < limit && cursor.next(member)) {
-      int having = 1;
-      while (having < sorted.length && !Double.isNaN(sorted[having].score(member))) {
-        having++;
+      int matched = 1;
+      while (matched < sorted.length && !Double.isNaN(sorted[matched].score(member))) {
+        matched++;
       }
-      count += having == sorted.length ? 1 : 0;
+      count += matched == sorted.length ? 1 : 0;
     }
     return count;
   }

@@ -5,18 +5,18 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 
 /**
  * Reports large entries to the store's listener. An entry is reported when its size reaches {@link
- * StoreState#reportFrom} bytes, and again each time it has grown by an eighth of its size. Only
- * entries with an {@link OverflowValue} (a long string or a collection) can be large.
+ * StoreState#largeEntryThreshold} bytes, and again each time it has grown by an eighth of its size.
+ * Only entries with an {@link OverflowValue} (a long string or a collection) can be large.
  */
 final class BigKeyDetector {
 
   private final StoreState state;
-  private final Keyspace owner;
+  private final Keyspace keyspace;
   private final Records records;
 
-  BigKeyDetector(StoreState state, Keyspace owner, Records records) {
+  BigKeyDetector(StoreState state, Keyspace keyspace, Records records) {
     this.state = state;
-    this.owner = owner;
+    this.keyspace = keyspace;
     this.records = records;
   }
 
@@ -37,18 +37,18 @@ final class BigKeyDetector {
   long check(long handle) {
     if (!records.isInline(handle)) {
       OverflowValue overflow = records.overflow(handle);
-      long bytes = overflow.accounted;
+      long bytes = overflow.accountedBytes;
       if (bytes > state.capacity() / 2) {
         state.oversized =
             DatabaseKey.of(
-                owner.number(),
+                keyspace.number(),
                 records.keyArray(handle),
                 records.keyOffset(handle),
                 records.keyLength(handle));
       }
-      if (bytes >= state.reportFrom && bytes >= overflow.reportFrom) {
-        overflow.reportFrom = bytes + bytes / 8;
-        state.listener.grew(owner, handle);
+      if (bytes >= state.largeEntryThreshold && bytes >= overflow.nextReportBytes) {
+        overflow.nextReportBytes = bytes + bytes / 8;
+        state.listener.grew(keyspace, handle);
       }
     }
     return handle;

@@ -17,7 +17,7 @@ final class Cleaner {
    * The fixed cost of one batch, in bytes. It is added to the size of the batch's records when the
    * work done is measured.
    */
-  private static final int STEP = 16;
+  private static final int BATCH_COST = 16;
 
   private static final int BATCH = 16;
 
@@ -28,7 +28,7 @@ final class Cleaner {
   private final long[] hashes = new long[BATCH];
   private @Nullable Slab victim;
   private int at;
-  private long warmth;
+  private long prefetchSink;
 
   Cleaner(StoreState state, Log log, Entries entries) {
     this.state = state;
@@ -42,33 +42,33 @@ final class Cleaner {
   }
 
   /**
-   * Processes about {@code walk} bytes of records, or fewer if no slab is worth cleaning. Returns
-   * whether any work was done.
+   * Processes about {@code maxBytes} bytes of records, or fewer if no slab is worth cleaning.
+   * Returns whether any work was done.
    */
-  boolean run(int walk) {
-    int left = walk;
-    while (left > 0) {
+  boolean run(int maxBytes) {
+    int remaining = maxBytes;
+    while (remaining > 0) {
       Slab slab = victim;
       if (slab == null) {
-        slab = choose();
+        slab = chooseVictim();
         if (slab == null) {
           break;
         }
       }
       int before = at;
-      moveAll(gather(slab));
-      left -= at - before + STEP;
+      moveAll(collectBatch(slab));
+      remaining -= at - before + BATCH_COST;
       if (at >= slab.end) {
         victim = null;
-        slab.walked = false;
+        slab.scanning = false;
         log.releaseIfEmpty(slab);
       }
     }
-    return left < walk;
+    return remaining < maxBytes;
   }
 
   /** Collects the next batch of live records, and returns the number of records in the batch. */
-  private int gather(Slab slab) {
+  private int collectBatch(Slab slab) {
     Records records = entries.records;
     int count = 0;
     while (at < slab.end && count < BATCH) {
@@ -77,7 +77,7 @@ final class Cleaner {
         long hash = records.hash(handle, state.hasher);
         handles[count] = handle;
         hashes[count++] = hash;
-        warmth ^= entries.index(hash).warm(hash);
+        prefetchSink ^= entries.index(hash).prefetch(hash);
       }
       at += Records.size(records.shape(handle));
     }
@@ -91,10 +91,10 @@ final class Cleaner {
     }
   }
 
-  private @Nullable Slab choose() {
-    Slab slab = log.isWasteful() ? log.victim() : null;
+  private @Nullable Slab chooseVictim() {
+    Slab slab = log.isWasteful() ? log.chooseVictim() : null;
     if (slab != null) {
-      slab.walked = true;
+      slab.scanning = true;
       at = 0;
       victim = slab;
     }

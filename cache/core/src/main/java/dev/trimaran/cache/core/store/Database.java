@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.InvariantViolation;
+import dev.trimaran.cache.core.eviction.AccessStats;
 import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.eviction.Use;
 import dev.trimaran.cache.core.keyspace.Access;
 import dev.trimaran.cache.core.keyspace.CollectionValue;
 import dev.trimaran.cache.core.keyspace.Keyspace;
@@ -25,7 +25,7 @@ import java.util.function.IntPredicate;
 final class Database implements Keyspace {
 
   /** The approximate index size per entry, in bytes. */
-  private static final int INDEX_SHARE = 10;
+  private static final int INDEX_BYTES_PER_ENTRY = 10;
 
   private final StoreState state;
   private final Entries entries;
@@ -68,15 +68,15 @@ final class Database implements Keyspace {
   public long find(byte[] key, int offset, int length, Access access) {
     long handle =
         locate(key, offset, length, state.hasher.hash(key, offset, length), !state.frozen);
-    boolean counted = access == Access.READ || access == Access.GLANCE;
+    boolean countsAsHit = access == Access.READ || access == Access.STATS_ONLY;
     if (handle == ABSENT) {
-      if (counted) {
+      if (countsAsHit) {
         state.misses++;
-        state.listener.absent(this, key, offset, length);
+        state.listener.readMissed(this, key, offset, length);
       }
       return ABSENT;
     }
-    if (counted) {
+    if (countsAsHit) {
       state.hits++;
     }
     if (access == Access.READ || access == Access.WRITE) {
@@ -105,15 +105,15 @@ final class Database implements Keyspace {
   }
 
   /**
-   * Returns the handle of a key, or {@code ABSENT}. If {@code removes} is false, an expired entry
-   * is reported as absent but is not removed.
+   * Returns the handle of a key, or {@code ABSENT}. If {@code removeExpired} is false, an expired
+   * entry is reported as absent but is not removed.
    */
-  private long locate(byte[] key, int offset, int length, long hash, boolean removes) {
+  private long locate(byte[] key, int offset, int length, long hash, boolean removeExpired) {
     long handle = entries.index(hash).find(key, offset, length, hash);
     if (handle == ABSENT || !isExpired(records.meta(handle)) || !state.owns(hash)) {
       return handle;
     }
-    if (removes) {
+    if (removeExpired) {
       expire(handle);
     }
     return ABSENT;
@@ -144,11 +144,11 @@ final class Database implements Keyspace {
   @Override
   public void expiryTime(long handle, long atMs) {
     entries.markLive(handle, atMs, (int) records.meta(handle) & 0xFF);
-    entries.stamp(handle);
+    entries.bumpVersion(handle);
   }
 
   @Override
-  public SoftTtls soft() {
+  public SoftTtls softTtls() {
     return softTtls;
   }
 
@@ -177,7 +177,7 @@ final class Database implements Keyspace {
     if (!records.isInline(handle)) {
       bigKeys.changed(handle, entries.overflowTable);
     }
-    entries.stamp(handle);
+    entries.bumpVersion(handle);
   }
 
   @Override
@@ -192,44 +192,44 @@ final class Database implements Keyspace {
     long meta = records.meta(handle);
     int flags = (int) meta & ~Records.KEY_OVERFLOW & 0xFF | RecordAllocator.keyFlag(length);
     allocator.replacing(hash, handle);
-    long made;
+    long created;
     if (records.isInline(handle) && length <= Records.MAX_INLINE_KEY) {
       int value = length(handle);
-      made = allocator.inline(key, offset, length, value, 0);
-      int to = records.valueOffset(made);
-      System.arraycopy(records.array(handle), offset(handle), records.array(made), to, value);
+      created = allocator.inline(key, offset, length, value, 0);
+      int to = records.valueOffset(created);
+      System.arraycopy(records.array(handle), offset(handle), records.array(created), to, value);
     } else {
-      OverflowValue overflow = detached(handle);
+      OverflowValue overflow = toOverflowValue(handle);
       if (overflow.collection == null) {
         flags = flags & ~Records.KIND | Records.STRING_OVERFLOW;
       }
-      made = allocator.overflow(key, offset, length, overflow);
+      created = allocator.overflow(key, offset, length, overflow);
     }
-    entries.markLive(made, Records.expiryTime(meta), flags);
+    entries.markLive(created, Records.expiryTime(meta), flags);
     remove(handle);
-    entries.settle(hash, old, made);
-    entries.stamp(made);
-    return bigKeys.check(made);
+    entries.install(hash, old, created);
+    entries.bumpVersion(created);
+    return bigKeys.check(created);
   }
 
   /**
    * Creates an overflow value that holds an entry's value, for use in a new record. The caller must
    * remove the original entry afterward.
    */
-  private OverflowValue detached(long handle) {
-    OverflowValue made = new OverflowValue();
+  private OverflowValue toOverflowValue(long handle) {
+    OverflowValue created = new OverflowValue();
     if (records.isInline(handle)) {
       int from = offset(handle);
-      made.length = length(handle);
-      made.bytes = Arrays.copyOfRange(array(handle), from, from + made.length);
+      created.length = length(handle);
+      created.bytes = Arrays.copyOfRange(array(handle), from, from + created.length);
     } else {
-      OverflowValue own = records.overflow(handle);
-      made.bytes = own.bytes;
-      made.length = own.length;
-      made.collection = own.collection;
-      made.softMs = own.softMs;
+      OverflowValue existing = records.overflow(handle);
+      created.bytes = existing.bytes;
+      created.length = existing.length;
+      created.collection = existing.collection;
+      created.softMs = existing.softMs;
     }
-    return made;
+    return created;
   }
 
   // Strings.
@@ -243,9 +243,9 @@ final class Database implements Keyspace {
       return old;
     }
     allocator.replacing(hash, old);
-    long made = strings.make(key, offset, length, value, expiryMs);
-    entries.settle(hash, old, made);
-    return bigKeys.check(made);
+    long created = strings.create(key, offset, length, value, expiryMs);
+    entries.install(hash, old, created);
+    return bigKeys.check(created);
   }
 
   @Override
@@ -269,7 +269,7 @@ final class Database implements Keyspace {
   }
 
   @Override
-  public void edit(long handle) {
+  public void markEdited(long handle) {
     records.meta(handle, records.meta(handle) | Records.EDITED);
   }
 
@@ -295,10 +295,10 @@ final class Database implements Keyspace {
     long old = locate(key, offset, length, hash);
     OverflowValue overflow = new OverflowValue();
     overflow.collection = collection;
-    long made = allocator.replacing(hash, old).overflow(key, offset, length, overflow);
-    entries.markLive(made, expiryMs, Records.COLLECTION | RecordAllocator.keyFlag(length));
-    entries.settle(hash, old, made);
-    return bigKeys.check(made);
+    long created = allocator.replacing(hash, old).overflow(key, offset, length, overflow);
+    entries.markLive(created, expiryMs, Records.COLLECTION | RecordAllocator.keyFlag(length));
+    entries.install(hash, old, created);
+    return bigKeys.check(created);
   }
 
   // Operations on the whole database.
@@ -333,24 +333,26 @@ final class Database implements Keyspace {
   }
 
   @Override
-  public long scanHeld(long cursor, int count, Visitor visitor) {
-    return state.isShared ? scan(cursor, count, _ -> true, visitor) : scan(cursor, count, visitor);
+  public long scanAll(long cursor, int count, Visitor visitor) {
+    return state.isClustered
+        ? scan(cursor, count, _ -> true, visitor)
+        : scan(cursor, count, visitor);
   }
 
   /**
    * Scans part of one virtual node (a shard of the keys), skipping virtual nodes that {@code
-   * chosen} rejects. When a virtual node has been scanned completely, the returned cursor points to
-   * the start of the next virtual node.
+   * vnodeFilter} rejects. When a virtual node has been scanned completely, the returned cursor
+   * points to the start of the next virtual node.
    */
-  private long scan(long cursor, int count, IntPredicate chosen, Visitor visitor) {
+  private long scan(long cursor, int count, IntPredicate vnodeFilter, Visitor visitor) {
     if (entries.indexes.length == 1) {
-      return chosen.test(0) ? entries.indexes[0].scan(cursor, Index.END, count, visitor) : 0;
+      return vnodeFilter.test(0) ? entries.indexes[0].scan(cursor, Index.END, count, visitor) : 0;
     }
     int first = VNodeStore.vnodeOfCursor(cursor);
     for (int vnode = first; vnode < entries.indexes.length; vnode++) {
-      if (chosen.test(vnode)) {
-        long within = vnode == first ? cursor << VNodeStore.DROPPED_BITS & (Index.END - 1) : 0;
-        long next = entries.indexes[vnode].scan(within, Index.END, count, visitor);
+      if (vnodeFilter.test(vnode)) {
+        long indexCursor = vnode == first ? cursor << VNodeStore.DROPPED_BITS & (Index.END - 1) : 0;
+        long next = entries.indexes[vnode].scan(indexCursor, Index.END, count, visitor);
         return next != 0
             ? VNodeStore.firstCursor(vnode) | next >>> VNodeStore.DROPPED_BITS
             : VNodeStore.firstCursor((vnode + 1) % entries.indexes.length);
@@ -371,33 +373,35 @@ final class Database implements Keyspace {
 
   @Override
   public long randomHandle() {
-    return randomEntries.draw();
+    return randomEntries.pick();
   }
 
   @Override
   public int frequency(long handle) {
-    int use = Records.use(records.shape(handle));
+    int use = Records.accessStats(records.shape(handle));
     return state.policy.ranking() == Policy.Ranking.FREQUENCY
-        ? Use.frequency(use, state.clock)
-        : Use.counter(use);
+        ? AccessStats.frequency(use, state.clock)
+        : AccessStats.counter(use);
   }
 
   @Override
   public long idleSeconds(long handle) {
-    return Use.idleSeconds(Records.use(records.shape(handle)), state.clock);
+    return AccessStats.idleSeconds(Records.accessStats(records.shape(handle)), state.clock);
   }
 
   @Override
-  public void restoreUse(long handle, long idleSeconds, int frequency) {
+  public void restoreAccessStats(long handle, long idleSeconds, int frequency) {
     long shape = records.shape(handle);
-    int use = Use.restored(Records.use(shape), state.policy.ranking(), idleSeconds, frequency);
-    records.shape(handle, Records.withUse(shape, use));
+    int use =
+        AccessStats.restored(
+            Records.accessStats(shape), state.policy.ranking(), idleSeconds, frequency);
+    records.shape(handle, Records.withAccessStats(shape, use));
   }
 
   @Override
   public long bytes(long handle) {
-    long sum = Records.size(records.shape(handle)) + INDEX_SHARE;
-    return records.isInline(handle) ? sum : sum + records.overflow(handle).accounted;
+    long sum = Records.size(records.shape(handle)) + INDEX_BYTES_PER_ENTRY;
+    return records.isInline(handle) ? sum : sum + records.overflow(handle).accountedBytes;
   }
 
   @Override

@@ -38,29 +38,29 @@ final class DatabaseSoftTtls implements SoftTtls {
       if (atMs == Keyspace.NO_EXPIRY) {
         return handle;
       }
-      current = moveOut(handle);
+      current = moveToOverflow(handle);
     }
     records.overflow(current).softMs = atMs;
-    entries.stamp(current);
+    entries.bumpVersion(current);
     return current;
   }
 
-  private long moveOut(long handle) {
+  private long moveToOverflow(long handle) {
     byte[] array = records.array(handle);
     int from = records.valueOffset(handle);
     OverflowValue overflow = new OverflowValue();
-    overflow.length = Records.valuePart(records.shape(handle));
+    overflow.length = Records.valueBytes(records.shape(handle));
     overflow.bytes = Arrays.copyOfRange(array, from, from + overflow.length);
     long meta = records.meta(handle);
     long hash = records.hash(handle, state.hasher);
     byte[] key = records.keyArray(handle);
-    long made =
+    long created =
         allocator
             .replacing(hash, handle)
             .overflow(key, records.keyOffset(handle), records.keyLength(handle), overflow);
     int flags = (int) meta & 0xFF & ~Records.KIND | Records.STRING_OVERFLOW;
-    entries.markLive(made, Records.expiryTime(meta), flags);
-    entries.settle(hash, handle, made);
-    return made;
+    entries.markLive(created, Records.expiryTime(meta), flags);
+    entries.install(hash, handle, created);
+    return created;
   }
 }

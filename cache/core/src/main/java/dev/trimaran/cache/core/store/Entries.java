@@ -53,10 +53,10 @@ final class Entries {
   Entries(StoreState state, Database owner) {
     this.state = state;
     this.owner = owner;
-    overflowTable = new OverflowTable(state.ledger);
+    overflowTable = new OverflowTable(state.memoryTracker);
     records = new Records(state.slabs, overflowTable);
     indexes = new Index[state.slots.vnodes()];
-    Arrays.setAll(indexes, _ -> new Index(records, state.hasher, state.ledger));
+    Arrays.setAll(indexes, _ -> new Index(records, state.hasher, state.memoryTracker));
     prefetch = new Prefetch(this, state.hasher);
     replicas = new Log(state, owner);
     replicaCleaner = new Cleaner(state, replicas, this);
@@ -104,10 +104,10 @@ final class Entries {
     if (indexes.length == 1 || (inScope && state.scope != VNodeStore.OWNED)) {
       return indexes[Math.max(0, state.scope)].random(state.randomness);
     }
-    long left = state.randomness.nextInt(ownedCount);
+    long remaining = state.randomness.nextInt(ownedCount);
     for (int vnode = 0; ; vnode++) {
-      left -= state.owned[vnode] ? indexes[vnode].entries() : 0;
-      if (left < 0) {
+      remaining -= state.owned[vnode] ? indexes[vnode].entries() : 0;
+      if (remaining < 0) {
         return indexes[vnode].random(state.randomness);
       }
     }
@@ -159,40 +159,40 @@ final class Entries {
   }
 
   /** Copies a record to the end of a log and points the index at the copy. */
-  long move(long handle, int size, Log to) {
-    return move(records.hash(handle, state.hasher), handle, size, to);
+  long move(long handle, int size, Log target) {
+    return move(records.hash(handle, state.hasher), handle, size, target);
   }
 
   /** Moves a record whose key hash is already known. */
-  long move(long hash, long handle, int size, Log to) {
-    long made = to.reserve(size);
+  long move(long hash, long handle, int size, Log target) {
+    long newHandle = target.reserve(size);
     System.arraycopy(
         records.array(handle),
         Records.offset(handle),
-        records.array(made),
-        Records.offset(made),
+        records.array(newHandle),
+        Records.offset(newHandle),
         size);
-    index(hash).move(hash, handle, made);
+    index(hash).move(hash, handle, newHandle);
     long expiryTime = Records.expiryTime(records.meta(handle));
     records.meta(handle, 0);
     state.slabs.of(handle).log.markDead(handle, size);
     if (expiryTime >= 0) {
-      state.armTimer(made, expiryTime);
+      state.armTimer(newHandle, expiryTime);
     }
-    return made;
+    return newHandle;
   }
 
-  void stamp(long handle) {
+  void bumpVersion(long handle) {
     records.version(handle, state.versions.getAsLong());
   }
 
   /** Updates the entry's access statistics, which the eviction policy uses. */
   void use(long handle) {
     long shape = records.shape(handle);
-    int before = Records.use(shape);
-    int after = state.used(before);
+    int before = Records.accessStats(shape);
+    int after = state.afterAccess(before);
     if (after != before) {
-      records.shape(handle, Records.withUse(shape, after));
+      records.shape(handle, Records.withAccessStats(shape, after));
     }
   }
 
@@ -200,20 +200,20 @@ final class Entries {
    * Points the index at an entry's new record. Frees the entry's previous record, unless {@code
    * old} is {@code ABSENT}.
    */
-  void settle(long hash, long old, long made) {
+  void install(long hash, long old, long newHandle) {
     if (old == Keyspace.ABSENT) {
-      index(hash).insert(hash, made);
+      index(hash).insert(hash, newHandle);
       count(hash, 1);
-      state.listener.created(owner, made);
+      state.listener.created(owner, newHandle);
     } else {
-      index(hash).move(hash, old, made);
+      index(hash).move(hash, old, newHandle);
       free(old);
     }
   }
 
-  private void count(long hash, int more) {
-    count += more;
-    ownedCount += state.owns(hash) ? more : 0;
+  private void count(long hash, int delta) {
+    count += delta;
+    ownedCount += state.owns(hash) ? delta : 0;
   }
 
   void remove(long hash, long handle) {
@@ -233,9 +233,9 @@ final class Entries {
   /** Performs pending compaction of the logs, processing up to {@code max} bytes per log. */
   void clean(int max) {
     check();
-    smallCleaner.run(small.due(max));
-    mainCleaner.run(main.due(max));
-    replicaCleaner.run(replicas.due(max));
+    smallCleaner.run(small.takeDebt(max));
+    mainCleaner.run(main.takeDebt(max));
+    replicaCleaner.run(replicas.takeDebt(max));
   }
 
   /**
@@ -250,11 +250,11 @@ final class Entries {
   }
 
   /**
-   * Compacts up to {@code walk} bytes of each log, even if no compaction is pending. Returns
+   * Compacts up to {@code maxBytes} bytes of each log, even if no compaction is pending. Returns
    * whether any work was done.
    */
-  boolean reclaim(int walk) {
-    return smallCleaner.run(walk) | mainCleaner.run(walk) | replicaCleaner.run(walk);
+  boolean reclaim(int maxBytes) {
+    return smallCleaner.run(maxBytes) | mainCleaner.run(maxBytes) | replicaCleaner.run(maxBytes);
   }
 
   void clear() {

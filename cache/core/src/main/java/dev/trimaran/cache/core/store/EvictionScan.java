@@ -32,7 +32,7 @@ final class EvictionScan {
    */
   long next() {
     while (true) {
-      Slab current = slab == null ? begin() : slab;
+      Slab current = slab == null ? nextSlab() : slab;
       if (current == null) {
         return Keyspace.ABSENT;
       }
@@ -51,7 +51,7 @@ final class EvictionScan {
    * Signals that the record returned by {@link #next} has been moved or removed. If it was the last
    * record of its slab, the slab is freed.
    */
-  void taken() {
+  void consumed() {
     Slab current = slab;
     if (current != null && at >= current.end) {
       end(current);
@@ -60,13 +60,13 @@ final class EvictionScan {
 
   private void end(Slab current) {
     slab = null;
-    current.walked = false;
+    current.scanning = false;
     log.releaseIfEmpty(current);
   }
 
-  private @Nullable Slab begin() {
+  private @Nullable Slab nextSlab() {
     Slab oldest = log.oldest();
-    while (oldest != null && oldest.walked) {
+    while (oldest != null && oldest.scanning) {
       oldest = oldest.newer;
     }
     if (oldest != null && oldest == log.open()) {
@@ -77,7 +77,7 @@ final class EvictionScan {
       }
     }
     if (oldest != null) {
-      oldest.walked = true;
+      oldest.scanning = true;
       at = 0;
       slab = oldest;
     }

@@ -1,7 +1,7 @@
 package dev.trimaran.cache.core.store;
 
+import dev.trimaran.cache.core.eviction.AccessStats;
 import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.eviction.Use;
 import dev.trimaran.cache.core.keyspace.Access;
 import dev.trimaran.cache.core.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.keyspace.Keyspace;
@@ -23,10 +23,10 @@ final class Evictor {
    * The fixed cost of examining one record, in bytes. It is added to the bytes freed when the work
    * done is measured.
    */
-  private static final int STEP = 16;
+  private static final int RECORD_COST = 16;
 
   private static final int MAX_BYTES_PER_CALL = 64 << 10;
-  private static final int WALK = 64 << 10;
+  private static final int RECLAIM_BYTES = 64 << 10;
 
   /**
    * The maximum number of consecutive records that S3-FIFO requeues instead of evicting them
@@ -38,7 +38,7 @@ final class Evictor {
   private final StoreState state;
   private final @Nullable Database[] databases;
   private final Sampler sampler;
-  private final Adoption adoption;
+  private final PromotionScan promotions;
   private int spared;
 
   /**
@@ -50,8 +50,8 @@ final class Evictor {
   /** The number of bytes freed by the last step. */
   private long released;
 
-  Evictor(StoreState state, @Nullable Database[] databases, Adoption adoption) {
-    this.adoption = adoption;
+  Evictor(StoreState state, @Nullable Database[] databases, PromotionScan promotions) {
+    this.promotions = promotions;
     this.state = state;
     this.databases = databases;
     sampler = new Sampler(state, databases);
@@ -82,14 +82,14 @@ final class Evictor {
     return state.slabs.releaseSpare() || reclaim() || evict();
   }
 
-  boolean makeRoom(long more) {
-    if (more > state.memory) {
+  boolean makeRoom(long extraBytes) {
+    if (extraBytes > state.memory) {
       return false; // No eviction would be enough.
     }
     // The next write may exceed the limit, so allow background eviction. This does not apply in a
     // cluster, where the primaries decide what to evict.
-    mayShrink |= !state.isShared && state.policy.ranking() != Policy.Ranking.NONE;
-    long max = Math.min(limit(), state.memory - more);
+    mayShrink |= !state.isClustered && state.policy.ranking() != Policy.Ranking.NONE;
+    long max = Math.min(limit(), state.memory - extraBytes);
     if (state.usedBytes() <= max - 3L * Slab.MAX_LENGTH) {
       state.written = 0;
       return true;
@@ -112,11 +112,11 @@ final class Evictor {
    * evict.
    */
   boolean evictBytes(long bytes) {
-    long left = bytes;
-    while (left > 0 && evict()) {
-      left -= released;
+    long remaining = bytes;
+    while (remaining > 0 && evict()) {
+      remaining -= released;
     }
-    return left < bytes;
+    return remaining < bytes;
   }
 
   long limit() {
@@ -124,21 +124,21 @@ final class Evictor {
   }
 
   /** Returns the distance from the limit, in bytes, at which eviction starts. */
-  private long reserve(long limit) {
+  private long headroom(long limit) {
     return 2L * Slab.footprint(state.slabs.nextLength(limit, 0));
   }
 
   private boolean makeRoomWithin(long max) {
-    long soft = max - reserve(max);
-    if (state.usedBytes() <= soft) {
+    long softLimit = max - headroom(max);
+    if (state.usedBytes() <= softLimit) {
       state.written = 0;
       return true;
     }
     state.slabs.releaseSpare();
     long goal = Math.min(state.written + state.written / 4, MAX_BYTES_PER_CALL);
     state.written = 0;
-    while (goal > 0 && state.usedBytes() > soft && evict()) {
-      goal -= released + STEP;
+    while (goal > 0 && state.usedBytes() > softLimit && evict()) {
+      goal -= released + RECORD_COST;
     }
     while (state.usedBytes() > max) {
       if (!freeSome()) {
@@ -149,11 +149,11 @@ final class Evictor {
   }
 
   private boolean reclaim() {
-    boolean any = false;
+    boolean didWork = false;
     for (Database database : databases) {
-      any |= database != null && database.entries().reclaim(WALK);
+      didWork |= database != null && database.entries().reclaim(RECLAIM_BYTES);
     }
-    return any;
+    return didWork;
   }
 
   /**
@@ -167,10 +167,10 @@ final class Evictor {
     }
     return switch (state.policy.ranking()) {
       case NONE -> false;
-      case QUEUES -> takeFromQueues() || adoption.step();
+      case QUEUES -> evictFromQueues() || promotions.step();
       case RECENCY, FREQUENCY, RANDOM, TTL -> {
-        released = sampler.take();
-        yield released > 0 || adoption.step();
+        released = sampler.evictOne();
+        yield released > 0 || promotions.step();
       }
     };
   }
@@ -190,30 +190,30 @@ final class Evictor {
     if (handle == Keyspace.ABSENT
         || !state.owns(database.entries().records, handle)
         || (state.policy.volatileOnly() && database.expiryTime(handle) == Keyspace.NO_EXPIRY)
-        || database.bytes(handle) <= state.capacity() - reserve(state.capacity())) {
+        || database.bytes(handle) <= state.capacity() - headroom(state.capacity())) {
       return false;
     }
-    take(database, handle);
+    evictEntry(database, handle);
     return true;
   }
 
   // S3-FIFO.
 
-  private boolean takeFromQueues() {
+  private boolean evictFromQueues() {
     state.fitGhosts(count());
-    Database drawn = drawByBytes();
-    if (drawn != null && takeFromQueues(drawn)) {
+    Database chosen = pickDatabase();
+    if (chosen != null && evictFromQueues(chosen)) {
       return true;
     }
     for (Database database : databases) {
-      if (database != null && database != drawn && takeFromQueues(database)) {
+      if (database != null && database != chosen && evictFromQueues(database)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean takeFromQueues(Database database) {
+  private boolean evictFromQueues(Database database) {
     if (database.entries().ownedCount() == 0) {
       return false;
     }
@@ -223,8 +223,8 @@ final class Evictor {
     if (fromSmall || entries.main.bytes() == 0) {
       long handle = entries.smallScan.next();
       if (handle != Keyspace.ABSENT) {
-        takeFromSmall(database, handle);
-        entries.smallScan.taken();
+        evictFromSmall(database, handle);
+        entries.smallScan.consumed();
         return true;
       }
     }
@@ -232,35 +232,36 @@ final class Evictor {
     if (handle == Keyspace.ABSENT) {
       return false;
     }
-    takeFromMain(database, handle);
-    entries.mainScan.taken();
+    evictFromMain(database, handle);
+    entries.mainScan.consumed();
     return true;
   }
 
-  private void takeFromSmall(Database database, long handle) {
+  private void evictFromSmall(Database database, long handle) {
     Entries entries = database.entries();
     long shape = entries.records.shape(handle);
     if (moveIfReplica(entries, handle)) {
       return;
     }
-    if (Use.counter(Records.use(shape)) > 1 && spare()) {
+    if (AccessStats.counter(Records.accessStats(shape)) > 1 && trySpare()) {
       promote(entries, handle, shape, 0);
       return;
     }
     state.addGhost(entries.records.hash(handle, state.hasher));
-    take(database, handle);
+    evictEntry(database, handle);
   }
 
-  private void takeFromMain(Database database, long handle) {
+  private void evictFromMain(Database database, long handle) {
     if (moveIfReplica(database.entries(), handle)) {
       return;
     }
     long shape = database.entries().records.shape(handle);
-    int counter = Use.counter(Records.use(shape));
-    if (counter > 0 && spare()) {
-      promote(database.entries(), handle, shape, Math.min(counter, Use.MAX_QUEUE_COUNTER) - 1);
+    int counter = AccessStats.counter(Records.accessStats(shape));
+    if (counter > 0 && trySpare()) {
+      promote(
+          database.entries(), handle, shape, Math.min(counter, AccessStats.MAX_QUEUE_COUNTER) - 1);
     } else {
-      take(database, handle);
+      evictEntry(database, handle);
     }
   }
 
@@ -276,17 +277,17 @@ final class Evictor {
     return true;
   }
 
-  private boolean spare() {
+  private boolean trySpare() {
     return ++spared <= MAX_SPARED;
   }
 
   private void promote(Entries entries, long handle, long shape, int counter) {
-    int clock = Use.clockOf(Records.use(shape));
-    entries.records.shape(handle, Records.withUse(shape, Use.of(counter, clock)));
+    int clock = AccessStats.clockOf(Records.accessStats(shape));
+    entries.records.shape(handle, Records.withAccessStats(shape, AccessStats.of(counter, clock)));
     entries.move(handle, Records.size(shape), entries.main);
   }
 
-  private void take(Database database, long handle) {
+  private void evictEntry(Database database, long handle) {
     spared = 0;
     released += database.bytes(handle);
     database.evict(handle);
@@ -302,7 +303,7 @@ final class Evictor {
     return sum;
   }
 
-  private @Nullable Database drawByBytes() {
+  private @Nullable Database pickDatabase() {
     long sum = 0;
     for (Database database : databases) {
       sum += database == null ? 0 : database.entries().bytes();

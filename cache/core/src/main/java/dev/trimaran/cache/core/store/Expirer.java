@@ -36,9 +36,9 @@ final class Expirer {
       if (timer < 0) {
         break;
       }
-      int some = page(timer, limit - removed);
-      removed += some;
-      emptyScans += some == 0 ? 1 : 0;
+      int count = expirePage(timer, limit - removed);
+      removed += count;
+      emptyScans += count == 0 ? 1 : 0;
     }
     return removed;
   }
@@ -48,14 +48,14 @@ final class Expirer {
     return next == TimerWheel.NEVER ? Keyspace.NO_EXPIRY : next;
   }
 
-  private int page(int timer, int max) {
+  private int expirePage(int timer, int max) {
     long time = state.wheel.time();
     long horizon = time + (state.now - time) / CATCH_UP;
     Slab slab = state.slabs.at(timer / Slab.PAGES);
     Database owner = slab.log.owner;
     Records records = owner.entries().records;
-    boolean walked = slab.walked;
-    slab.walked = true;
+    boolean wasScanning = slab.scanning;
+    slab.scanning = true;
     int end = Math.min(slab.end, (timer % Slab.PAGES + 1) * Slab.PAGE);
     int removed = 0;
     long earliest = Long.MAX_VALUE;
@@ -83,7 +83,7 @@ final class Expirer {
     if (earliestHandle != Keyspace.ABSENT) {
       state.armTimer(earliestHandle, earliest);
     }
-    slab.walked = walked;
+    slab.scanning = wasScanning;
     slab.log.releaseIfEmpty(slab);
     return removed;
   }

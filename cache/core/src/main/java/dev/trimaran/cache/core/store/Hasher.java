@@ -16,8 +16,8 @@ final class Hasher {
   private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
   private final long seed;
-  private final long left;
-  private final long right;
+  private final long secret1;
+  private final long secret2;
 
   private final Slots slots;
   private final long vnodeBits;
@@ -26,37 +26,42 @@ final class Hasher {
     this.slots = slots;
     vnodeBits = slots.vnodes() - 1;
     seed = randomness.nextLong();
-    left = randomness.nextLong() | 1;
-    right = randomness.nextLong() | 1;
+    secret1 = randomness.nextLong() | 1;
+    secret2 = randomness.nextLong() | 1;
   }
 
   long hash(byte[] array, int offset, int length) {
     long state = seed;
     int at = offset;
-    int rest = length;
-    while (rest > 16) {
+    int remaining = length;
+    while (remaining > 16) {
       state =
-          fold(LittleEndian.getLong(array, at) ^ left, LittleEndian.getLong(array, at + 8) ^ state);
+          fold(
+              LittleEndian.getLong(array, at) ^ secret1,
+              LittleEndian.getLong(array, at + 8) ^ state);
       at += 16;
-      rest -= 16;
+      remaining -= 16;
     }
     long one;
     long other;
-    int end = at + rest;
-    if (rest >= 8) {
+    int end = at + remaining;
+    if (remaining >= 8) {
       one = LittleEndian.getLong(array, at);
       other = LittleEndian.getLong(array, end - 8);
-    } else if (rest >= 4) {
+    } else if (remaining >= 4) {
       one = LittleEndian.getInt(array, at) & 0xFFFF_FFFFL;
       other = LittleEndian.getInt(array, end - 4) & 0xFFFF_FFFFL;
-    } else if (rest > 0) {
-      one = (array[at] & 0xFF) | (array[at + rest / 2] & 0xFF) << 8 | (array[end - 1] & 0xFF) << 16;
+    } else if (remaining > 0) {
+      one =
+          (array[at] & 0xFF)
+              | (array[at + remaining / 2] & 0xFF) << 8
+              | (array[end - 1] & 0xFF) << 16;
       other = 0;
     } else {
       one = 0;
       other = 0;
     }
-    long hash = fold(fold(one ^ left, other ^ state) ^ SPREAD, right ^ length);
+    long hash = fold(fold(one ^ secret1, other ^ state) ^ SPREAD, secret2 ^ length);
     return vnodeBits == 0 ? hash : hash & ~vnodeBits | slots.vnode(array, offset, length);
   }
 

@@ -29,24 +29,24 @@ final class Index {
 
   private static final int CURSOR_SHIFT = 16;
   private static final int MAX_DEPTH = 24;
-  private static final int MERGE_BELOW = 200;
+  private static final int MERGE_THRESHOLD = 200;
 
   private final Records records;
   private final Hasher hasher;
-  private final Ledger ledger;
+  private final MemoryTracker memory;
   private IndexSegment[] directory = new IndexSegment[1];
   private int depth;
   private final int[] segmentsOfDepth = new int[MAX_DEPTH + 1];
 
   /** An upper bound on the number of slots in any segment, used for random sampling. */
-  private int widest;
+  private int maxSlots;
 
   private long entries;
 
-  Index(Records records, Hasher hasher, Ledger ledger) {
+  Index(Records records, Hasher hasher, MemoryTracker memory) {
     this.records = records;
     this.hasher = hasher;
-    this.ledger = ledger;
+    this.memory = memory;
     reset();
   }
 
@@ -60,14 +60,14 @@ final class Index {
     depth = 0;
     Arrays.fill(segmentsOfDepth, 0);
     segmentsOfDepth[0] = 1;
-    widest = first.slots.length;
+    maxSlots = first.slots.length;
     entries = 0;
-    ledger.add(first.bytes() + directoryBytes());
+    memory.add(first.bytes() + directoryBytes());
   }
 
   /** Removes all entries. */
   void clear() {
-    ledger.add(-bytes());
+    memory.add(-bytes());
     reset();
   }
 
@@ -84,7 +84,7 @@ final class Index {
     IndexSegment segment = segment(hash);
     long[] slots = segment.slots;
     long tag = segment.tagOf(hash);
-    for (int at = segment.home(tag); ; at++) {
+    for (int at = segment.homeSlot(tag); ; at++) {
       long slot = slots[at];
       if (slot == 0) {
         return Keyspace.ABSENT;
@@ -94,7 +94,7 @@ final class Index {
         return Keyspace.ABSENT;
       }
       if (other == tag) {
-        long handle = slot & IndexSegment.HANDLE;
+        long handle = slot & IndexSegment.HANDLE_MASK;
         if (records.hasKey(handle, key, offset, length)) {
           return handle;
         }
@@ -111,7 +111,7 @@ final class Index {
       if (slot == 0 || IndexSegment.tag(slot) != tag) {
         return Keyspace.ABSENT;
       }
-      long handle = slot & IndexSegment.HANDLE;
+      long handle = slot & IndexSegment.HANDLE_MASK;
       if (records.hash(handle, hasher) == hash) {
         return handle;
       }
@@ -126,8 +126,8 @@ final class Index {
     }
     long before = segment.bytes();
     segment.insert(segment.tagOf(hash), handle);
-    widest = Math.max(widest, segment.slots.length);
-    ledger.add(segment.bytes() - before);
+    maxSlots = Math.max(maxSlots, segment.slots.length);
+    memory.add(segment.bytes() - before);
     entries++;
   }
 
@@ -135,9 +135,9 @@ final class Index {
    * Loads into the CPU cache the slot at which a lookup of this hash starts. The return value has
    * no meaning; it only prevents the compiler from optimizing the read away.
    */
-  long warm(long hash) {
+  long prefetch(long hash) {
     IndexSegment segment = segment(hash);
-    return segment.slots[segment.home(segment.tagOf(hash))];
+    return segment.slots[segment.homeSlot(segment.tagOf(hash))];
   }
 
   /**
@@ -145,12 +145,12 @@ final class Index {
    * {@link Keyspace#ABSENT} if there is none. Keys are not compared, so the result may belong to a
    * different key.
    */
-  long likely(long hash) {
+  long findByTag(long hash) {
     IndexSegment segment = segment(hash);
     long tag = segment.tagOf(hash);
     long slot = segment.slots[segment.lowerBound(tag)];
     return slot != 0 && IndexSegment.tag(slot) == tag
-        ? slot & IndexSegment.HANDLE
+        ? slot & IndexSegment.HANDLE_MASK
         : Keyspace.ABSENT;
   }
 
@@ -169,7 +169,7 @@ final class Index {
     Checks.that(at >= 0, "the entry to remove must be in the index");
     segment.removeAt(at);
     entries--;
-    if (segment.count < MERGE_BELOW && segment.depth > 0 && merge(segment, hash)) {
+    if (segment.count < MERGE_THRESHOLD && segment.depth > 0 && merge(segment, hash)) {
       return;
     }
     if (segment.capacity > IndexSegment.MIN_CAPACITY && segment.count < segment.capacity / 8 * 3) {
@@ -186,7 +186,7 @@ final class Index {
    */
   long scan(long cursor, long end, int count, Keyspace.Visitor visitor) {
     long at = cursor << CURSOR_SHIFT;
-    int left = count;
+    int remaining = count;
     while (true) {
       IndexSegment segment = segment(at);
       long begin = segment.depth == 0 ? 0 : at >>> (64 - segment.depth) << (64 - segment.depth);
@@ -197,25 +197,25 @@ final class Index {
           continue;
         }
         long tag = IndexSegment.tag(slots[i]);
-        long here = begin + (tag << (40 - segment.depth)) >>> CURSOR_SHIFT;
-        if (here >= end) {
+        long position = begin + (tag << (40 - segment.depth)) >>> CURSOR_SHIFT;
+        if (position >= end) {
           return 0;
         }
-        if (left <= 0 && tag != last) {
-          return here;
+        if (remaining <= 0 && tag != last) {
+          return position;
         }
-        visitor.visit(slots[i] & IndexSegment.HANDLE);
+        visitor.visit(slots[i] & IndexSegment.HANDLE_MASK);
         last = tag;
-        left--;
+        remaining--;
       }
       // Count each segment as one entry, so that a call does limited work even if segments are
       // empty.
-      left--;
+      remaining--;
       at = segment.depth == 0 ? 0 : begin + (1L << (64 - segment.depth));
       if (at == 0 || at >>> CURSOR_SHIFT >= end) {
         return 0;
       }
-      if (left <= 0) {
+      if (remaining <= 0) {
         return at >>> CURSOR_SHIFT;
       }
     }
@@ -231,11 +231,11 @@ final class Index {
     }
     while (true) {
       int at = randomness.nextInt(directory.length);
-      int index = randomness.nextInt(widest);
+      int index = randomness.nextInt(maxSlots);
       IndexSegment segment = directory[at];
-      boolean chosen = at % span(segment) == 0 && index < segment.slots.length;
-      if (chosen && segment.slots[index] != 0) {
-        return segment.slots[index] & IndexSegment.HANDLE;
+      boolean inRange = at % span(segment) == 0 && index < segment.slots.length;
+      if (inRange && segment.slots[index] != 0) {
+        return segment.slots[index] & IndexSegment.HANDLE_MASK;
       }
     }
   }
@@ -255,7 +255,7 @@ final class Index {
 
   private void grow(IndexSegment segment, long hash) {
     if (segment.capacity < IndexSegment.MAX_CAPACITY) {
-      resize(segment, segment.wider());
+      resize(segment, segment.nextCapacity());
     } else {
       split(segment, hash);
     }
@@ -264,8 +264,8 @@ final class Index {
   private void resize(IndexSegment segment, int capacity) {
     long before = segment.bytes();
     segment.resize(capacity);
-    widest = depth == 0 ? segment.slots.length : Math.max(widest, segment.slots.length);
-    ledger.add(segment.bytes() - before);
+    maxSlots = depth == 0 ? segment.slots.length : Math.max(maxSlots, segment.slots.length);
+    memory.add(segment.bytes() - before);
   }
 
   private void split(IndexSegment segment, long hash) {
@@ -275,7 +275,7 @@ final class Index {
       for (int i = 0; i < doubled.length; i++) {
         doubled[i] = directory[i / 2];
       }
-      ledger.add(4L * directory.length);
+      memory.add(4L * directory.length);
       directory = doubled;
       depth++;
     }
@@ -285,44 +285,44 @@ final class Index {
     long bit = 1L << (63 - segment.depth);
     for (long slot : segment.slots) {
       if (slot != 0) {
-        long handle = slot & IndexSegment.HANDLE;
-        long own = records.hash(handle, hasher);
-        IndexSegment half = (own & bit) == 0 ? low : high;
-        half.insert(half.tagOf(own), handle);
+        long handle = slot & IndexSegment.HANDLE_MASK;
+        long entryHash = records.hash(handle, hasher);
+        IndexSegment half = (entryHash & bit) == 0 ? low : high;
+        half.insert(half.tagOf(entryHash), handle);
       }
     }
-    ledger.add(low.bytes() + high.bytes() - segment.bytes());
+    memory.add(low.bytes() + high.bytes() - segment.bytes());
     segmentsOfDepth[segment.depth]--;
     segmentsOfDepth[low.depth] += 2;
-    replace(hash & -bit << 1, low);
-    replace(hash & -bit << 1 | bit, high);
+    install(hash & -bit << 1, low);
+    install(hash & -bit << 1 | bit, high);
   }
 
   /** Merges a segment with its neighbor if both are small. Returns whether they were merged. */
   private boolean merge(IndexSegment segment, long hash) {
     long bit = 1L << (64 - segment.depth);
     IndexSegment other = segment(hash ^ bit);
-    if (other.depth != segment.depth || other.count >= MERGE_BELOW) {
+    if (other.depth != segment.depth || other.count >= MERGE_THRESHOLD) {
       return false;
     }
     boolean isLow = (hash & bit) == 0;
-    IndexSegment made = IndexSegment.merged(isLow ? segment : other, isLow ? other : segment);
-    ledger.add(made.bytes() - segment.bytes() - other.bytes());
+    IndexSegment merged = IndexSegment.merged(isLow ? segment : other, isLow ? other : segment);
+    memory.add(merged.bytes() - segment.bytes() - other.bytes());
     segmentsOfDepth[segment.depth] -= 2;
-    segmentsOfDepth[made.depth]++;
-    replace(hash, made);
+    segmentsOfDepth[merged.depth]++;
+    install(hash, merged);
     while (depth > 0 && segmentsOfDepth[depth] == 0) {
-      halve();
+      halveDirectory();
     }
     return true;
   }
 
-  private void halve() {
+  private void halveDirectory() {
     IndexSegment[] halved = new IndexSegment[directory.length / 2];
     for (int i = 0; i < halved.length; i++) {
       halved[i] = directory[2 * i];
     }
-    ledger.add(-4L * halved.length);
+    memory.add(-4L * halved.length);
     directory = halved;
     depth--;
   }
@@ -331,7 +331,7 @@ final class Index {
    * Points the directory at {@code segment} for all hashes that have the same first {@code
    * segment.depth} bits as {@code hash}.
    */
-  private void replace(long hash, IndexSegment segment) {
+  private void install(long hash, IndexSegment segment) {
     int span = span(segment);
     int first = depth == 0 ? 0 : (int) (hash >>> (64 - depth)) / span * span;
     Arrays.fill(directory, first, first + span, segment);

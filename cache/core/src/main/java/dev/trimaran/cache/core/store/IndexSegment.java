@@ -20,15 +20,15 @@ import java.util.Arrays;
 final class IndexSegment {
 
   static final int TAG_BITS = 24;
-  static final long HANDLE = (1L << 40) - 1;
+  static final long HANDLE_MASK = (1L << 40) - 1;
   static final int MIN_CAPACITY = 16;
 
   /** The capacity above which segments grow in fixed steps instead of doubling. */
-  static final int BASE = 512;
+  static final int DOUBLING_LIMIT = 512;
 
   static final int MAX_CAPACITY = 960;
   private static final int STEP = 64;
-  private static final int SPILL = 16;
+  private static final int EXTRA_SLOTS = 16;
 
   long[] slots;
   int capacity;
@@ -38,7 +38,7 @@ final class IndexSegment {
   IndexSegment(int depth, int capacity) {
     this.depth = depth;
     this.capacity = capacity;
-    slots = new long[capacity + SPILL];
+    slots = new long[capacity + EXTRA_SLOTS];
   }
 
   static long tag(long slot) {
@@ -49,7 +49,7 @@ final class IndexSegment {
     return hash << depth >>> 40;
   }
 
-  int home(long tag) {
+  int homeSlot(long tag) {
     return (int) (tag * capacity >>> TAG_BITS);
   }
 
@@ -67,14 +67,14 @@ final class IndexSegment {
     int wanted = entries + entries / 6;
     int capacity = MIN_CAPACITY;
     while (capacity < wanted && capacity < MAX_CAPACITY) {
-      capacity = capacity < BASE ? 2 * capacity : capacity + STEP;
+      capacity = capacity < DOUBLING_LIMIT ? 2 * capacity : capacity + STEP;
     }
     return capacity;
   }
 
   /** Returns the next larger capacity. */
-  int wider() {
-    return capacity < BASE ? 2 * capacity : capacity + STEP;
+  int nextCapacity() {
+    return capacity < DOUBLING_LIMIT ? 2 * capacity : capacity + STEP;
   }
 
   /**
@@ -82,7 +82,7 @@ final class IndexSegment {
    * search starts at the tag's home slot.
    */
   int lowerBound(long tag) {
-    int at = home(tag);
+    int at = homeSlot(tag);
     long slot = slots[at];
     while (slot != 0 && tag(slot) < tag) {
       slot = slots[++at];
@@ -97,7 +97,7 @@ final class IndexSegment {
       free++;
     }
     if (free == slots.length - 1) {
-      slots = Arrays.copyOf(slots, slots.length + SPILL);
+      slots = Arrays.copyOf(slots, slots.length + EXTRA_SLOTS);
     }
     System.arraycopy(slots, at, slots, at + 1, free - at);
     slots[at] = tag << 40 | handle;
@@ -107,7 +107,7 @@ final class IndexSegment {
   /** Returns the slot with this tag and handle, or -1. */
   int indexOf(long tag, long handle) {
     long wanted = tag << 40 | handle;
-    int at = home(tag);
+    int at = homeSlot(tag);
     while (slots[at] != wanted) {
       if (slots[at] == 0) {
         return -1;
@@ -119,7 +119,7 @@ final class IndexSegment {
 
   void removeAt(int index) {
     int end = index + 1;
-    while (slots[end] != 0 && home(tag(slots[end])) < end) {
+    while (slots[end] != 0 && homeSlot(tag(slots[end])) < end) {
       end++;
     }
     System.arraycopy(slots, index + 1, slots, index, end - index - 1);
@@ -131,7 +131,7 @@ final class IndexSegment {
   void resize(int wanted) {
     long[] old = slots;
     capacity = wanted;
-    slots = new long[wanted + SPILL];
+    slots = new long[wanted + EXTRA_SLOTS];
     int last = -1;
     for (long slot : old) {
       if (slot != 0) {
@@ -142,27 +142,27 @@ final class IndexSegment {
 
   /** Merges two neighboring segments, whose hash prefixes differ only in the last bit. */
   static IndexSegment merged(IndexSegment low, IndexSegment high) {
-    IndexSegment made = new IndexSegment(low.depth - 1, capacityFor(low.count + high.count));
+    IndexSegment result = new IndexSegment(low.depth - 1, capacityFor(low.count + high.count));
     int last = -1;
     for (long slot : low.slots) {
       if (slot != 0) {
-        last = made.append(tag(slot) >>> 1 << 40 | slot & HANDLE, last);
+        last = result.append(tag(slot) >>> 1 << 40 | slot & HANDLE_MASK, last);
       }
     }
     for (long slot : high.slots) {
       if (slot != 0) {
         long tag = 1L << (TAG_BITS - 1) | tag(slot) >>> 1;
-        last = made.append(tag << 40 | slot & HANDLE, last);
+        last = result.append(tag << 40 | slot & HANDLE_MASK, last);
       }
     }
-    made.count = low.count + high.count;
-    return made;
+    result.count = low.count + high.count;
+    return result;
   }
 
   private int append(long slot, int last) {
-    int at = Math.max(home(tag(slot)), last + 1);
+    int at = Math.max(homeSlot(tag(slot)), last + 1);
     if (at >= slots.length - 1) {
-      slots = Arrays.copyOf(slots, at + SPILL);
+      slots = Arrays.copyOf(slots, at + EXTRA_SLOTS);
     }
     slots[at] = slot;
     return at;

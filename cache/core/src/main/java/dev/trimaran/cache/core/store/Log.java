@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Log {
 
-  private static final int PACE = 8;
+  private static final int DEBT_FACTOR = 8;
   private static final long MAX_DEBT = 4 << 20;
 
   private final StoreState state;
@@ -37,7 +37,7 @@ final class Log {
   /** The bytes that the cleaner must still process, from 0 to {@link #MAX_DEBT}. */
   private long debt;
 
-  private @Nullable Slab worst;
+  private @Nullable Slab mostWasteful;
 
   Log(StoreState state, Database owner) {
     this.state = state;
@@ -79,12 +79,12 @@ final class Log {
   long reserve(int size) {
     Slab slab = open;
     if (slab == null || !slab.fits(size)) {
-      slab = begin(size);
+      slab = openSlab(size);
     }
     live += size;
     filled += size;
-    addDebt(PACE * size);
-    return Records.handle(slab, slab.take(size));
+    addDebt(DEBT_FACTOR * size);
+    return Records.handle(slab, slab.allocate(size));
   }
 
   /** Counts the record as dead. */
@@ -96,16 +96,16 @@ final class Log {
       releaseIfEmpty(slab);
       return;
     }
-    Slab other = worst;
+    Slab other = mostWasteful;
     if (slab != open && (other == null || waste(slab) > waste(other))) {
-      worst = slab;
+      mostWasteful = slab;
     }
-    addDebt(PACE / 2 * size);
+    addDebt(DEBT_FACTOR / 2 * size);
   }
 
   /** Frees a slab without live records, unless it is being scanned or written. */
   void releaseIfEmpty(Slab slab) {
-    if (slab.live > 0 || slab.walked || slab == open) {
+    if (slab.live > 0 || slab.scanning || slab == open) {
       return;
     }
     Slab before = slab.older;
@@ -120,8 +120,8 @@ final class Log {
     } else {
       after.older = before;
     }
-    if (worst == slab) {
-      worst = null;
+    if (mostWasteful == slab) {
+      mostWasteful = null;
     }
     bytes -= slab.bytes.length;
     filled -= slab.end;
@@ -146,7 +146,7 @@ final class Log {
     while (slab != null) {
       Slab next = slab.newer;
       slab.live = 0;
-      slab.walked = false;
+      slab.scanning = false;
       releaseIfEmpty(slab);
       slab = next;
     }
@@ -156,11 +156,11 @@ final class Log {
    * Subtracts up to {@code max} bytes from the debt, and returns the amount subtracted. The cleaner
    * must now process that many bytes.
    */
-  int due(int max) {
+  int takeDebt(int max) {
     int paid = (int) Math.min(debt, max);
     debt -= paid;
     if (debt > 0) {
-      state.inDebt = true;
+      state.cleaningPending = true;
     }
     return paid;
   }
@@ -170,17 +170,17 @@ final class Log {
    * random sample of other slabs. Returns the candidate with the most wasted space, or null if
    * compacting it would free too little.
    */
-  @Nullable Slab victim() {
-    Slab best = worst;
-    worst = null;
-    if (best != null && best.walked) {
+  @Nullable Slab chooseVictim() {
+    Slab best = mostWasteful;
+    mostWasteful = null;
+    if (best != null && best.scanning) {
       best = null;
     }
-    int numbers = state.slabs.numbers();
-    boolean few = numbers <= 32;
-    for (int i = 0; i < (few ? numbers : 16); i++) {
-      Slab other = state.slabs.peek(few ? i : state.randomness.nextInt(numbers));
-      if (other == null || other.log != this || other == open || other.walked) {
+    int numbers = state.slabs.numberLimit();
+    boolean scanAll = numbers <= 32;
+    for (int i = 0; i < (scanAll ? numbers : 16); i++) {
+      Slab other = state.slabs.peek(scanAll ? i : state.randomness.nextInt(numbers));
+      if (other == null || other.log != this || other == open || other.scanning) {
         continue;
       }
       if (best == null || waste(other) > waste(best)) {
@@ -195,14 +195,14 @@ final class Log {
     return (int) (1024L * (slab.end - slab.live) / slab.bytes.length);
   }
 
-  private void addDebt(int walk) {
+  private void addDebt(int work) {
     if (isWasteful()) {
-      debt = Math.min(debt + walk, MAX_DEBT);
-      state.inDebt = true;
+      debt = Math.min(debt + work, MAX_DEBT);
+      state.cleaningPending = true;
     }
   }
 
-  private Slab begin(int size) {
+  private Slab openSlab(int size) {
     Slab slab = state.slabs.open(this, state.slabs.nextLength(state.maxBytes, size));
     Slab before = newest;
     slab.older = before;

@@ -15,16 +15,16 @@ final class OverflowTable {
   private static final int CHUNK = 1 << CHUNK_BITS;
   private static final long CHUNK_BYTES = 2 * (16 + 4L * CHUNK);
 
-  private final Ledger ledger;
+  private final MemoryTracker memory;
   private @Nullable OverflowValue[][] chunks = new OverflowValue[4][];
   private int[][] nextFree = new int[4][];
   private int chunkCount;
   private int used;
   private int firstFree = -1;
-  private long held;
+  private long valueBytes;
 
-  OverflowTable(Ledger ledger) {
-    this.ledger = ledger;
+  OverflowTable(MemoryTracker memory) {
+    this.memory = memory;
   }
 
   OverflowValue get(int id) {
@@ -42,7 +42,7 @@ final class OverflowTable {
     } else {
       id = used++;
       if (id >> CHUNK_BITS == chunkCount) {
-        lengthen();
+        addChunk();
       }
     }
     chunks[id >> CHUNK_BITS][id & (CHUNK - 1)] = overflow;
@@ -52,8 +52,8 @@ final class OverflowTable {
 
   void remove(int id) {
     OverflowValue overflow = get(id);
-    ledger.add(-overflow.accounted);
-    held -= overflow.accounted;
+    memory.add(-overflow.accountedBytes);
+    valueBytes -= overflow.accountedBytes;
     chunks[id >> CHUNK_BITS][id & (CHUNK - 1)] = null;
     nextFree[id >> CHUNK_BITS][id & (CHUNK - 1)] = firstFree;
     firstFree = id;
@@ -61,34 +61,34 @@ final class OverflowTable {
 
   /** Updates the memory accounting after a value has changed. */
   void account(OverflowValue overflow) {
-    long weight = overflow.weight(ledger);
-    ledger.add(weight - overflow.accounted);
-    held += weight - overflow.accounted;
-    overflow.accounted = weight;
+    long weight = overflow.computeBytes(memory);
+    memory.add(weight - overflow.accountedBytes);
+    valueBytes += weight - overflow.accountedBytes;
+    overflow.accountedBytes = weight;
   }
 
   /** Returns the memory used by the values, in bytes. */
   long heldBytes() {
-    return held;
+    return valueBytes;
   }
 
   /** Returns the memory used by the values and the table, in bytes. */
   long bytes() {
-    return held + chunkCount * CHUNK_BYTES;
+    return valueBytes + chunkCount * CHUNK_BYTES;
   }
 
   /** Removes all values. */
   void clear() {
-    ledger.add(-bytes());
+    memory.add(-bytes());
     chunks = new OverflowValue[4][];
     nextFree = new int[4][];
     chunkCount = 0;
     used = 0;
     firstFree = -1;
-    held = 0;
+    valueBytes = 0;
   }
 
-  private void lengthen() {
+  private void addChunk() {
     if (chunkCount == chunks.length) {
       chunks = Arrays.copyOf(chunks, 2 * chunkCount);
       nextFree = Arrays.copyOf(nextFree, 2 * chunkCount);
@@ -96,6 +96,6 @@ final class OverflowTable {
     chunks[chunkCount] = new OverflowValue[CHUNK];
     nextFree[chunkCount] = new int[CHUNK];
     chunkCount++;
-    ledger.add(CHUNK_BYTES);
+    memory.add(CHUNK_BYTES);
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OverflowValue {
 
-  private static final long OWN_BYTES = 56;
+  private static final long SHALLOW_BYTES = 56;
 
   /** The key, if it is longer than {@link Records#MAX_INLINE_KEY}. */
   byte @Nullable [] key;
@@ -23,20 +23,20 @@ final class OverflowValue {
   /** The time at which the value becomes stale, or -1 if it has no soft TTL. */
   long softMs = -1;
 
-  /** The size in bytes that the {@link Ledger} currently counts for this value. */
-  long accounted;
+  /** The size in bytes that the {@link MemoryTracker} currently counts for this value. */
+  long accountedBytes;
 
   /** The size in bytes at which the store's listener is next notified that this value has grown. */
-  long reportFrom;
+  long nextReportBytes;
 
   /** Computes the current memory usage, in bytes. */
-  long weight(Ledger ledger) {
-    long sum = OWN_BYTES;
+  long computeBytes(MemoryTracker memory) {
+    long sum = SHALLOW_BYTES;
     if (key != null) {
-      sum += ledger.array(key.length);
+      sum += memory.arrayBytes(key.length);
     }
     if (bytes.length > 0) {
-      sum += ledger.array(bytes.length);
+      sum += memory.arrayBytes(bytes.length);
     }
     if (collection != null) {
       sum += collection.bytes();

@@ -15,7 +15,7 @@ final class Prefetch {
   private static final int BATCH = 32;
 
   /** The size of a CPU cache line. */
-  private static final int LINE = 64;
+  private static final int CACHE_LINE_BYTES = 64;
 
   private final Entries entries;
   private final Records records;
@@ -23,7 +23,7 @@ final class Prefetch {
   private final long[] hashes = new long[BATCH];
 
   /** Accumulates the values read, so that the compiler cannot eliminate the reads. */
-  private long warmth;
+  private long sink;
 
   Prefetch(Entries entries, Hasher hasher) {
     this.entries = entries;
@@ -47,7 +47,7 @@ final class Prefetch {
         handle == Keyspace.ABSENT || records.isInline(handle)
             ? null
             : records.overflow(handle).collection;
-    warmth += collection == null ? 0 : collection.warm(members);
+    sink += collection == null ? 0 : collection.prefetch(members);
   }
 
   private void readBatch(Arguments keys, int first, int step) {
@@ -56,22 +56,24 @@ final class Prefetch {
     for (int i = first; i < keys.count() && count < BATCH; i += step) {
       long hash = hasher.hash(keys.array(), keys.offset(i), keys.length(i));
       hashes[count++] = hash;
-      sum += entries.index(hash).warm(hash);
+      sum += entries.index(hash).prefetch(hash);
     }
     for (int i = 0; i < count; i++) {
-      long handle = entries.index(hashes[i]).likely(hashes[i]);
+      long handle = entries.index(hashes[i]).findByTag(hashes[i]);
       if (handle != Keyspace.ABSENT) {
-        sum += begin(handle);
+        sum += prefetchRecord(handle);
       }
     }
-    warmth += sum;
+    sink += sum;
   }
 
   /** Prefetches a record's header, its key, and the start of its value. */
-  private int begin(long handle) {
+  private int prefetchRecord(long handle) {
     byte[] array = records.array(handle);
     int at = Records.offset(handle);
     int last = array.length - 1;
-    return array[at] + array[Math.min(at + LINE, last)] + array[Math.min(at + 2 * LINE - 1, last)];
+    return array[at]
+        + array[Math.min(at + CACHE_LINE_BYTES, last)]
+        + array[Math.min(at + 2 * CACHE_LINE_BYTES - 1, last)];
   }
 }

@@ -8,40 +8,40 @@ final class RandomEntries {
   private static final int TRIES = 64;
 
   private final StoreState state;
-  private final Database of;
+  private final Database database;
   private long found;
 
-  RandomEntries(StoreState state, Database of) {
+  RandomEntries(StoreState state, Database database) {
     this.state = state;
-    this.of = of;
+    this.database = database;
   }
 
   /**
    * Returns the handle of a random unexpired entry, or {@link Keyspace#ABSENT} if there is none.
    */
-  long draw() {
-    if (of.size() == 0) {
+  long pick() {
+    if (database.size() == 0) {
       return Keyspace.ABSENT;
     }
     for (int i = 0; i < TRIES; i++) {
-      long handle = of.entries().random(true);
-      if (of.isLive(handle)) {
+      long handle = database.entries().random(true);
+      if (database.isLive(handle)) {
         return handle;
       }
     }
-    return anyFrom(state.slots.isSpread() ? 0 : state.randomness.nextLong() >>> 16);
+    return scanFrom(state.slots.isSpread() ? 0 : state.randomness.nextLong() >>> 16);
   }
 
   /**
    * Finds an unexpired entry by scanning from the given cursor. This is the fallback for a database
    * in which nearly all entries have expired.
    */
-  private long anyFrom(long begin) {
+  private long scanFrom(long begin) {
     found = Keyspace.ABSENT;
     long cursor = begin;
     boolean wrapped = false;
     while (found == Keyspace.ABSENT && !(wrapped && Long.compareUnsigned(cursor, begin) >= 0)) {
-      cursor = of.scan(cursor, TRIES, handle -> found = handle);
+      cursor = database.scan(cursor, TRIES, handle -> found = handle);
       if (cursor == 0) {
         if (wrapped) {
           break;

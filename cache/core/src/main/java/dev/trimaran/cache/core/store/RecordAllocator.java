@@ -14,7 +14,7 @@ final class RecordAllocator {
   private final Entries entries;
   private final Records records;
   private Log log;
-  private int use;
+  private int stats;
 
   RecordAllocator(StoreState state, Entries entries) {
     this.state = state;
@@ -36,10 +36,10 @@ final class RecordAllocator {
     if (old == Keyspace.ABSENT) {
       log =
           !state.owns(hash) ? entries.replicas : state.isGhost(hash) ? entries.main : entries.small;
-      use = state.freshUse();
+      stats = state.initialStats();
     } else {
       log = state.slabs.of(old).log;
-      use = state.used(Records.use(records.shape(old)));
+      stats = state.afterAccess(Records.accessStats(records.shape(old)));
     }
     return this;
   }
@@ -54,7 +54,7 @@ final class RecordAllocator {
    * bytes, plus {@code slack} spare bytes.
    */
   long inline(byte[] key, int offset, int length, int value, int slack) {
-    long handle = entries.allocate(log, length, value, slack, use);
+    long handle = entries.allocate(log, length, value, slack, stats);
     System.arraycopy(
         key, offset, records.array(handle), Records.offset(handle) + Records.HEADER, length);
     return handle;

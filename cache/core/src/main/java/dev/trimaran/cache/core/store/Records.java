@@ -51,7 +51,7 @@ final class Records {
   /** The flag for a key that is stored in the overflow value. */
   static final int KEY_OVERFLOW = 16;
 
-  private static final long LATEST = (1L << 55) - 1;
+  private static final long MAX_EXPIRY_MS = (1L << 55) - 1;
 
   private final Slabs slabs;
   private final OverflowTable overflowTable;
@@ -66,7 +66,7 @@ final class Records {
   }
 
   static int offset(long handle) {
-    return (int) handle & Slabs.OFFSET;
+    return (int) handle & Slabs.OFFSET_MASK;
   }
 
   static long handle(Slab slab, int offset) {
@@ -95,7 +95,7 @@ final class Records {
    * are capped at about the year 1,000,000.
    */
   static long metaOf(long expiryMs, int flags) {
-    return Math.clamp(expiryMs, -1, LATEST) << 8 | flags;
+    return Math.clamp(expiryMs, -1, MAX_EXPIRY_MS) << 8 | flags;
   }
 
   static long expiryTime(long meta) {
@@ -119,38 +119,41 @@ final class Records {
     LittleEndian.putLong(array(handle), offset(handle) + 16, shape);
   }
 
-  static long shape(int use, int slack, int key, int value) {
-    return (use & 0xFFFF_FFFFL) | (long) slack << 32 | (long) key << 40 | (long) value << 52;
+  static long shape(int accessStats, int slack, int key, int value) {
+    return (accessStats & 0xFFFF_FFFFL)
+        | (long) slack << 32
+        | (long) key << 40
+        | (long) value << 52;
   }
 
-  static int use(long shape) {
+  static int accessStats(long shape) {
     return (int) shape;
   }
 
-  static long withUse(long shape, int use) {
-    return shape & ~0xFFFF_FFFFL | (use & 0xFFFF_FFFFL);
+  static long withAccessStats(long shape, int accessStats) {
+    return shape & ~0xFFFF_FFFFL | (accessStats & 0xFFFF_FFFFL);
   }
 
   static int slack(long shape) {
     return (int) (shape >>> 32) & 0xFF;
   }
 
-  static int keyPart(long shape) {
+  static int keyBytes(long shape) {
     return (int) (shape >>> 40) & 0xFFF;
   }
 
-  static int valuePart(long shape) {
+  static int valueBytes(long shape) {
     return (int) (shape >>> 52);
   }
 
   /** Returns the size in bytes of a record with this shape. */
   static int size(long shape) {
-    return HEADER + keyPart(shape) + valuePart(shape) + slack(shape);
+    return HEADER + keyBytes(shape) + valueBytes(shape) + slack(shape);
   }
 
   /** Returns the offset of the value in the record's array. */
   int valueOffset(long handle) {
-    return offset(handle) + HEADER + keyPart(shape(handle));
+    return offset(handle) + HEADER + keyBytes(shape(handle));
   }
 
   /** Returns whether the value is stored in the record itself. */
@@ -179,7 +182,7 @@ final class Records {
   }
 
   int keyLength(long handle) {
-    return has(meta(handle), KEY_OVERFLOW) ? keyArray(handle).length : keyPart(shape(handle));
+    return has(meta(handle), KEY_OVERFLOW) ? keyArray(handle).length : keyBytes(shape(handle));
   }
 
   boolean hasKey(long handle, byte[] key, int offset, int length) {
@@ -187,20 +190,20 @@ final class Records {
     int at = offset(handle);
     long shape = LittleEndian.getLong(array, at + 16);
     if (length > MAX_INLINE_KEY || length == 0) {
-      return hasOddKey(handle, key, offset, length);
+      return hasLongOrEmptyKey(handle, key, offset, length);
     }
     int begin = at + HEADER;
-    return keyPart(shape) == length && LittleEndian.same(array, begin, key, offset, length);
+    return keyBytes(shape) == length && LittleEndian.rangeEquals(array, begin, key, offset, length);
   }
 
   /** Compares a key that is long or empty. Such a key has no bytes in the record itself. */
-  private boolean hasOddKey(long handle, byte[] key, int offset, int length) {
+  private boolean hasLongOrEmptyKey(long handle, byte[] key, int offset, int length) {
     if (keyLength(handle) != length) {
       return false;
     }
-    byte[] own = keyArray(handle);
+    byte[] storedKey = keyArray(handle);
     int begin = keyOffset(handle);
-    return Arrays.equals(own, begin, begin + length, key, offset, offset + length);
+    return Arrays.equals(storedKey, begin, begin + length, key, offset, offset + length);
   }
 
   long hash(long handle, Hasher hasher) {

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.InvariantViolation;
+import dev.trimaran.cache.core.eviction.AccessStats;
 import dev.trimaran.cache.core.eviction.Candidates;
 import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.eviction.Use;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
@@ -42,18 +42,18 @@ final class Sampler {
   }
 
   /** Evicts one entry and returns its size in bytes. Returns 0 if there is nothing to evict. */
-  long take() {
+  long evictOne() {
     return switch (state.policy.ranking()) {
       case NONE, QUEUES -> 0;
-      case RANDOM -> evict(draw());
+      case RANDOM -> evict(pickRandom());
       case TTL -> evict(volatileEntries.nextToExpire());
-      case RECENCY, FREQUENCY -> takeBest();
+      case RECENCY, FREQUENCY -> evictBest();
     };
   }
 
-  private long takeBest() {
+  private long evictBest() {
     for (int i = 0; i < state.samples; i++) {
-      long handle = draw();
+      long handle = pickRandom();
       if (handle == Keyspace.ABSENT) {
         return 0;
       }
@@ -65,13 +65,13 @@ final class Sampler {
       Database database = databases[candidates.database()];
       if (database != null) {
         long handle = database.entries().index(candidates.hash()).findByHash(candidates.hash());
-        boolean exists = handle != Keyspace.ABSENT && eligible(database, handle);
+        boolean exists = handle != Keyspace.ABSENT && isEligible(database, handle);
         if (exists && rank(database, handle) >= candidates.rank()) {
           return evict(handle);
         }
       }
     }
-    return evict(draw());
+    return evict(pickRandom());
   }
 
   private long evict(long handle) {
@@ -87,12 +87,12 @@ final class Sampler {
   /** Returns an entry's eviction rank. The entry with the highest rank is evicted first. */
   private long rank(Database database, long handle) {
     if (state.policy.ranking() == Policy.Ranking.FREQUENCY) {
-      return Use.NEW_FREQUENCY - database.frequency(handle);
+      return AccessStats.NEW_FREQUENCY - database.frequency(handle);
     }
     return database.idleSeconds(handle);
   }
 
-  private boolean eligible(Database database, long handle) {
+  private boolean isEligible(Database database, long handle) {
     return state.owns(database.entries().records, handle)
         && (!state.policy.volatileOnly() || database.expiryTime(handle) != Keyspace.NO_EXPIRY);
   }
@@ -101,40 +101,40 @@ final class Sampler {
    * Returns the handle of a random entry that the policy may evict, or {@link Keyspace#ABSENT} if
    * there is none.
    */
-  private long draw() {
-    long all = 0;
-    long some = 0;
+  private long pickRandom() {
+    long total = 0;
+    long evictable = 0;
     for (Database database : databases) {
       if (database != null) {
         Entries entries = database.entries();
-        all += entries.ownedCount();
-        some +=
+        total += entries.ownedCount();
+        evictable +=
             state.policy.volatileOnly()
                 ? Math.min(entries.volatileCount(), entries.ownedCount())
                 : entries.ownedCount();
       }
     }
-    if (some == 0) {
+    if (evictable == 0) {
       return Keyspace.ABSENT;
     }
-    for (int i = 0; i < TRIES && some > all / RARE; i++) {
-      Database database = choose(Math.floorMod(state.randomness.nextLong(), all));
+    for (int i = 0; i < TRIES && evictable > total / RARE; i++) {
+      Database database = choose(Math.floorMod(state.randomness.nextLong(), total));
       long handle = database.entries().random(false);
-      if (eligible(database, handle)) {
+      if (isEligible(database, handle)) {
         return handle;
       }
     }
-    return volatileEntries.any();
+    return volatileEntries.pickRandom();
   }
 
   private Database choose(long entry) {
-    long left = entry;
+    long remaining = entry;
     Database last = null;
     for (Database database : databases) {
       if (database != null && database.entries().ownedCount() > 0) {
         last = database;
-        left -= database.entries().ownedCount();
-        if (left < 0) {
+        remaining -= database.entries().ownedCount();
+        if (remaining < 0) {
           break;
         }
       }

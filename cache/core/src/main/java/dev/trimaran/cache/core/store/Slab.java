@@ -31,19 +31,19 @@ final class Slab {
   int live;
 
   /** Whether a scan is reading this slab. If so, the slab must not be freed. */
-  boolean walked;
+  boolean scanning;
 
   /**
    * The offset of each page's first record. For every page except page 0, an offset of 0 means that
    * no record starts in the page.
    */
-  private final int[] firsts;
+  private final int[] firstOffsets;
 
   Slab(int number, byte[] bytes, Log log) {
     this.number = number;
     this.bytes = bytes;
     this.log = log;
-    firsts = new int[bytes.length / PAGE + 1];
+    firstOffsets = new int[bytes.length / PAGE + 1];
   }
 
   /** Returns the memory used by a slab of this length, including its fields and table entries. */
@@ -56,11 +56,11 @@ final class Slab {
   }
 
   /** Reserves space for a record, and returns its offset. */
-  int take(int size) {
+  int allocate(int size) {
     int at = end;
     int page = at / PAGE;
-    if (page > 0 && firsts[page] == 0) {
-      firsts[page] = at;
+    if (page > 0 && firstOffsets[page] == 0) {
+      firstOffsets[page] = at;
     }
     end = at + size;
     live += size;
@@ -71,7 +71,7 @@ final class Slab {
    * Returns the offset of a page's first record, or {@link #end} if no record starts in the page.
    */
   int first(int page) {
-    return page > 0 && firsts[page] == 0 ? end : firsts[page];
+    return page > 0 && firstOffsets[page] == 0 ? end : firstOffsets[page];
   }
 
   /** Returns the timer number of the page that contains the offset. */

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class Slabs {
 
   static final int OFFSET_BITS = 18;
-  static final int OFFSET = (1 << OFFSET_BITS) - 1;
+  static final int OFFSET_MASK = (1 << OFFSET_BITS) - 1;
 
-  private static final int SHORTEST_BITS = 14;
+  private static final int MIN_LENGTH_BITS = 14;
   private static final int MAX_SLABS = 1 << 22;
 
   /** The array of each slab, for direct access to records. */
@@ -32,11 +32,11 @@ final class Slabs {
   private int used = 1; // Slab 0 is never used, so no handle is 0.
   private long bytes;
   private byte @Nullable [] spare;
-  private final Ledger ledger;
+  private final MemoryTracker memory;
   private final TimerWheel wheel;
 
-  Slabs(Ledger ledger, TimerWheel wheel) {
-    this.ledger = ledger;
+  Slabs(MemoryTracker memory, TimerWheel wheel) {
+    this.memory = memory;
     this.wheel = wheel;
     arrays[0] = new byte[0];
   }
@@ -54,7 +54,7 @@ final class Slabs {
   }
 
   /** Returns the exclusive upper bound of the slab numbers in use. */
-  int numbers() {
+  int numberLimit() {
     return used;
   }
 
@@ -70,7 +70,7 @@ final class Slabs {
    */
   int nextLength(long maxBytes, int size) {
     long base = maxBytes > 0 ? Math.min(bytes / 16, maxBytes / 128) : bytes / 16;
-    int bits = SHORTEST_BITS;
+    int bits = MIN_LENGTH_BITS;
     while (bits < OFFSET_BITS && 1L << (bits + 1) <= Math.max(base, 16L * size)) {
       bits++;
     }
@@ -84,7 +84,7 @@ final class Slabs {
       spare = null;
     } else {
       array = new byte[length];
-      ledger.add(Slab.footprint(length));
+      memory.add(Slab.footprint(length));
       bytes += length;
     }
     int number = freeCount > 0 ? free[--freeCount] : used++;
@@ -102,7 +102,7 @@ final class Slabs {
   void close(Slab slab) {
     long before = wheel.bytes();
     wheel.drop(slab.number);
-    ledger.add(wheel.bytes() - before);
+    memory.add(wheel.bytes() - before);
     slabs[slab.number] = null;
     arrays[slab.number] = arrays[0];
     if (freeCount == free.length) {
@@ -123,7 +123,7 @@ final class Slabs {
     if (spare == null) {
       return false;
     }
-    ledger.add(-Slab.footprint(spare.length));
+    memory.add(-Slab.footprint(spare.length));
     bytes -= spare.length;
     spare = null;
     return true;

@@ -2,8 +2,8 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.cache.core.eviction.AccessStats;
 import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.eviction.Use;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.keyspace.StoreListener;
@@ -28,7 +28,7 @@ public final class Store implements MaintainedDatabases {
   private final @Nullable Database[] databases;
   private final Evictor evictor;
   private final Expirer expirer;
-  private final Adoption adoption;
+  private final PromotionScan promotions;
   private final VNodeStore vnodes;
   private boolean activeExpiry = true;
 
@@ -41,9 +41,9 @@ public final class Store implements MaintainedDatabases {
       StoreConfig config, StoreListener listener, LongSupplier versions, Randomness randomness) {
     state = new StoreState(config, listener, versions, randomness);
     databases = new Database[config.databases()];
-    adoption = new Adoption(state, databases);
-    evictor = new Evictor(state, databases, adoption);
-    vnodes = new VNodeStore(this, databases, evictor, adoption);
+    promotions = new PromotionScan(state, databases);
+    evictor = new Evictor(state, databases, promotions);
+    vnodes = new VNodeStore(this, databases, evictor, promotions);
     expirer = new Expirer(state);
   }
 
@@ -92,9 +92,9 @@ public final class Store implements MaintainedDatabases {
       state.wheel.rewind(nowMs);
     }
     state.now = nowMs;
-    state.clock = Use.clock(nowMs);
-    if (state.inDebt) {
-      state.inDebt = false;
+    state.clock = AccessStats.clock(nowMs);
+    if (state.cleaningPending) {
+      state.cleaningPending = false;
       for (Database database : databases) {
         if (database != null) {
           database.entries().clean(CLEANING_STEP);
@@ -115,7 +115,7 @@ public final class Store implements MaintainedDatabases {
 
   @Override
   public long peakBytes() {
-    return state.ledger.peak();
+    return state.memoryTracker.peak();
   }
 
   @Override
@@ -169,20 +169,20 @@ public final class Store implements MaintainedDatabases {
   }
 
   @Override
-  public void reportFrom(long bytes) {
-    state.reportFrom = bytes;
+  public void largeEntryThreshold(long bytes) {
+    state.largeEntryThreshold = bytes;
   }
 
   @Override
-  public boolean makeRoom(long more) {
-    return evictor.makeRoom(more) && !state.fullElsewhere;
+  public boolean makeRoom(long extraBytes) {
+    return evictor.makeRoom(extraBytes) && !state.replicaFull;
   }
 
   @Override
   public void memory(long bytes, long unit) {
     Checks.argument(bytes > 0, "memory must be positive, but is " + bytes);
     state.memory = bytes;
-    state.ledger.unit(unit);
+    state.memoryTracker.unit(unit);
   }
 
   @Override
@@ -192,13 +192,13 @@ public final class Store implements MaintainedDatabases {
 
   @Override
   public int expire(int limit) {
-    adoption.step();
+    promotions.step();
     return activeExpiry && !state.frozen ? expirer.run(limit) : 0;
   }
 
   @Override
   public long nextDeadline() {
-    if (adoption.isUnderWay()) {
+    if (promotions.isRunning()) {
       return state.now;
     }
     return activeExpiry && !state.frozen ? expirer.nextDeadline() : Keyspace.NO_EXPIRY;
@@ -220,18 +220,18 @@ public final class Store implements MaintainedDatabases {
   }
 
   @Override
-  public void frozen(boolean is) {
-    state.frozen = is;
+  public void frozen(boolean value) {
+    state.frozen = value;
   }
 
   @Override
-  public void countsUses(boolean is) {
-    state.countsUses = is;
+  public void trackAccesses(boolean value) {
+    state.tracksAccesses = value;
   }
 
   @Override
-  public void activeExpiry(boolean is) {
-    activeExpiry = is;
+  public void activeExpiry(boolean value) {
+    activeExpiry = value;
   }
 
   @Override

@@ -2,9 +2,9 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.cache.core.eviction.Ghosts;
+import dev.trimaran.cache.core.eviction.AccessStats;
+import dev.trimaran.cache.core.eviction.GhostQueue;
 import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.eviction.Use;
 import dev.trimaran.cache.core.expiry.TimerWheel;
 import dev.trimaran.cache.core.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.keyspace.StoreListener;
@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** The state that all databases of a store share: memory, time, limit and counters. */
 final class StoreState {
 
-  final Ledger ledger = new Ledger();
+  final MemoryTracker memoryTracker = new MemoryTracker();
   final TimerWheel wheel = new TimerWheel(0);
-  final Slabs slabs = new Slabs(ledger, wheel);
+  final Slabs slabs = new Slabs(memoryTracker, wheel);
   final Hasher hasher;
-  final Ghosts ghosts = new Ghosts();
+  final GhostQueue ghosts = new GhostQueue();
   final StoreListener listener;
   final LongSupplier versions;
   final Randomness randomness;
   final Slots slots;
-  final boolean isShared;
+  final boolean isClustered;
 
   /**
    * For each virtual node (a shard of the keys), whether this node is its primary. Only the primary
@@ -43,7 +43,7 @@ final class StoreState {
   long removals;
 
   /** Whether another node that replicates the virtual node in {@link #scope} is out of memory. */
-  boolean fullElsewhere;
+  boolean replicaFull;
 
   long now;
   int clock;
@@ -60,10 +60,10 @@ final class StoreState {
   long evicted;
 
   /** The size in bytes at which the listener is notified of a large entry. */
-  long reportFrom = Long.MAX_VALUE;
+  long largeEntryThreshold = Long.MAX_VALUE;
 
   /** Whether lookups and writes update the access statistics of entries. */
-  boolean countsUses = true;
+  boolean tracksAccesses = true;
 
   /** See {@link Store#frozen(boolean)}. */
   boolean frozen;
@@ -75,7 +75,7 @@ final class StoreState {
   @Nullable DatabaseKey oversized;
 
   /** Whether any {@link Log} has pending compaction work. */
-  boolean inDebt;
+  boolean cleaningPending;
 
   /** The number of bytes allocated for records since the last call to {@link Store#makeRoom}. */
   long written;
@@ -88,12 +88,12 @@ final class StoreState {
     this.versions = versions;
     this.randomness = randomness;
     StoreConfig.Sharing sharing = config.sharing();
-    isShared = sharing != null;
+    isClustered = sharing != null;
     slots = sharing == null ? new Slots(1) : sharing.slots();
     hasher =
         new Hasher(sharing == null ? randomness : new SeededRandomness(sharing.hashSeed()), slots);
     owned = new boolean[slots.vnodes()];
-    Arrays.fill(owned, !isShared);
+    Arrays.fill(owned, !isClustered);
     randomState = randomness.nextLong() | 1;
     maxBytes = config.maxBytes();
     policy = config.policy();
@@ -111,7 +111,7 @@ final class StoreState {
 
   /** Returns whether this node is the primary for an entry. */
   boolean owns(Records records, long handle) {
-    return !isShared
+    return !isClustered
         || owned[
             slots.vnode(
                 records.keyArray(handle), records.keyOffset(handle), records.keyLength(handle))];
@@ -142,7 +142,7 @@ final class StoreState {
     if (due < wheel.due(timer)) {
       long before = wheel.bytes();
       wheel.arm(timer, due);
-      ledger.add(wheel.bytes() - before);
+      memoryTracker.add(wheel.bytes() - before);
     }
   }
 
@@ -151,25 +151,25 @@ final class StoreState {
    * evicted keys.
    */
   boolean isGhost(long hash) {
-    return policy.ranking() == Policy.Ranking.QUEUES && ghosts.remembers(hash);
+    return policy.ranking() == Policy.Ranking.QUEUES && ghosts.contains(hash);
   }
 
   /** Adds a key to the ghost queue after S3-FIFO has evicted the key from its small queue. */
   void addGhost(long hash) {
     long before = ghosts.bytes();
     ghosts.add(hash);
-    ledger.add(ghosts.bytes() - before);
+    memoryTracker.add(ghosts.bytes() - before);
   }
 
   /** Sizes the ghost queue to match the number of entries. */
   void fitGhosts(long count) {
     long before = ghosts.bytes();
-    ghosts.fit(count);
-    ledger.add(ghosts.bytes() - before);
+    ghosts.resizeFor(count);
+    memoryTracker.add(ghosts.bytes() - before);
   }
 
   void clearGhosts() {
-    ledger.add(-ghosts.bytes());
+    memoryTracker.add(-ghosts.bytes());
     ghosts.clear();
   }
 
@@ -181,19 +181,19 @@ final class StoreState {
   }
 
   long usedBytes() {
-    return ledger.bytes();
+    return memoryTracker.bytes();
   }
 
-  int freshUse() {
-    return Use.fresh(policy.ranking(), clock);
+  int initialStats() {
+    return AccessStats.initial(policy.ranking(), clock);
   }
 
   /** Returns an entry's access statistics after an access at the current time. */
-  int used(int use) {
-    return !countsUses
-        ? use
-        : Use.used(
-            use,
+  int afterAccess(int stats) {
+    return !tracksAccesses
+        ? stats
+        : AccessStats.afterAccess(
+            stats,
             policy.ranking(),
             clock,
             policy.ranking() == Policy.Ranking.FREQUENCY ? nextRandom() : 0);

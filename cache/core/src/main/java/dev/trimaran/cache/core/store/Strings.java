@@ -31,24 +31,24 @@ final class Strings {
    * Allocates and fills the record for a string. The caller must first call {@link
    * RecordAllocator#replacing}, and must add the returned record to the index.
    */
-  long make(byte[] key, int offset, int length, StringValue value, long expiryMs) {
+  long create(byte[] key, int offset, int length, StringValue value, long expiryMs) {
     int flags = value.raw() ? Records.EDITED : 0;
-    long made;
+    long created;
     if (RecordAllocator.fits(length, value.length())) {
-      made = allocator.inline(key, offset, length, value.length(), 0);
-      int at = records.valueOffset(made);
-      System.arraycopy(value.array(), value.offset(), records.array(made), at, value.length());
-      entries.markLive(made, expiryMs, Records.INLINE | flags);
+      created = allocator.inline(key, offset, length, value.length(), 0);
+      int at = records.valueOffset(created);
+      System.arraycopy(value.array(), value.offset(), records.array(created), at, value.length());
+      entries.markLive(created, expiryMs, Records.INLINE | flags);
     } else {
       OverflowValue overflow = new OverflowValue();
       overflow.length = value.length();
       overflow.bytes =
           Arrays.copyOfRange(value.array(), value.offset(), value.offset() + value.length());
-      made = allocator.overflow(key, offset, length, overflow);
+      created = allocator.overflow(key, offset, length, overflow);
       int kind = Records.STRING_OVERFLOW | RecordAllocator.keyFlag(length);
-      entries.markLive(made, expiryMs, kind | flags);
+      entries.markLive(created, expiryMs, kind | flags);
     }
-    return made;
+    return created;
   }
 
   /**
@@ -57,13 +57,13 @@ final class Strings {
    */
   boolean overwrite(long handle, StringValue value, long expiryMs) {
     long meta = records.meta(handle);
-    if (!fitsOver(handle, meta, value.length())) {
+    if (!tryResizeInPlace(handle, meta, value.length())) {
       return false;
     }
     System.arraycopy(value.array(), value.offset(), array(handle), offset(handle), value.length());
     int flags = (int) meta & ~Records.EDITED & 0xFF;
     entries.markLive(handle, expiryMs, value.raw() ? flags | Records.EDITED : flags);
-    entries.stamp(handle);
+    entries.bumpVersion(handle);
     return true;
   }
 
@@ -71,16 +71,16 @@ final class Strings {
    * Changes the length of a string in place if the new length fits without wasting much space.
    * Returns whether the length was changed.
    */
-  private boolean fitsOver(long handle, long meta, int length) {
+  private boolean tryResizeInPlace(long handle, long meta, int length) {
     if (Records.kind(meta) == Records.INLINE) {
       long shape = records.shape(handle);
-      int room = Records.valuePart(shape) + Records.slack(shape);
-      int slack = room - length;
+      int capacity = Records.valueBytes(shape) + Records.slack(shape);
+      int slack = capacity - length;
       // The value and the slack together may be longer than the length field can represent, so
       // check the maximum length separately.
       if (length > Records.MAX_INLINE_VALUE
           || slack < 0
-          || slack > Math.min(Math.max(NARROW_SLACK, room / 4), Records.MAX_SLACK)) {
+          || slack > Math.min(Math.max(NARROW_SLACK, capacity / 4), Records.MAX_SLACK)) {
         return false;
       }
       reshape(handle, length, slack);
@@ -99,7 +99,8 @@ final class Strings {
 
   private void reshape(long handle, int value, int slack) {
     long shape = records.shape(handle);
-    records.shape(handle, Records.shape(Records.use(shape), slack, Records.keyPart(shape), value));
+    records.shape(
+        handle, Records.shape(Records.accessStats(shape), slack, Records.keyBytes(shape), value));
   }
 
   byte[] array(long handle) {
@@ -112,7 +113,7 @@ final class Strings {
 
   int length(long handle) {
     return records.isInline(handle)
-        ? Records.valuePart(records.shape(handle))
+        ? Records.valueBytes(records.shape(handle))
         : records.overflow(handle).length;
   }
 
@@ -123,7 +124,7 @@ final class Strings {
     } else {
       Checks.that(Records.kind(meta) == Records.INLINE, "only a string can be resized");
       long shape = records.shape(handle);
-      int before = Records.valuePart(shape);
+      int before = Records.valueBytes(shape);
       int slack = before + Records.slack(shape) - length;
       if (slack < 0 || slack > Records.MAX_SLACK || length > Records.MAX_INLINE_VALUE) {
         return reallocate(handle, length);
@@ -135,7 +136,7 @@ final class Strings {
       }
     }
     records.meta(handle, meta | Records.EDITED);
-    entries.stamp(handle);
+    entries.bumpVersion(handle);
     return handle;
   }
 
@@ -146,36 +147,36 @@ final class Strings {
     int at = records.keyOffset(handle);
     int keyLength = records.keyLength(handle);
     int from = records.valueOffset(handle);
-    int kept = Math.min(length, Records.valuePart(records.shape(handle)));
+    int kept = Math.min(length, Records.valueBytes(records.shape(handle)));
     long meta = records.meta(handle);
     int flags = (int) meta & 0xFF | Records.EDITED;
     allocator.replacing(hash, handle);
-    long made;
+    long created;
     if (length <= Records.MAX_INLINE_VALUE) {
       int slack = Math.min(Records.MAX_SLACK, length / 2);
-      made = allocator.inline(key, at, keyLength, length, slack);
-      int to = records.valueOffset(made);
-      byte[] array = records.array(made);
+      created = allocator.inline(key, at, keyLength, length, slack);
+      int to = records.valueOffset(created);
+      byte[] array = records.array(created);
       System.arraycopy(records.array(handle), from, array, to, kept);
       Arrays.fill(array, to + kept, to + length, (byte) 0);
     } else {
       OverflowValue overflow = new OverflowValue();
-      overflow.bytes = new byte[roomFor(length)];
+      overflow.bytes = new byte[capacityFor(length)];
       overflow.length = length;
       System.arraycopy(records.array(handle), from, overflow.bytes, 0, kept);
-      made = allocator.overflow(key, at, keyLength, overflow);
+      created = allocator.overflow(key, at, keyLength, overflow);
       flags = flags & ~Records.KIND | Records.STRING_OVERFLOW;
     }
-    entries.markLive(made, Records.expiryTime(meta), flags);
-    entries.settle(hash, handle, made);
-    return made;
+    entries.markLive(created, Records.expiryTime(meta), flags);
+    entries.install(hash, handle, created);
+    return created;
   }
 
   private void resizeOverflow(OverflowValue overflow, int length) {
     byte[] before = overflow.bytes;
     int kept = Math.min(length, overflow.length);
     if (length > before.length || length < before.length / 4) {
-      overflow.bytes = new byte[roomFor(length)];
+      overflow.bytes = new byte[capacityFor(length)];
       System.arraycopy(before, 0, overflow.bytes, 0, kept);
     } else if (length > kept) {
       Arrays.fill(before, kept, length, (byte) 0);
@@ -189,7 +190,7 @@ final class Strings {
    * Returns the capacity to allocate for a string that is growing. As in Redis, the capacity is
    * twice the length. For a string longer than 1 MiB, it is the length plus 1 MiB.
    */
-  private static int roomFor(int length) {
+  private static int capacityFor(int length) {
     return (int) Math.min(Integer.MAX_VALUE - 16L, length + Math.min((long) length, LARGE_STEP));
   }
 }

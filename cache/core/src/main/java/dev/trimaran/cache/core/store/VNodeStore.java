@@ -43,14 +43,15 @@ public final class VNodeStore {
   private final StoreState state;
   private final @Nullable Database[] databases;
   private final Evictor evictor;
-  private final Adoption adoption;
+  private final PromotionScan promotions;
 
-  VNodeStore(Store store, @Nullable Database[] databases, Evictor evictor, Adoption adoption) {
+  VNodeStore(
+      Store store, @Nullable Database[] databases, Evictor evictor, PromotionScan promotions) {
     this.store = store;
     state = store.state();
     this.databases = databases;
     this.evictor = evictor;
-    this.adoption = adoption;
+    this.promotions = promotions;
   }
 
   /**
@@ -74,14 +75,14 @@ public final class VNodeStore {
   }
 
   /** Sets whether this node is the primary of a virtual node. */
-  public void own(int vnode, boolean is) {
-    if (state.owned[vnode] == is) {
+  public void setOwned(int vnode, boolean flag) {
+    if (state.owned[vnode] == flag) {
       return;
     }
-    state.owned[vnode] = is;
-    inUse().forEach(database -> database.entries().ownershipChanged(vnode));
-    if (is && count(vnode) > 0) {
-      adoption.add(vnode);
+    state.owned[vnode] = flag;
+    openDatabases().forEach(database -> database.entries().ownershipChanged(vnode));
+    if (flag && count(vnode) > 0) {
+      promotions.add(vnode);
     }
   }
 
@@ -90,12 +91,12 @@ public final class VNodeStore {
    * FLUSHDB} apply to.
    *
    * @param vnode a virtual node, or {@link #OWNED}
-   * @param fullElsewhere whether a replica of that virtual node is out of memory; if so, this store
+   * @param replicaFull whether a replica of that virtual node is out of memory; if so, this store
    *     also reports that it is full
    */
-  public void scope(int vnode, boolean fullElsewhere) {
+  public void scope(int vnode, boolean replicaFull) {
     state.scope = vnode;
-    state.fullElsewhere = fullElsewhere;
+    state.replicaFull = replicaFull;
   }
 
   /**
@@ -113,7 +114,7 @@ public final class VNodeStore {
     return state.removals;
   }
 
-  private Stream<Database> inUse() {
+  private Stream<Database> openDatabases() {
     return Arrays.stream(databases).filter(Objects::nonNull);
   }
 
@@ -128,11 +129,11 @@ public final class VNodeStore {
 
   /** Returns the total number of entries, including replicated entries. */
   public long count() {
-    return inUse().mapToLong(database -> database.entries().count()).sum();
+    return openDatabases().mapToLong(database -> database.entries().count()).sum();
   }
 
   public long ownedCount() {
-    return inUse().mapToLong(database -> database.entries().ownedCount()).sum();
+    return openDatabases().mapToLong(database -> database.entries().ownedCount()).sum();
   }
 
   /**
@@ -140,11 +141,11 @@ public final class VNodeStore {
    * Keyspace#ABSENT}.
    */
   public long peek(int database, View key) {
-    Database of = databases[database];
+    Database db = databases[database];
     long hash = state.hasher.hash(key.array(), key.offset(), key.length());
-    return of == null
+    return db == null
         ? Keyspace.ABSENT
-        : of.entries().index(hash).find(key.array(), key.offset(), key.length(), hash);
+        : db.entries().index(hash).find(key.array(), key.offset(), key.length(), hash);
   }
 
   /** Returns the version of a key, even if the key has expired. Returns 0 if the key is absent. */
@@ -166,7 +167,7 @@ public final class VNodeStore {
     return (int) ((hash >>> 16) / (Index.END / ranges()));
   }
 
-  private long begin(int range) {
+  private long rangeStart(int range) {
     return Index.END / ranges() * range;
   }
 
@@ -183,8 +184,8 @@ public final class VNodeStore {
             .entries()
             .indexes[vnode]
             .scan(
-                begin(range),
-                begin(range + 1),
+                rangeStart(range),
+                rangeStart(range + 1),
                 Integer.MAX_VALUE,
                 handle -> visitor.visit(database, handle));
       }
@@ -197,26 +198,26 @@ public final class VNodeStore {
    * @param visitor called for each entry before it is removed
    */
   public void remove(int vnode, int range, LongPredicate shouldRemove, EntryVisitor visitor) {
-    inUse()
+    openDatabases()
         .forEach(database ->
             database
                 .entries()
                 .removeAll(
                     vnode,
-                    begin(range),
-                    begin(range + 1),
+                    rangeStart(range),
+                    rangeStart(range + 1),
                     handle -> {
-                      boolean is = shouldRemove.test(database.version(handle));
-                      if (is) {
+                      boolean flag = shouldRemove.test(database.version(handle));
+                      if (flag) {
                         visitor.visit(database, handle);
                       }
-                      return is;
+                      return flag;
                     }));
   }
 
   /** Removes all entries of a virtual node. */
   public void clear(int vnode) {
-    inUse().forEach(database -> database.entries().clear(vnode));
+    openDatabases().forEach(database -> database.entries().clear(vnode));
   }
 
   /** Returns the number of bytes by which the store exceeds its limit. */
@@ -229,7 +230,7 @@ public final class VNodeStore {
    * may exceed its memory limit by a quarter, or by 4 MiB if that is more. It may exceed its heap
    * budget by an eighth.
    */
-  public boolean isPastReserve() {
+  public boolean isFarOverLimit() {
     long used = state.usedBytes();
     return used - evictor.limit() > Math.max(MIN_RESERVE, evictor.limit() / 4)
         || used - state.memory > state.memory / 8;

@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 final class VolatileEntries {
 
   /** The maximum number of pages whose timers are compared within one slot of the timer wheel. */
-  private static final int COMPARED = 64;
+  private static final int MAX_COMPARED = 64;
 
   private final StoreState state;
 
@@ -21,7 +21,7 @@ final class VolatileEntries {
 
   /**
    * Returns the handle of the entry that expires next, or {@link Keyspace#ABSENT} if there is none.
-   * At most {@value #COMPARED} pages of a timer wheel slot are compared, so the result is
+   * At most {@value #MAX_COMPARED} pages of a timer wheel slot are compared, so the result is
    * approximate if the slot has more pages.
    */
   long nextToExpire() {
@@ -29,9 +29,9 @@ final class VolatileEntries {
     for (int timer = wheel.peek(); timer >= 0; timer = wheel.peek()) {
       int best = timer;
       int other = timer;
-      for (int i = 0; i < COMPARED && other >= 0; i++) {
+      for (int i = 0; i < MAX_COMPARED && other >= 0; i++) {
         best = wheel.due(other) < wheel.due(best) ? other : best;
-        other = wheel.after(other);
+        other = wheel.nextInSlot(other);
       }
       long due = wheel.due(best);
       long handle = earliest(best);
@@ -51,12 +51,12 @@ final class VolatileEntries {
    * The method picks a random page and returns the entry in it that expires first, so the choice is
    * not uniform.
    */
-  long any() {
+  long pickRandom() {
     TimerWheel wheel = state.wheel;
     while (wheel.armed() > 0) {
       int timer = wheel.any(state.nextRandom() >>> 1);
-      for (int steps = state.nextRandom() & (COMPARED - 1); steps > 0; steps--) {
-        int next = wheel.after(timer);
+      for (int steps = state.nextRandom() & (MAX_COMPARED - 1); steps > 0; steps--) {
+        int next = wheel.nextInSlot(timer);
         timer = next < 0 ? timer : next;
       }
       long handle = earliest(timer);

@@ -38,7 +38,7 @@
  *       most the size of the slabs ({@code live <= filled <= bytes}). For each slab, {@code 0 <=
  *       live <= end}.
  *   <li>A page's timer is due no later than the earliest expiry time of the page's owned entries.
- *   <li>{@link dev.trimaran.cache.core.store.Ledger} accounts for every byte in use.
+ *   <li>{@link dev.trimaran.cache.core.store.MemoryTracker} accounts for every byte in use.
  * </ul>
  *
  * <p>Start with {@link dev.trimaran.cache.core.store.Store}, then read {@link

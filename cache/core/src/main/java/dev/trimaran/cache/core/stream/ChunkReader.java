@@ -35,7 +35,7 @@ final class ChunkReader {
 
   /** Advances to the next entry that is not deleted. Returns false at the end. */
   boolean next() {
-    while (nextOfAll()) {
+    while (nextIncludingDeleted()) {
       if (!isDeleted()) {
         return true;
       }
@@ -44,7 +44,7 @@ final class ChunkReader {
   }
 
   /** Advances to the next entry, including deleted entries. Returns false at the end. */
-  boolean nextOfAll() {
+  boolean nextIncludingDeleted() {
     if (!in.hasNext()) {
       return false;
     }
@@ -61,7 +61,7 @@ final class ChunkReader {
     sequence = chunk.base().sequence() + in.integer();
     fields = hasSameNames() ? names : in.integer();
     fieldsAt = in.position();
-    for (long left = hasSameNames() ? fields : 2 * fields; left > 0; left--) {
+    for (long remaining = hasSameNames() ? fields : 2 * fields; remaining > 0; remaining--) {
       in.skip();
     }
     elements = in.integer();

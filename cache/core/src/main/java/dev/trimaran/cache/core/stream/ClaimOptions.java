@@ -34,7 +34,7 @@ record ClaimOptions(
   private static final CommandException BAD_RETRYCOUNT = invalid(RETRYCOUNT);
 
   static ClaimOptions read(Call call, int first) {
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     long deliveredMs = call.now();
     long deliveries = -1;
     boolean force = false;
@@ -42,26 +42,26 @@ record ClaimOptions(
     StreamId lastId = StreamId.MIN;
     for (int i = first; i < call.count(); i++) {
       boolean hasValue = i + 1 < call.count();
-      if (all.is(i, FORCE)) {
+      if (args.is(i, FORCE)) {
         force = true;
-      } else if (all.is(i, JUSTID)) {
+      } else if (args.is(i, JUSTID)) {
         idsOnly = true;
-      } else if (hasValue && all.is(i, IDLE)) {
+      } else if (hasValue && args.is(i, IDLE)) {
         deliveredMs = pastOrNow(call.now() - call.integer(++i, BAD_IDLE), call);
-      } else if (hasValue && all.is(i, TIME)) {
+      } else if (hasValue && args.is(i, TIME)) {
         deliveredMs = pastOrNow(call.integer(++i, BAD_TIME), call);
-      } else if (hasValue && all.is(i, DELIVEREDAT)) {
+      } else if (hasValue && args.is(i, DELIVEREDAT)) {
         deliveredMs = call.integer(++i, BAD_DELIVEREDAT);
         if (deliveredMs < 0) {
           throw BAD_DELIVEREDAT;
         }
-      } else if (hasValue && all.is(i, RETRYCOUNT)) {
+      } else if (hasValue && args.is(i, RETRYCOUNT)) {
         deliveries = call.integer(++i, BAD_RETRYCOUNT);
-      } else if (hasValue && all.is(i, LASTID)) {
+      } else if (hasValue && args.is(i, LASTID)) {
         lastId = IdArguments.id(call, ++i);
       } else {
         throw new CommandException(
-            "ERR Unrecognized XCLAIM option '" + Streams.shown(call, i) + "'");
+            "ERR Unrecognized XCLAIM option '" + Streams.quotable(call, i) + "'");
       }
     }
     return new ClaimOptions(deliveredMs, deliveries, force, idsOnly, lastId);

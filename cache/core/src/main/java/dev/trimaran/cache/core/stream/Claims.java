@@ -61,7 +61,7 @@ final class Claims {
                 ? deliveries(pending, options.idsOnly())
                 : options.deliveries();
         update.deliver(id, options.deliveredMs(), deliveries);
-        update.consumer().active(call.now());
+        update.consumer().markActive(call.now());
         claimed.add(id);
       }
     }
@@ -124,7 +124,7 @@ final class Claims {
         deleted.add(id);
       } else if (next.isIdleFor(idleMs, call.now())) {
         update.deliver(id, call.now(), deliveries(next, idsOnly));
-        update.consumer().active(call.now());
+        update.consumer().markActive(call.now());
         claimed.add(id);
       }
       next = id.equals(StreamId.MAX) ? null : found.group().pendingFrom(id.next());

@@ -22,7 +22,7 @@ final class ConsumerGroup {
   /** Marks an entry count that cannot be determined. */
   static final long UNKNOWN = -1;
 
-  private static final int OWN_BYTES = 208 + Bytes.ARRAY + Footprint.TREE_NODE;
+  private static final int SHALLOW_BYTES = 208 + Bytes.ARRAY + Footprint.TREE_NODE;
   private static final int CONSUMER_BYTES = 48 + Bytes.ARRAY + Footprint.TREE_NODE;
 
   /**
@@ -50,7 +50,7 @@ final class ConsumerGroup {
     this.name = name;
     this.footprint = footprint;
     pending = new IdTable(3, footprint);
-    footprint.add((long) OWN_BYTES + name.bytes().length);
+    footprint.add((long) SHALLOW_BYTES + name.bytes().length);
   }
 
   Name name() {
@@ -121,7 +121,7 @@ final class ConsumerGroup {
   void release() {
     consumers.values().forEach(this::release);
     pending.release();
-    footprint.add(-(long) NUMBER_BYTES * byNumber.size() - OWN_BYTES - name.bytes().length);
+    footprint.add(-(long) NUMBER_BYTES * byNumber.size() - SHALLOW_BYTES - name.bytes().length);
   }
 
   int pendingCount() {
@@ -178,9 +178,9 @@ final class ConsumerGroup {
 
   /** Makes an entry pending for a consumer, removing it from any previous consumer. */
   void assign(PendingEntry entry) {
-    PendingEntry before = pending(entry.id());
-    if (before != null) {
-      before.consumer().pending().remove(entry.id());
+    PendingEntry previous = pending(entry.id());
+    if (previous != null) {
+      previous.consumer().pending().remove(entry.id());
     }
     pending.put(entry.id(), entry.consumer().number(), entry.deliveredMs(), entry.deliveries());
     entry.consumer().pending().put(entry.id());
@@ -197,7 +197,7 @@ final class ConsumerGroup {
     copy.moveTo(lastId, entriesRead);
     consumers
         .values()
-        .forEach(each -> copy.addConsumer(each.name(), each.seenMs()).active(each.activeMs()));
+        .forEach(each -> copy.addConsumer(each.name(), each.seenMs()).markActive(each.activeMs()));
     walk(
         null,
         StreamId.MIN,

@@ -11,8 +11,8 @@ final class Footprint {
 
   private long bytes;
 
-  void add(long more) {
-    bytes += more;
+  void add(long delta) {
+    bytes += delta;
   }
 
   long bytes() {

@@ -32,7 +32,7 @@ record GroupAtKey(int key, StreamValue stream, ConsumerGroup group) {
     if (stream == null || group == null) {
       throw new CommandException(
           "NOGROUP No such key '%s' or consumer group '%s'%s"
-              .formatted(Streams.shown(call, key), Streams.shown(call, name), context));
+              .formatted(Streams.quotable(call, key), Streams.quotable(call, name), context));
     }
     return new GroupAtKey(key, stream, group);
   }

@@ -23,7 +23,7 @@ final class GroupCommands {
       new CommandException(
           "ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want"
               + " to use the MKSTREAM option to create an empty stream automatically.");
-  private static final CommandException TAKEN =
+  private static final CommandException GROUP_EXISTS =
       new CommandException("BUSYGROUP Consumer Group name already exists");
   private static final CommandException BAD_ENTRIES_READ =
       new CommandException("ERR value for ENTRIESREAD must be positive or -1");
@@ -37,19 +37,19 @@ final class GroupCommands {
   void create(Call call) {
     GroupOptions options = GroupOptions.read(call, true);
     StreamValue stream =
-        options.makesStream() ? Streams.find(call, KEY, Access.WRITE) : stream(call);
+        options.createStream() ? Streams.find(call, KEY, Access.WRITE) : stream(call);
     if (call.count() > FIRST_OPTION + 3) {
       throw Streams.badSubcommand(call, "XGROUP");
     }
     StreamId last = stream == null ? StreamId.MIN : stream.lastId();
-    StreamId id = IdArguments.is(call, ID, '$') ? last : IdArguments.id(call, ID);
+    StreamId id = IdArguments.isSymbol(call, ID, '$') ? last : IdArguments.id(call, ID);
     Name name = Name.of(call.arguments(), GROUP);
     if (stream == null) {
       stream = Streams.create(call, KEY);
-      Arguments all = call.arguments();
-      call.effects().modified(call.keys(), all.array(), all.offset(KEY), all.length(KEY));
+      Arguments args = call.arguments();
+      call.effects().modified(call.keys(), args.array(), args.offset(KEY), args.length(KEY));
     } else if (stream.group(name) != null) {
-      throw TAKEN;
+      throw GROUP_EXISTS;
     }
     ConsumerGroup group = stream.addGroup(name);
     group.moveTo(id, options.entriesRead());
@@ -66,7 +66,7 @@ final class GroupCommands {
     if (call.count() > FIRST_OPTION + 2) {
       throw Streams.badSubcommand(call, "XGROUP");
     }
-    boolean toEnd = IdArguments.is(call, ID, '$');
+    boolean toEnd = IdArguments.isSymbol(call, ID, '$');
     group.moveTo(
         toEnd ? stream.lastId() : IdArguments.idOrEdge(call, ID, 0), options.entriesRead());
     stream.limitEntriesRead(group);
@@ -82,8 +82,8 @@ final class GroupCommands {
     if (group != null) {
       stream.removeGroup(group);
       Streams.metadataChanged(call, KEY, "xgroup-destroy");
-      Arguments all = call.arguments();
-      call.effects().wake(call.keys(), all.array(), all.offset(KEY), all.length(KEY));
+      Arguments args = call.arguments();
+      call.effects().wake(call.keys(), args.array(), args.offset(KEY), args.length(KEY));
     }
   }
 
@@ -124,14 +124,14 @@ final class GroupCommands {
     return group;
   }
 
-  private record GroupOptions(boolean makesStream, long entriesRead) {
+  private record GroupOptions(boolean createStream, long entriesRead) {
 
     static GroupOptions read(Call call, boolean creates) {
-      boolean makesStream = false;
+      boolean createStream = false;
       long entriesRead = ConsumerGroup.UNKNOWN;
       for (int i = FIRST_OPTION; i < call.count(); i++) {
         if (creates && call.arguments().is(i, MKSTREAM)) {
-          makesStream = true;
+          createStream = true;
         } else if (i + 1 < call.count() && call.arguments().is(i, ENTRIESREAD)) {
           entriesRead = call.integer(++i);
           if (entriesRead < ConsumerGroup.UNKNOWN) {
@@ -141,7 +141,7 @@ final class GroupCommands {
           throw Streams.badSubcommand(call, "XGROUP");
         }
       }
-      return new GroupOptions(makesStream, entriesRead);
+      return new GroupOptions(createStream, entriesRead);
     }
   }
 }

@@ -43,7 +43,7 @@ final class GroupConsumer {
     return seenMs;
   }
 
-  void seen(long nowMs) {
+  void markSeen(long nowMs) {
     seenMs = nowMs;
   }
 
@@ -55,7 +55,7 @@ final class GroupConsumer {
     return activeMs;
   }
 
-  void active(long atMs) {
+  void markActive(long atMs) {
     activeMs = atMs;
   }
 }

@@ -42,10 +42,10 @@ final class GroupUpdate {
     key = found.key();
     group = found.group();
     lastIdBefore = group.lastId();
-    GroupConsumer known = group.consumer(consumerName);
-    createdConsumer = known == null;
-    consumer = known == null ? group.addConsumer(consumerName, call.now()) : known;
-    consumer.seen(call.now());
+    GroupConsumer existing = group.consumer(consumerName);
+    createdConsumer = existing == null;
+    consumer = existing == null ? group.addConsumer(consumerName, call.now()) : existing;
+    consumer.markSeen(call.now());
     if (createdConsumer) {
       changes++;
       journal.begin("XGROUP").word("CREATECONSUMER").argument(call, key);

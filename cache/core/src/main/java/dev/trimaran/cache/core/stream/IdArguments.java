@@ -17,9 +17,9 @@ final class IdArguments {
 
   static final CommandException INVALID =
       new CommandException("ERR Invalid stream ID specified as stream command argument");
-  private static final CommandException NO_START =
+  private static final CommandException INVALID_START =
       new CommandException("ERR invalid start ID for the interval");
-  private static final CommandException NO_END =
+  private static final CommandException INVALID_END =
       new CommandException("ERR invalid end ID for the interval");
 
   private static final int MAX_LENGTH = 127;
@@ -27,11 +27,11 @@ final class IdArguments {
   private IdArguments() {}
 
   /** Returns whether an argument is the given single character, such as {@code $}. */
-  static boolean is(Call call, int index, char sign) {
-    Arguments all = call.arguments();
-    int length = all.length(index);
-    int at = all.offset(index);
-    return length > 0 && all.array()[at] == sign && (length == 1 || all.array()[at + 1] == 0);
+  static boolean isSymbol(Call call, int index, char sign) {
+    Arguments args = call.arguments();
+    int length = args.length(index);
+    int at = args.offset(index);
+    return length > 0 && args.array()[at] == sign && (length == 1 || args.array()[at + 1] == 0);
   }
 
   /** Parses an ID, or throws the error reply. An omitted sequence number is 0. */
@@ -76,7 +76,7 @@ final class IdArguments {
     }
     StreamId before = required(parse(text(call, index, 1), 0));
     if (before.equals(StreamId.MAX)) {
-      throw NO_START;
+      throw INVALID_START;
     }
     return before.next();
   }
@@ -86,16 +86,16 @@ final class IdArguments {
     if (!isExclusive(call, index)) {
       return idOrEdge(call, index, -1);
     }
-    StreamId behind = required(parse(text(call, index, 1), -1));
-    if (behind.equals(StreamId.MIN)) {
-      throw NO_END;
+    StreamId excluded = required(parse(text(call, index, 1), -1));
+    if (excluded.equals(StreamId.MIN)) {
+      throw INVALID_END;
     }
-    return behind.previous();
+    return excluded.previous();
   }
 
   private static boolean isExclusive(Call call, int index) {
-    Arguments all = call.arguments();
-    return all.length(index) > 1 && all.array()[all.offset(index)] == '(';
+    Arguments args = call.arguments();
+    return args.length(index) > 1 && args.array()[args.offset(index)] == '(';
   }
 
   /**
@@ -103,12 +103,12 @@ final class IdArguments {
    * argument is too long to be an ID.
    */
   private static String text(Call call, int index, int skipped) {
-    Arguments all = call.arguments();
-    int length = all.length(index) - skipped;
+    Arguments args = call.arguments();
+    int length = args.length(index) - skipped;
     if (length > MAX_LENGTH) {
       return "";
     }
-    String text = new String(all.array(), all.offset(index) + skipped, length, ISO_8859_1);
+    String text = new String(args.array(), args.offset(index) + skipped, length, ISO_8859_1);
     int zero = text.indexOf(0);
     return zero < 0 ? text : text.substring(0, zero);
   }

@@ -17,7 +17,7 @@ final class IdTable {
   static final int ID = 2;
 
   private static final int BLOCK_ROWS = 64;
-  private static final int OWN_BYTES = 80;
+  private static final int SHALLOW_BYTES = 80;
   private static final int BLOCK_BYTES = 24 + Bytes.ARRAY + Footprint.TREE_NODE;
 
   /**
@@ -33,7 +33,7 @@ final class IdTable {
   IdTable(int values, Footprint footprint) {
     this.footprint = footprint;
     width = ID + values;
-    footprint.add(OWN_BYTES);
+    footprint.add(SHALLOW_BYTES);
   }
 
   /** Receives rows. It must not modify the table. */
@@ -168,7 +168,7 @@ final class IdTable {
     for (RowBlock block : blocks.values()) {
       footprint.add(-BLOCK_BYTES - (long) Long.BYTES * block.rows.length);
     }
-    footprint.add(-OWN_BYTES);
+    footprint.add(-SHALLOW_BYTES);
   }
 
   private void resize(RowBlock block, int rows) {

@@ -50,19 +50,19 @@ final class PendingCommands {
     StreamId start = IdArguments.start(call, at);
     StreamId end = IdArguments.end(call, at + 1);
     ConsumerGroup group = GroupAtKey.require(call).group();
-    boolean ofOne = at + 3 < call.count();
-    GroupConsumer owner = ofOne ? group.consumer(Name.of(call.arguments(), at + 3)) : null;
+    boolean hasConsumer = at + 3 < call.count();
+    GroupConsumer owner = hasConsumer ? group.consumer(Name.of(call.arguments(), at + 3)) : null;
     List<PendingEntry> found = new ArrayList<>();
-    if (max > 0 && (owner != null || !ofOne)) {
+    if (max > 0 && (owner != null || !hasConsumer)) {
       group.walk(
           owner,
           start,
           entry -> {
-            boolean within = !entry.id().isAfter(end);
-            if (within && entry.isIdleFor(idleMs, call.now())) {
+            boolean inRange = !entry.id().isAfter(end);
+            if (inRange && entry.isIdleFor(idleMs, call.now())) {
               found.add(entry);
             }
-            return within && found.size() < max;
+            return inRange && found.size() < max;
           });
     }
     details(found, call);
@@ -92,10 +92,10 @@ final class PendingCommands {
     }
     Streams.reply(reply, first.id());
     Streams.reply(reply, group.lastPendingId());
-    List<GroupConsumer> busy =
+    List<GroupConsumer> withPending =
         group.consumers().stream().filter(each -> each.pending().size() > 0).toList();
-    reply.array(busy.size());
-    for (GroupConsumer consumer : busy) {
+    reply.array(withPending.size());
+    for (GroupConsumer consumer : withPending) {
       reply.array(2);
       reply.bulk(consumer.name().bytes());
       reply.bulkInteger(consumer.pending().size());

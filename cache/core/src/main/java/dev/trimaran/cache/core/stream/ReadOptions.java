@@ -37,39 +37,39 @@ record ReadOptions(
       new CommandException("ERR Missing GROUP option for XREADGROUP");
 
   static ReadOptions read(Call call, boolean inGroup) {
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     long count = 0;
     long deadlineMs = NO_WAIT;
     int groupAt = 0;
     boolean noAck = false;
     for (int i = 1; i < call.count(); i++) {
-      int more = call.count() - 1 - i;
-      if (more > 0 && all.is(i, BLOCK)) {
-        refuseInScript(call);
+      int remaining = call.count() - 1 - i;
+      if (remaining > 0 && args.is(i, BLOCK)) {
+        rejectInScript(call);
         deadlineMs = Timeout.deadlineOfMilliseconds(call, ++i);
-      } else if (more > 0 && all.is(i, COUNT)) {
+      } else if (remaining > 0 && args.is(i, COUNT)) {
         count = Math.max(0, call.integer(++i));
-      } else if (more > 1 && all.is(i, GROUP)) {
+      } else if (remaining > 1 && args.is(i, GROUP)) {
         requireGroup(inGroup, GROUP);
         groupAt = i + 1;
         i += 2;
-      } else if (all.is(i, NOACK)) {
+      } else if (args.is(i, NOACK)) {
         requireGroup(inGroup, NOACK);
         noAck = true;
-      } else if (more == 0 || !all.is(i, STREAMS)) {
+      } else if (remaining == 0 || !args.is(i, STREAMS)) {
         break;
-      } else if (more % 2 != 0) {
+      } else if (remaining % 2 != 0) {
         throw UNBALANCED;
       } else if (inGroup && groupAt == 0) {
         throw NO_GROUP;
       } else {
-        return new ReadOptions(count, deadlineMs, groupAt, noAck, i + 1, more / 2);
+        return new ReadOptions(count, deadlineMs, groupAt, noAck, i + 1, remaining / 2);
       }
     }
     throw CommandErrors.SYNTAX;
   }
 
-  private static void refuseInScript(Call call) {
+  private static void rejectInScript(Call call) {
     if (call.session().inScript()) {
       throw new CommandException(
           "ERR %s command is not allowed with BLOCK option from scripts"

@@ -29,7 +29,7 @@ final class StreamChunk {
   /** The number of elements in an entry's header: the flags and the two parts of the ID. */
   private static final int HEAD_ELEMENTS = 3;
 
-  private static final int OWN_BYTES = 112 + Bytes.ARRAY + Footprint.TREE_NODE;
+  private static final int SHALLOW_BYTES = 112 + Bytes.ARRAY + Footprint.TREE_NODE;
 
   private final StreamId base;
   private final ListpackWriter elements;
@@ -71,18 +71,18 @@ final class StreamChunk {
    *
    * @throws BadPayloadException if the node is malformed or its IDs are not ascending
    */
-  static StreamChunk of(StreamId base, byte[] pack) {
-    ListpackReader in = ListpackReader.of(pack);
+  static StreamChunk of(StreamId base, byte[] listpack) {
+    ListpackReader in = ListpackReader.of(listpack);
     long live = in.integer();
     long deleted = in.integer();
-    byte[] rest = Arrays.copyOfRange(pack, in.position(), pack.length - 1);
+    byte[] rest = Arrays.copyOfRange(listpack, in.position(), listpack.length - 1);
     int count = 0;
     for (; in.hasNext(); count++) {
       in.skip();
     }
     StreamChunk chunk = new StreamChunk(base, new ListpackWriter(rest, count));
     ListpackReader names = chunk.elements(0);
-    for (long left = names.integer(); left > 0; left--) {
+    for (long remaining = names.integer(); remaining > 0; remaining--) {
       names.skip();
     }
     StreamPayload.check(names.integer() == 0, "invalid field names in a stream chunk");
@@ -100,7 +100,7 @@ final class StreamChunk {
    */
   private void countEntries() {
     StreamId lastLive = null;
-    for (ChunkReader entry = new ChunkReader(this); entry.nextOfAll(); ) {
+    for (ChunkReader entry = new ChunkReader(this); entry.nextIncludingDeleted(); ) {
       lastId = entry.id();
       StreamPayload.check(
           entry.isWellFormed() && (lastLive == null || lastId.isAfter(lastLive)),
@@ -116,15 +116,15 @@ final class StreamChunk {
   }
 
   /** Returns the listpack of the equivalent Redis stream node. */
-  byte[] pack() {
+  byte[] listpack() {
     ListpackWriter counts = new ListpackWriter();
     counts.integer(live);
     counts.integer(deleted);
     return counts.pack(elements);
   }
 
-  /** Returns the length of {@link #pack}. */
-  int packBytes() {
+  /** Returns the length of {@link #listpack}. */
+  int listpackBytes() {
     int counts = ListpackWriter.integerBytes(live) + ListpackWriter.integerBytes(deleted);
     return ListpackReader.HEAD_BYTES + counts + elements.length() + 1;
   }
@@ -146,7 +146,7 @@ final class StreamChunk {
   }
 
   /** Returns the number of entries, including deleted entries. */
-  int written() {
+  int entryCount() {
     return live + deleted;
   }
 
@@ -155,7 +155,7 @@ final class StreamChunk {
   }
 
   long bytes() {
-    return OWN_BYTES + (long) elements.array().length;
+    return SHALLOW_BYTES + (long) elements.array().length;
   }
 
   /** Returns a reader for the elements starting at an offset. */
@@ -166,17 +166,17 @@ final class StreamChunk {
   void append(StreamId id, Arguments fields, int first) {
     View view = new View();
     int count = (fields.count() - first) / 2;
-    boolean same = hasNames(fields, first);
-    elements.integer(same ? SAME_NAMES : 0);
+    boolean sameNames = hasNames(fields, first);
+    elements.integer(sameNames ? SAME_NAMES : 0);
     elements.integer(id.ms() - base.ms());
     elements.integer(id.sequence() - base.sequence());
-    if (!same) {
+    if (!sameNames) {
       elements.integer(count);
     }
-    for (int i = same ? first + 1 : first; i < fields.count(); i += same ? 2 : 1) {
+    for (int i = sameNames ? first + 1 : first; i < fields.count(); i += sameNames ? 2 : 1) {
       elements.string(view.of(fields, i));
     }
-    elements.integer(elementsOfEntry(count, same));
+    elements.integer(elementsOfEntry(count, sameNames));
     lastId = id;
     live++;
   }
@@ -197,7 +197,7 @@ final class StreamChunk {
     View name = new View();
     View other = new View();
     for (int i = first; i < fields.count(); i += 2) {
-      if (!names.string(name).same(other.of(fields, i))) {
+      if (!names.string(name).contentEquals(other.of(fields, i))) {
         return false;
       }
     }

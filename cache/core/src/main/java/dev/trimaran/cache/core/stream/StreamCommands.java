@@ -73,7 +73,7 @@ public final class StreamCommands {
 
   private static void reads(CommandTable table, StreamJournal journal) {
     table.add(
-        spec("xlen", 2, KeyUse.ABOUT, READONLY, FAST)
+        spec("xlen", 2, KeyUse.METADATA, READONLY, FAST)
             .does("Returns the number of entries.", "key")
             .runs(StreamRanges::length));
     table.add(
@@ -160,7 +160,7 @@ public final class StreamCommands {
             spec("xgroup|delconsumer", 5, KeyUse.DELETE, WRITE)
                 .does("Removes a consumer with its pending entries.", "key group consumer")
                 .runs(groups::deleteConsumer))
-        .contains();
+        .container();
   }
 
   private static CommandSpec info() {
@@ -180,6 +180,6 @@ public final class StreamCommands {
             spec("xinfo|consumers", 4, KeyUse.READ, READONLY)
                 .does("Describes the consumers of a group.", "key group")
                 .runs(call -> new StreamInfo(call).consumers()))
-        .contains();
+        .container();
   }
 }

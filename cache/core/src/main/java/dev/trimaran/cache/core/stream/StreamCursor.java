@@ -24,7 +24,7 @@ final class StreamCursor {
   /** For reverse iteration, the offsets of the current chunk's remaining entries. */
   private int[] positions = new int[0];
 
-  private int left;
+  private int remaining;
 
   StreamCursor(
       TreeMap<StreamId, StreamChunk> chunks, StreamId start, StreamId end, boolean reverse) {
@@ -72,10 +72,10 @@ final class StreamCursor {
   }
 
   private boolean stepBack() {
-    if (left == 0) {
+    if (remaining == 0) {
       return false;
     }
-    entry().moveTo(positions[--left]);
+    entry().moveTo(positions[--remaining]);
     return true;
   }
 
@@ -91,7 +91,7 @@ final class StreamCursor {
       positions = positions.length < chunk.live() ? new int[chunk.live()] : positions;
       while (reader.next() && !reader.isAfter(end)) {
         if (!reader.isBefore(start)) {
-          positions[left++] = reader.position();
+          positions[remaining++] = reader.position();
         }
       }
     }

@@ -123,15 +123,15 @@ final class StreamEntries {
   private static boolean isFull(StreamChunk chunk, long moreBytes, ValueLimits limits) {
     long bytes = limits.streamChunkBytes();
     long entries = limits.streamChunkEntries();
-    return chunk.packBytes() + moreBytes >= (bytes > 0 ? Math.min(bytes, MAX_BYTES) : MAX_BYTES)
-        || (entries > 0 && chunk.written() >= entries);
+    return chunk.listpackBytes() + moreBytes >= (bytes > 0 ? Math.min(bytes, MAX_BYTES) : MAX_BYTES)
+        || (entries > 0 && chunk.entryCount() >= entries);
   }
 
   /**
    * Returns whether a deserialized chunk comes after all existing entries, so that it may be passed
    * to {@link #add}.
    */
-  boolean mayEndWith(StreamChunk chunk) {
+  boolean canAppend(StreamChunk chunk) {
     StreamChunk tail = tail();
     if (tail == null) {
       return true;
@@ -189,9 +189,9 @@ final class StreamEntries {
       if (trim.limit() > 0 && before - length + chunk.live() > trim.limit()) {
         break;
       }
-      if (trim.removes(chunk, length)) {
+      if (trim.shouldRemove(chunk, length)) {
         remove(chunk);
-      } else if (trim.approximate() || !empties(chunk, trim)) {
+      } else if (trim.approximate() || !trimFirstChunk(chunk, trim)) {
         break;
       }
     }
@@ -202,9 +202,9 @@ final class StreamEntries {
    * Trims individual entries from the first chunk. If the chunk becomes empty and trimming must
    * continue in the next chunk, removes the empty chunk and returns true. Otherwise returns false.
    */
-  private boolean empties(StreamChunk chunk, Trim trim) {
+  private boolean trimFirstChunk(StreamChunk chunk, Trim trim) {
     ChunkReader entry = new ChunkReader(chunk);
-    while (entry.next() && trim.removes(entry, length)) {
+    while (entry.next() && trim.shouldRemove(entry, length)) {
       chunk.deleteFirst(entry);
       length--;
       firstId = null;

@@ -94,9 +94,9 @@ final class StreamInfo {
 
   private void edge(String name, boolean last) {
     reply.bulk(name);
-    StreamCursor all = stream.entries().range(StreamId.MIN, StreamId.MAX, last);
-    if (all.next()) {
-      Streams.reply(reply, all.entry());
+    StreamCursor cursor = stream.entries().range(StreamId.MIN, StreamId.MAX, last);
+    if (cursor.next()) {
+      Streams.reply(reply, cursor.entry());
     } else {
       reply.nil();
     }

@@ -25,7 +25,7 @@ import java.util.Arrays;
  */
 final class StreamJournal {
 
-  private static final int KEPT_BYTES = 16 << 10;
+  private static final int MAX_RETAINED_BYTES = 16 << 10;
 
   private Arguments request = new Arguments();
   private byte[] array = new byte[0];
@@ -62,8 +62,8 @@ final class StreamJournal {
   }
 
   StreamJournal argument(Call call, int index) {
-    Arguments all = call.arguments();
-    return bytes(all.array(), all.offset(index), all.length(index));
+    Arguments args = call.arguments();
+    return bytes(args.array(), args.offset(index), args.length(index));
   }
 
   /** Adds all arguments of a call, starting at {@code first}. */
@@ -100,7 +100,7 @@ final class StreamJournal {
   /** Journals the request that has been built, in place of the client's request. */
   void end(Call call) {
     call.journal(request);
-    if (array.length > KEPT_BYTES) {
+    if (array.length > MAX_RETAINED_BYTES) {
       array = new byte[0];
       request = new Arguments();
     }
@@ -118,10 +118,10 @@ final class StreamJournal {
     return this;
   }
 
-  private void reserve(int more) {
-    if (array.length - length < more) {
-      array = Arrays.copyOf(array, Math.max(length + more, 2 * array.length));
-      request.moved(array, 0);
+  private void reserve(int extraBytes) {
+    if (array.length - length < extraBytes) {
+      array = Arrays.copyOf(array, Math.max(length + extraBytes, 2 * array.length));
+      request.rebase(array, 0);
     }
   }
 }

@@ -33,7 +33,7 @@ public final class StreamPayload {
     out.type(RdbType.STREAM_WITH_COUNTS).length(entries.chunks().size());
     for (StreamChunk chunk : entries.chunks()) {
       writeFixed(chunk.base(), out.length(ID_BYTES));
-      writeString(chunk.pack(), out);
+      writeString(chunk.listpack(), out);
     }
     out.longLength(entries.length());
     writeId(stream.lastId(), out);
@@ -91,17 +91,17 @@ public final class StreamPayload {
     StreamEntries entries = stream.entries();
     for (int chunks = in.length(); chunks > 0; chunks--) {
       StreamChunk chunk = StreamChunk.of(base(in.string()), in.string());
-      check(entries.mayEndWith(chunk), "stream chunks out of order");
+      check(entries.canAppend(chunk), "stream chunks out of order");
       entries.add(chunk);
     }
     check(in.longLength() == entries.length(), "wrong stream length");
     StreamId lastId = readId(in);
     check(!entries.topId().isAfter(lastId), "last ID below the last entry");
     if (type == RdbType.STREAM) {
-      stream.history(lastId, StreamId.MIN, entries.length());
+      stream.setMetadata(lastId, StreamId.MIN, entries.length());
     } else {
       readId(in); // Skip the first ID, which is derived from the entries.
-      stream.history(lastId, readId(in), in.longLength());
+      stream.setMetadata(lastId, readId(in), in.longLength());
     }
     for (int groups = in.length(); groups > 0; groups--) {
       Name name = new Name(in.string());
@@ -136,7 +136,7 @@ public final class StreamPayload {
       Name name = new Name(in.string());
       check(group.consumer(name) == null, "duplicate consumer");
       GroupConsumer consumer = group.addConsumer(name, in.time());
-      consumer.active(type == RdbType.STREAM_WITH_ACTIVE_TIMES ? in.time() : consumer.seenMs());
+      consumer.markActive(type == RdbType.STREAM_WITH_ACTIVE_TIMES ? in.time() : consumer.seenMs());
       for (int ids = in.length(); ids > 0; ids--) {
         StreamId id = readFixed(in);
         long[] row = unowned.get(id);
@@ -165,9 +165,9 @@ public final class StreamPayload {
     return new StreamId(in.bigEndian(), in.bigEndian());
   }
 
-  static void check(boolean holds, String what) {
-    if (!holds) {
-      throw new BadPayloadException(what);
+  static void check(boolean condition, String description) {
+    if (!condition) {
+      throw new BadPayloadException(description);
     }
   }
 }

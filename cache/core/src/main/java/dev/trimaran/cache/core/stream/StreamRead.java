@@ -61,7 +61,7 @@ final class StreamRead {
     for (int i = 0; i < read.ids.length; i++) {
       read.ids[i] = read.id(call, i);
     }
-    read.first(call);
+    read.firstAttempt(call);
   }
 
   /** Validates a stream's key and group, and parses its ID argument. */
@@ -70,16 +70,16 @@ final class StreamRead {
     int id = options.id(index);
     if (options.inGroup()) {
       GroupAtKey.require(call, key, options.groupAt(), " in XREADGROUP with GROUP option");
-      if (IdArguments.is(call, id, '$')) {
+      if (IdArguments.isSymbol(call, id, '$')) {
         throw LAST_IN_GROUP;
       }
-      return IdArguments.is(call, id, '>') ? NEW_ENTRIES : IdArguments.id(call, id);
+      return IdArguments.isSymbol(call, id, '>') ? NEW_ENTRIES : IdArguments.id(call, id);
     }
     StreamValue stream = Streams.find(call, key, Access.READ);
-    if (IdArguments.is(call, id, '>')) {
+    if (IdArguments.isSymbol(call, id, '>')) {
       throw NEW_WITHOUT_GROUP;
     }
-    if (IdArguments.is(call, id, '$')) {
+    if (IdArguments.isSymbol(call, id, '$')) {
       return stream == null ? StreamId.MIN : stream.lastId();
     }
     return IdArguments.id(call, id);
@@ -89,7 +89,7 @@ final class StreamRead {
    * Makes the first attempt to read. Replies with all streams that have matching entries. If no
    * stream has any, blocks or replies with null.
    */
-  private void first(Call call) {
+  private void firstAttempt(Call call) {
     int mark = call.reply().length();
     long max = options.count() == 0 ? Long.MAX_VALUE : options.count();
     int served = 0;
@@ -110,7 +110,7 @@ final class StreamRead {
   }
 
   private void block(Call call) {
-    call.block(options.deadlineMs(), late -> late.reply().nilArray(), this::retry);
+    call.block(options.deadlineMs(), timedOut -> timedOut.reply().nilArray(), this::retry);
   }
 
   /**
@@ -184,7 +184,7 @@ final class StreamRead {
     GroupAtKey found = new GroupAtKey(options.key(index), stream, group);
     if (!ids[index].equals(NEW_ENTRIES)) {
       replyKey(call, index);
-      history(call, found, ids[index].next(), max);
+      redeliverPending(call, found, ids[index].next(), max);
       return true;
     }
     // Starting the update marks the consumer as seen, even if there is no entry to deliver.
@@ -203,7 +203,7 @@ final class StreamRead {
           stream.advance(group, id);
           if (!options.noAck()) {
             update.deliver(id, call.now(), 1);
-            update.consumer().active(call.now());
+            update.consumer().markActive(call.now());
           }
         });
     update.finish();
@@ -219,18 +219,18 @@ final class StreamRead {
 
   /** Writes the cursor's current entry and the entries after it. */
   private static void replyEntries(
-      Reply reply, StreamCursor entries, long max, Consumer<StreamId> written) {
+      Reply reply, StreamCursor entries, long max, Consumer<StreamId> onWritten) {
     int mark = reply.length();
     int count = 0;
     do {
       Streams.reply(reply, entries.entry());
-      written.accept(entries.entry().id());
+      onWritten.accept(entries.entry().id());
     } while (++count < max && entries.next());
     reply.arrayFrom(mark, count);
   }
 
   /** Redelivers the consumer's pending entries. A deleted entry is returned without fields. */
-  private void history(Call call, GroupAtKey found, StreamId from, long max) {
+  private void redeliverPending(Call call, GroupAtKey found, StreamId from, long max) {
     GroupUpdate update = update(call, found);
     List<PendingEntry> pending = found.group().pending(update.consumer(), from, max);
     Reply reply = call.reply();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamValue implements CollectionValue {
 
-  private static final int OWN_BYTES = 256;
+  private static final int SHALLOW_BYTES = 256;
 
   private final Footprint footprint = new Footprint();
   private final StreamEntries entries = new StreamEntries(footprint);
@@ -45,7 +45,7 @@ public final class StreamValue implements CollectionValue {
 
   @Override
   public long bytes() {
-    return OWN_BYTES + footprint.bytes();
+    return SHALLOW_BYTES + footprint.bytes();
   }
 
   @Override
@@ -59,7 +59,7 @@ public final class StreamValue implements CollectionValue {
   }
 
   @Override
-  public boolean keepsItsKey() {
+  public boolean shouldKeepKey() {
     return true;
   }
 
@@ -67,7 +67,7 @@ public final class StreamValue implements CollectionValue {
   public StreamValue copy() {
     StreamValue copy = new StreamValue();
     entries.chunks().forEach(chunk -> copy.entries.add(chunk.copy()));
-    copy.history(lastId, maxDeletedId, entriesAdded);
+    copy.setMetadata(lastId, maxDeletedId, entriesAdded);
     groups.forEach((name, group) -> group.copyTo(copy.addGroup(name)));
     return copy;
   }
@@ -75,9 +75,9 @@ public final class StreamValue implements CollectionValue {
   /** Visits each entry: first its ID, and then the name and value of each field. */
   public void forEach(Consumer<StreamId> ids, Consumer<View> strings) {
     View view = new View();
-    for (StreamCursor all = entries.range(StreamId.MIN, StreamId.MAX, false); all.next(); ) {
-      ids.accept(all.entry().id());
-      all.entry().forEachString(view, strings);
+    for (StreamCursor cursor = entries.range(StreamId.MIN, StreamId.MAX, false); cursor.next(); ) {
+      ids.accept(cursor.entry().id());
+      cursor.entry().forEachString(view, strings);
     }
   }
 
@@ -98,7 +98,7 @@ public final class StreamValue implements CollectionValue {
   }
 
   /** Sets the last ID, the highest deleted ID, and the number of entries ever added. */
-  void history(StreamId last, StreamId maxDeleted, long added) {
+  void setMetadata(StreamId last, StreamId maxDeleted, long added) {
     lastId = last;
     maxDeletedId = maxDeleted;
     entriesAdded = added;
@@ -167,8 +167,8 @@ public final class StreamValue implements CollectionValue {
   void advance(ConsumerGroup group, StreamId id) {
     // At the last entry, use the exact count instead of incrementing. This also repairs a wrong
     // count that was loaded from older data.
-    boolean counts = isCountValid(group) && !id.equals(lastId);
-    group.moveTo(id, counts ? group.entriesRead() + 1 : addedUpTo(id));
+    boolean increments = isCountValid(group) && !id.equals(lastId);
+    group.moveTo(id, increments ? group.entriesRead() + 1 : addedUpTo(id));
     limitEntriesRead(group);
   }
 

@@ -17,7 +17,7 @@ final class StreamWrites {
 
   private static final CommandException ZERO_ID =
       new CommandException("ERR The ID specified in XADD must be greater than 0-0");
-  private static final CommandException NOT_ABOVE =
+  private static final CommandException ID_TOO_SMALL =
       new CommandException(
           "ERR The ID specified in XADD is equal or smaller than the target stream top item");
   private static final CommandException EXHAUSTED =
@@ -83,7 +83,7 @@ final class StreamWrites {
       id = new StreamId(id.ms(), last.sequence() + 1);
     }
     if (!id.isAfter(last)) {
-      throw NOT_ABOVE;
+      throw ID_TOO_SMALL;
     }
     return id;
   }
@@ -160,7 +160,7 @@ final class StreamWrites {
     if (added >= 0 && added < stream.entries().length()) {
       throw FEWER_ADDED;
     }
-    stream.history(
+    stream.setMetadata(
         id,
         maxDeleted.equals(StreamId.MIN) ? stream.maxDeletedId() : maxDeleted,
         added < 0 ? stream.entriesAdded() : added);
@@ -169,9 +169,9 @@ final class StreamWrites {
     Streams.metadataChanged(call, 1, "xsetid");
   }
 
-  private static void requireAtLeast(StreamId id, StreamId min, String what) {
+  private static void requireAtLeast(StreamId id, StreamId min, String description) {
     if (min.isAfter(id)) {
-      throw new CommandException("ERR The ID specified in XSETID is smaller than " + what);
+      throw new CommandException("ERR The ID specified in XSETID is smaller than " + description);
     }
   }
 }

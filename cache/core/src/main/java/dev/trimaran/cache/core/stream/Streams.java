@@ -66,12 +66,12 @@ final class Streams {
   static CommandException noSuchGroup(Call call, int key, int group) {
     return new CommandException(
         "NOGROUP No such consumer group '%s' for key name '%s'"
-            .formatted(shown(call, group), shown(call, key)));
+            .formatted(quotable(call, group), quotable(call, key)));
   }
 
   /** Returns the error for invalid options of a subcommand. */
   static CommandException badSubcommand(Call call, String container) {
-    String name = shown(call, 1);
+    String name = quotable(call, 1);
     return new CommandException(
         "ERR unknown subcommand or wrong number of arguments for '%s'. Try %s HELP."
             .formatted(name, container));
@@ -81,7 +81,7 @@ final class Streams {
    * Returns an argument for quoting in an error message. The text is truncated at its first zero
    * byte.
    */
-  static String shown(Call call, int index) {
+  static String quotable(Call call, int index) {
     String text = call.arguments().text(index);
     int zero = text.indexOf(0);
     return zero < 0 ? text : text.substring(0, zero);

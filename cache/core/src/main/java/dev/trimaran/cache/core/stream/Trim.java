@@ -27,14 +27,14 @@ record Trim(long maxLength, @Nullable StreamId minId, boolean approximate, long 
   /**
    * Returns whether to remove the stream's first chunk entirely, given the stream's current length.
    */
-  boolean removes(StreamChunk chunk, long length) {
+  boolean shouldRemove(StreamChunk chunk, long length) {
     return minId == null
         ? length > maxLength && length - chunk.live() >= maxLength
         : minId.isAfter(chunk.lastId());
   }
 
   /** Returns whether to remove the stream's first entry, given the stream's current length. */
-  boolean removes(ChunkReader entry, long length) {
+  boolean shouldRemove(ChunkReader entry, long length) {
     return minId == null ? length > maxLength : entry.isBefore(minId);
   }
 }

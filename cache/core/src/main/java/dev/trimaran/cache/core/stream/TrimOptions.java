@@ -48,41 +48,41 @@ record TrimOptions(
   private static final long LIMIT_FOR_ANY_CHUNKS = 10_000;
   private static final long MAX_DEFAULT_LIMIT = 1_000_000;
 
-  /** Parses the options, starting at argument 2. {@code adds} is true for {@code XADD}. */
-  static TrimOptions read(Call call, boolean adds, ValueLimits limits) {
-    Arguments all = call.arguments();
+  /** Parses the options, starting at argument 2. {@code isXadd} is true for {@code XADD}. */
+  static TrimOptions read(Call call, boolean isXadd, ValueLimits limits) {
+    Arguments args = call.arguments();
     Trim trim = null;
     boolean approximate = false;
     boolean creates = true;
     long limit = NO_LIMIT_GIVEN;
     int i = 2;
     for (; i < call.count(); i++) {
-      int more = call.count() - 1 - i;
-      boolean byLength = all.is(i, MAXLEN);
-      if (more > 0 && (byLength || all.is(i, MINID))) {
+      int remaining = call.count() - 1 - i;
+      boolean byLength = args.is(i, MAXLEN);
+      if (remaining > 0 && (byLength || args.is(i, MINID))) {
         if (trim != null) {
           throw TWO_TRIMS;
         }
-        approximate = more > 1 && IdArguments.is(call, i + 1, '~');
-        i += approximate || (more > 1 && IdArguments.is(call, i + 1, '=')) ? 2 : 1;
+        approximate = remaining > 1 && IdArguments.isSymbol(call, i + 1, '~');
+        i += approximate || (remaining > 1 && IdArguments.isSymbol(call, i + 1, '=')) ? 2 : 1;
         trim =
             byLength
-                ? Trim.toLength(natural(call, i, NEGATIVE_LENGTH))
+                ? Trim.toLength(nonNegative(call, i, NEGATIVE_LENGTH))
                 : Trim.below(IdArguments.id(call, i));
-      } else if (more > 0 && all.is(i, LIMIT)) {
-        limit = natural(call, ++i, NEGATIVE_LIMIT);
-      } else if (!adds) {
+      } else if (remaining > 0 && args.is(i, LIMIT)) {
+        limit = nonNegative(call, ++i, NEGATIVE_LIMIT);
+      } else if (!isXadd) {
         throw CommandErrors.SYNTAX;
-      } else if (all.is(i, NOMKSTREAM)) {
+      } else if (args.is(i, NOMKSTREAM)) {
         creates = false;
       } else {
         break;
       }
     }
-    boolean hasId = i < call.count() && !IdArguments.is(call, i, '*');
+    boolean hasId = i < call.count() && !IdArguments.isSymbol(call, i, '*');
     StreamId open = hasId ? IdArguments.withOpenSequence(call, i) : null;
     StreamId id = hasId && open == null ? IdArguments.id(call, i) : open;
-    if (trim == null && (limit > 0 || !adds)) {
+    if (trim == null && (limit > 0 || !isXadd)) {
       throw limit > 0 ? LIMIT_ALONE : NO_TRIM;
     }
     if (trim != null && approximate) {
@@ -93,7 +93,7 @@ record TrimOptions(
     return new TrimOptions(trim, creates, i, id, open != null);
   }
 
-  private static long natural(Call call, int index, CommandException negative) {
+  private static long nonNegative(Call call, int index, CommandException negative) {
     long number = call.integer(index);
     if (number < 0) {
       throw negative;

@@ -35,7 +35,8 @@ final class CommonSubsequence {
           "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
 
   /** The options of the reply. */
-  private record Options(boolean ranges, boolean length, boolean lengths, long shortest) {}
+  private record Options(
+      boolean ranges, boolean length, boolean withMatchLength, long minMatchLength) {}
 
   /** A run of bytes common to both strings, given as an inclusive range in each. */
   private record Match(int from, int to, int otherFrom, int otherTo) {
@@ -62,16 +63,16 @@ final class CommonSubsequence {
       return;
     }
     byte[] common = new byte[length];
-    List<Match> matches = walkBack(one, other, table, common);
+    List<Match> matches = backtrack(one, other, table, common);
     if (!options.ranges()) {
       reply.bulk(common);
       return;
     }
-    matches.removeIf(match -> match.length() < options.shortest());
+    matches.removeIf(match -> match.length() < options.minMatchLength());
     reply.map(2);
     reply.bulk("matches");
     reply.array(matches.size());
-    matches.forEach(match -> reply(reply, match, options.lengths()));
+    matches.forEach(match -> reply(reply, match, options.withMatchLength()));
     reply.bulk("len");
     reply.integer(length);
   }
@@ -105,22 +106,22 @@ final class CommonSubsequence {
   private static Options options(Call call) {
     boolean ranges = false;
     boolean length = false;
-    boolean lengths = false;
-    long shortest = 0;
+    boolean withMatchLength = false;
+    long minMatchLength = 0;
     for (int i = 3; i < call.count(); i++) {
       if (call.arguments().is(i, IDX)) {
         ranges = true;
       } else if (call.arguments().is(i, LEN)) {
         length = true;
       } else if (call.arguments().is(i, WITHMATCHLEN)) {
-        lengths = true;
+        withMatchLength = true;
       } else if (call.arguments().is(i, MINMATCHLEN) && i + 1 < call.count()) {
-        shortest = call.integer(++i);
+        minMatchLength = call.integer(++i);
       } else {
         throw CommandErrors.SYNTAX;
       }
     }
-    return new Options(ranges, length, lengths, shortest);
+    return new Options(ranges, length, withMatchLength, minMatchLength);
   }
 
   /**
@@ -146,15 +147,15 @@ final class CommonSubsequence {
    * Backtracks through the table to fill in {@code common}, and returns the matches from last to
    * first.
    */
-  private static List<Match> walkBack(byte[] one, byte[] other, int[] table, byte[] common) {
+  private static List<Match> backtrack(byte[] one, byte[] other, int[] table, byte[] common) {
     List<Match> matches = new ArrayList<>();
     int width = other.length + 1;
-    int left = common.length;
+    int remaining = common.length;
     Match open = null;
     for (int i = one.length, j = other.length; i > 0 && j > 0; ) {
       boolean ends = open != null;
       if (one[i - 1] == other[j - 1]) {
-        common[--left] = one[i - 1];
+        common[--remaining] = one[i - 1];
         if (open == null) {
           open = new Match(i - 1, i - 1, j - 1, j - 1);
           ends = false;

@@ -31,9 +31,9 @@ enum Condition {
   }
 
   /** Returns the condition named by an argument, or null. */
-  static @Nullable Condition at(Arguments all, int index) {
+  static @Nullable Condition at(Arguments args, int index) {
     for (Condition each : ALL) {
-      if (all.is(index, each.word)) {
+      if (args.is(index, each.word)) {
         return each;
       }
     }
@@ -41,20 +41,20 @@ enum Condition {
   }
 
   /** Evaluates the condition. An absent key is not equal to any value. */
-  boolean holds(Call call, long handle, int operand) {
+  boolean isMet(Call call, long handle, int operand) {
     if (handle == Keyspace.ABSENT) {
       return !wantsEqual;
     }
     Keyspace keys = call.keys();
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     if (!byDigest) {
       View value = new View().of(keys.array(handle), keys.offset(handle), keys.length(handle));
-      return value.same(new View().of(all, operand)) == wantsEqual;
+      return value.contentEquals(new View().of(args, operand)) == wantsEqual;
     }
-    if (all.length(operand) != DIGEST_LENGTH) {
+    if (args.length(operand) != DIGEST_LENGTH) {
       throw new CommandException("ERR must be exactly 16 hexadecimal characters");
     }
-    return digest(keys, handle).equalsIgnoreCase(all.text(operand)) == wantsEqual;
+    return digest(keys, handle).equalsIgnoreCase(args.text(operand)) == wantsEqual;
   }
 
   /** Returns the XXH3 hash of a string as 16 hexadecimal digits. */

@@ -27,7 +27,7 @@ final class FloatCounter {
    */
   void incrementBy(Call call) {
     Keyspace keys = call.keys();
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     long handle = call.find(1, Access.WRITE, ValueType.STRING);
     BigDecimal before = BigDecimal.ZERO;
     boolean finite = true;
@@ -38,15 +38,17 @@ final class FloatCounter {
       before = finite ? number(array, keys.offset(handle), keys.length(handle)) : before;
       expiryTime = keys.expiryTime(handle);
     }
-    boolean infinite = LongDouble.isInfinite(all.array(), all.offset(2), all.length(2));
-    BigDecimal by = infinite ? BigDecimal.ZERO : number(all.array(), all.offset(2), all.length(2));
-    BigDecimal sum = finite && !infinite ? LongDouble.add(before, by) : null;
+    boolean infinite = LongDouble.isInfinite(args.array(), args.offset(2), args.length(2));
+    BigDecimal increment =
+        infinite ? BigDecimal.ZERO : number(args.array(), args.offset(2), args.length(2));
+    BigDecimal sum = finite && !infinite ? LongDouble.add(before, increment) : null;
     if (sum == null) {
       throw CommandErrors.NAN_OR_INFINITY;
     }
     byte[] text = LongDouble.text(sum);
-    keys.set(all.array(), all.offset(1), all.length(1), value.of(text, 0, text.length), expiryTime);
-    call.journal(Arguments.of(SET, all.copy(1), text, KEEPTTL));
+    keys.set(
+        args.array(), args.offset(1), args.length(1), value.of(text, 0, text.length), expiryTime);
+    call.journal(Arguments.of(SET, args.copy(1), text, KEEPTTL));
     call.changed(KeyEvent.STRING, "incrbyfloat", 1);
     call.reply().bulk(text);
   }

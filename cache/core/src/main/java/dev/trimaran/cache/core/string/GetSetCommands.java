@@ -48,16 +48,16 @@ final class GetSetCommands {
             ? call.find(1, Access.READ, ValueType.STRING)
             : call.find(1, Access.WRITE);
     boolean exists = handle != Keyspace.ABSENT;
-    boolean refused =
+    boolean skipped =
         condition != null
-            ? !condition.holds(call, handle, options.operand)
+            ? !condition.isMet(call, handle, options.operand)
             : options.nx && exists || options.xx && !exists;
     if (options.get) {
       reply(call, handle);
-    } else if (refused) {
+    } else if (skipped) {
       call.reply().nil();
     }
-    if (refused) {
+    if (skipped) {
       return;
     }
     if (options.keepTtl && exists) {
@@ -113,8 +113,8 @@ final class GetSetCommands {
     if (handle != Keyspace.ABSENT) {
       remove(call, handle);
     } else {
-      Arguments all = call.arguments();
-      call.effects().missed(call.keys(), all.array(), all.offset(1), all.length(1));
+      Arguments args = call.arguments();
+      call.effects().deletedMissingKey(call.keys(), args.array(), args.offset(1), args.length(1));
     }
   }
 
@@ -139,7 +139,7 @@ final class GetSetCommands {
       if (condition == null) {
         throw new CommandException("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
       }
-      shouldRemove = condition.holds(call, handle, 3);
+      shouldRemove = condition.isMet(call, handle, 3);
     }
     removeAndReply(call, handle, shouldRemove);
   }
@@ -147,7 +147,7 @@ final class GetSetCommands {
   /** {@code DELIFEQ}. */
   void removeIfEqual(Call call) {
     long handle = call.find(1, Access.WRITE, ValueType.STRING);
-    removeAndReply(call, handle, Condition.IFEQ.holds(call, handle, 2));
+    removeAndReply(call, handle, Condition.IFEQ.isMet(call, handle, 2));
   }
 
   private static void removeAndReply(Call call, long handle, boolean shouldRemove) {
@@ -203,13 +203,13 @@ final class GetSetCommands {
   }
 
   void setMany(Call call) {
-    pairs(call, "mset");
+    checkPairs(call, "mset");
     setPairs(call);
     call.reply().ok();
   }
 
   void setManyNew(Call call) {
-    pairs(call, "msetnx");
+    checkPairs(call, "msetnx");
     for (int i = 1; i < call.count(); i += 2) {
       if (call.find(i, Access.WRITE) != Keyspace.ABSENT) {
         call.reply().integer(0);
@@ -220,7 +220,7 @@ final class GetSetCommands {
     call.reply().integer(1);
   }
 
-  private static void pairs(Call call, String command) {
+  private static void checkPairs(Call call, String command) {
     if (call.count() % 2 == 0) {
       throw CommandErrors.wrongNumberOfArguments(command);
     }

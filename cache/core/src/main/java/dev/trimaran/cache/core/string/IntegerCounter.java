@@ -33,14 +33,14 @@ final class IntegerCounter {
   }
 
   void decrementBy(Call call) {
-    long by = call.integer(2);
-    if (by == Long.MIN_VALUE) {
+    long amount = call.integer(2);
+    if (amount == Long.MIN_VALUE) {
       throw DECREMENT_OVERFLOW;
     }
-    add(call, -by);
+    add(call, -amount);
   }
 
-  private void add(Call call, long by) {
+  private void add(Call call, long amount) {
     Keyspace keys = call.keys();
     long handle = call.find(1, Access.WRITE, ValueType.STRING);
     long before = 0;
@@ -55,8 +55,8 @@ final class IntegerCounter {
       before = Numbers.parse(array, offset, length);
       expiryTime = keys.expiryTime(handle);
     }
-    long after = before + by;
-    if (((before ^ after) & (by ^ after)) < 0) {
+    long after = before + amount;
+    if (((before ^ after) & (amount ^ after)) < 0) {
       throw CommandErrors.OVERFLOW;
     }
     int length = Numbers.write(after, digits, 0);
@@ -64,8 +64,9 @@ final class IntegerCounter {
       System.arraycopy(digits, 0, keys.array(handle), keys.offset(handle), length);
       keys.touch(handle);
     } else {
-      Arguments all = call.arguments();
-      keys.set(all.array(), all.offset(1), all.length(1), value.of(digits, 0, length), expiryTime);
+      Arguments args = call.arguments();
+      keys.set(
+          args.array(), args.offset(1), args.length(1), value.of(digits, 0, length), expiryTime);
     }
     call.changed(KeyEvent.STRING, "incrby", 1);
     call.reply().integer(after);

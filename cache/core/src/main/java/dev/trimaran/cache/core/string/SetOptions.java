@@ -38,10 +38,10 @@ final class SetOptions {
   private boolean relative;
 
   /**
-   * Parses the options, starting at argument {@code first}. {@code setting} is true for {@code SET}
+   * Parses the options, starting at argument {@code first}. {@code isSet} is true for {@code SET}
    * and false for {@code GETEX}.
    */
-  SetOptions read(Call call, int first, boolean setting) {
+  SetOptions read(Call call, int first, boolean isSet) {
     nx = false;
     xx = false;
     get = false;
@@ -50,21 +50,21 @@ final class SetOptions {
     condition = null;
     expiryArgument = 0;
     for (int i = first; i < call.count(); i++) {
-      Arguments all = call.arguments();
-      if (setting && all.is(i, NX) && !xx) {
+      Arguments args = call.arguments();
+      if (isSet && args.is(i, NX) && !xx) {
         nx = true;
-      } else if (setting && all.is(i, XX) && !nx) {
+      } else if (isSet && args.is(i, XX) && !nx) {
         xx = true;
-      } else if (setting && all.is(i, GET)) {
+      } else if (isSet && args.is(i, GET)) {
         get = true;
-      } else if (setting && all.is(i, KEEPTTL) && expiryArgument == 0) {
+      } else if (isSet && args.is(i, KEEPTTL) && expiryArgument == 0) {
         keepTtl = true;
-      } else if (!setting && all.is(i, PERSIST) && expiryArgument == 0) {
+      } else if (!isSet && args.is(i, PERSIST) && expiryArgument == 0) {
         persist = true;
-      } else if (!keepTtl && !persist && i + 1 < call.count() && isExpiryOption(all, i)) {
+      } else if (!keepTtl && !persist && i + 1 < call.count() && parseExpiryOption(args, i)) {
         i++;
         expiryArgument = i;
-      } else if (setting && i + 1 < call.count() && isCondition(all, i)) {
+      } else if (isSet && i + 1 < call.count() && parseCondition(args, i)) {
         i++;
         operand = i;
       } else {
@@ -81,9 +81,9 @@ final class SetOptions {
    * Parses a condition option such as {@code IFEQ}. The option may be repeated, and the last value
    * then applies. Two different condition options cannot be combined.
    */
-  private boolean isCondition(Arguments all, int i) {
+  private boolean parseCondition(Arguments args, int i) {
     Condition before = condition;
-    condition = Condition.at(all, i);
+    condition = Condition.at(args, i);
     return condition != null && (before == null || before == condition);
   }
 
@@ -91,15 +91,15 @@ final class SetOptions {
    * Parses an expiry option such as {@code EX}. The option may be repeated, and the last value then
    * applies. Two different expiry options cannot be combined.
    */
-  private boolean isExpiryOption(Arguments all, int i) {
-    boolean ex = all.is(i, EX);
-    boolean px = all.is(i, PX);
-    boolean exAt = all.is(i, EXAT);
+  private boolean parseExpiryOption(Arguments args, int i) {
+    boolean ex = args.is(i, EX);
+    boolean px = args.is(i, PX);
+    boolean exAt = args.is(i, EXAT);
     if (expiryArgument != 0 && (unitMs == 1000) != (ex || exAt)
         || expiryArgument != 0 && relative != (ex || px)) {
       return false;
     }
-    if (!ex && !px && !exAt && !all.is(i, PXAT)) {
+    if (!ex && !px && !exAt && !args.is(i, PXAT)) {
       return false;
     }
     unitMs = ex || exAt ? 1000 : 1;
@@ -122,14 +122,14 @@ final class SetOptions {
   }
 
   static long expiryTime(Call call, int argument, long unitMs, boolean relative, String command) {
-    long given = call.integer(argument);
-    if (given <= 0 || given > Long.MAX_VALUE / unitMs) {
+    long amount = call.integer(argument);
+    if (amount <= 0 || amount > Long.MAX_VALUE / unitMs) {
       throw CommandErrors.invalidExpireTime(command);
     }
-    long since = relative ? call.now() : 0;
-    if (given * unitMs > Long.MAX_VALUE - since) {
+    long baseMs = relative ? call.now() : 0;
+    if (amount * unitMs > Long.MAX_VALUE - baseMs) {
       throw CommandErrors.invalidExpireTime(command);
     }
-    return given * unitMs + since;
+    return amount * unitMs + baseMs;
   }
 }

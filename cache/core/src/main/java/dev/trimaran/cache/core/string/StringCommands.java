@@ -150,7 +150,7 @@ public final class StringCommands {
             .runs(new CommonSubsequence()::run));
     table.add(
         spec("strlen", 2, "2.2.0", READONLY, FAST)
-            .key(KeyUse.ABOUT)
+            .key(KeyUse.METADATA)
             .does("Returns the length of a value.", "key")
             .runs(ranges::length));
     table.add(

@@ -14,10 +14,11 @@ import dev.trimaran.cache.core.packed.ValueLimits;
 /** {@code STRLEN}, {@code APPEND}, {@code GETRANGE} and {@code SETRANGE}. */
 final class StringRanges {
 
-  private static final CommandException OFFSET = new CommandException("ERR offset is out of range");
+  private static final CommandException BAD_OFFSET =
+      new CommandException("ERR offset is out of range");
 
   private final ValueLimits limits;
-  private final StringValue none = new StringValue().edited(new byte[0], 0, 0);
+  private final StringValue emptyString = new StringValue().edited(new byte[0], 0, 0);
 
   StringRanges(ValueLimits limits) {
     this.limits = limits;
@@ -29,23 +30,23 @@ final class StringRanges {
   }
 
   void append(Call call) {
-    Arguments all = call.arguments();
+    Arguments args = call.arguments();
     long handle = call.find(1, Access.WRITE, ValueType.STRING);
     if (handle == Keyspace.ABSENT) {
       call.set(1, 2, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.STRING, "append", 1);
-      call.reply().integer(all.length(2));
+      call.reply().integer(args.length(2));
       return;
     }
     Keyspace keys = call.keys();
-    int before = keys.length(handle);
-    int added = all.length(2);
-    check(before, before, added);
-    long grown = keys.resize(handle, before + added);
+    int oldLength = keys.length(handle);
+    int added = args.length(2);
+    check(oldLength, oldLength, added);
+    long grown = keys.resize(handle, oldLength + added);
     System.arraycopy(
-        all.array(), all.offset(2), keys.array(grown), keys.offset(grown) + before, added);
+        args.array(), args.offset(2), keys.array(grown), keys.offset(grown) + oldLength, added);
     call.changed(KeyEvent.STRING, "append", 1);
-    call.reply().integer(before + added);
+    call.reply().integer(oldLength + added);
   }
 
   void get(Call call) {
@@ -68,34 +69,39 @@ final class StringRanges {
   void set(Call call) {
     long offset = call.integer(2);
     if (offset < 0) {
-      throw OFFSET;
+      throw BAD_OFFSET;
     }
-    Arguments all = call.arguments();
-    int added = all.length(3);
+    Arguments args = call.arguments();
+    int added = args.length(3);
     long handle = call.find(1, Access.WRITE, ValueType.STRING);
     Keyspace keys = call.keys();
-    int before = handle == Keyspace.ABSENT ? 0 : keys.length(handle);
+    int oldLength = handle == Keyspace.ABSENT ? 0 : keys.length(handle);
     if (added == 0) {
-      call.reply().integer(before);
+      call.reply().integer(oldLength);
       return;
     }
-    check(before, offset, added);
-    int wanted = (int) Math.max(before, offset + added);
+    check(oldLength, offset, added);
+    int newLength = (int) Math.max(oldLength, offset + added);
     if (handle == Keyspace.ABSENT) {
-      handle = keys.set(all.array(), all.offset(1), all.length(1), none, Keyspace.NO_EXPIRY);
+      handle =
+          keys.set(args.array(), args.offset(1), args.length(1), emptyString, Keyspace.NO_EXPIRY);
     }
-    handle = keys.resize(handle, wanted);
+    handle = keys.resize(handle, newLength);
     System.arraycopy(
-        all.array(), all.offset(3), keys.array(handle), keys.offset(handle) + (int) offset, added);
+        args.array(),
+        args.offset(3),
+        keys.array(handle),
+        keys.offset(handle) + (int) offset,
+        added);
     keys.touch(handle);
     call.changed(KeyEvent.STRING, "setrange", 1);
-    call.reply().integer(wanted);
+    call.reply().integer(newLength);
   }
 
-  private void check(long before, long from, long added) {
+  private void check(long oldLength, long from, long added) {
     if (from > limits.stringBytes() - added) {
       throw CommandErrors.STRING_TOO_LONG;
     }
-    limits.checkGrowth(before, from + added);
+    limits.checkGrowth(oldLength, from + added);
   }
 }

@@ -100,18 +100,18 @@ public final class LongDouble {
     if (exact.signum() == 0) {
       return BigDecimal.ZERO;
     }
-    BigInteger over = exact.unscaledValue().abs();
-    BigInteger under = BigInteger.ONE;
+    BigInteger numerator = exact.unscaledValue().abs();
+    BigInteger denominator = BigInteger.ONE;
     if (exact.scale() > 0) {
-      under = BigInteger.TEN.pow(exact.scale());
+      denominator = BigInteger.TEN.pow(exact.scale());
     } else {
-      over = over.multiply(BigInteger.TEN.pow(-exact.scale()));
+      numerator = numerator.multiply(BigInteger.TEN.pow(-exact.scale()));
     }
-    int exponent = over.bitLength() - under.bitLength() - MANTISSA_BITS;
-    BigInteger mantissa = quotient(over, under, exponent);
+    int exponent = numerator.bitLength() - denominator.bitLength() - MANTISSA_BITS;
+    BigInteger mantissa = quotient(numerator, denominator, exponent);
     if (mantissa.bitLength() > MANTISSA_BITS) {
       exponent++;
-      mantissa = quotient(over, under, exponent);
+      mantissa = quotient(numerator, denominator, exponent);
     }
     if (mantissa.bitLength() + exponent > MAX_EXPONENT) {
       return null;
@@ -121,13 +121,14 @@ public final class LongDouble {
   }
 
   /**
-   * Returns {@code over / under / 2^exponent}, rounded to the nearest integer with ties to even.
+   * Returns {@code numerator / denominator / 2^exponent}, rounded to the nearest integer with ties
+   * to even.
    */
-  private static BigInteger quotient(BigInteger over, BigInteger under, int exponent) {
-    BigInteger scaledOver = exponent < 0 ? over.shiftLeft(-exponent) : over;
-    BigInteger scaledUnder = exponent > 0 ? under.shiftLeft(exponent) : under;
-    BigInteger[] parts = scaledOver.divideAndRemainder(scaledUnder);
-    int half = parts[1].multiply(TWO).compareTo(scaledUnder);
+  private static BigInteger quotient(BigInteger numerator, BigInteger denominator, int exponent) {
+    BigInteger scaledNumerator = exponent < 0 ? numerator.shiftLeft(-exponent) : numerator;
+    BigInteger scaledDenominator = exponent > 0 ? denominator.shiftLeft(exponent) : denominator;
+    BigInteger[] parts = scaledNumerator.divideAndRemainder(scaledDenominator);
+    int half = parts[1].multiply(TWO).compareTo(scaledDenominator);
     boolean up = half > 0 || half == 0 && parts[0].testBit(0);
     return up ? parts[0].add(BigInteger.ONE) : parts[0];
   }

@@ -115,15 +115,15 @@ public final class Numbers {
     int at = offset + length;
     // Produce two digits per division, and switch to cheaper int division as soon as possible.
     while (rest > Integer.MAX_VALUE) {
-      long shorter = rest / 100;
-      at = pair(array, at, (int) (rest - shorter * 100));
-      rest = shorter;
+      long quotient = rest / 100;
+      at = pair(array, at, (int) (rest - quotient * 100));
+      rest = quotient;
     }
     int small = (int) rest;
     while (at - first > 1) {
-      int shorter = small / 100;
-      at = pair(array, at, small - shorter * 100);
-      small = shorter;
+      int quotient = small / 100;
+      at = pair(array, at, small - quotient * 100);
+      small = quotient;
     }
     if (at > first) {
       array[first] = (byte) ('0' + small);
@@ -172,8 +172,9 @@ public final class Numbers {
       return rounded.stripTrailingZeros().toPlainString();
     }
     BigDecimal stripped = rounded.stripTrailingZeros();
-    String all = stripped.unscaledValue().abs().toString();
-    String mantissa = all.length() == 1 ? all : all.charAt(0) + "." + all.substring(1);
+    String digitText = stripped.unscaledValue().abs().toString();
+    String mantissa =
+        digitText.length() == 1 ? digitText : digitText.charAt(0) + "." + digitText.substring(1);
     int size = Math.abs(exponent);
     return (value < 0 ? "-" : "")
         + mantissa

@@ -36,7 +36,7 @@ public final class BigKeys {
 
   public BigKeys(Databases databases) {
     this.databases = databases;
-    databases.reportFrom(MIN_BYTES);
+    databases.largeEntryThreshold(MIN_BYTES);
   }
 
   /** Called when the store reports a large entry. */
@@ -52,15 +52,15 @@ public final class BigKeys {
       bytes.remove(smallest.getKey());
     }
     bytes.put(key, keys.bytes(handle));
-    reportFromSmallest();
+    updateThreshold();
   }
 
   private Map.Entry<DatabaseKey, Long> smallest() {
     return bytes.entrySet().stream().min(Map.Entry.comparingByValue()).orElseThrow();
   }
 
-  private void reportFromSmallest() {
-    databases.reportFrom(bytes.size() < CAPACITY ? MIN_BYTES : smallest().getValue());
+  private void updateThreshold() {
+    databases.largeEntryThreshold(bytes.size() < CAPACITY ? MIN_BYTES : smallest().getValue());
   }
 
   /**
@@ -92,18 +92,18 @@ public final class BigKeys {
         found.add(new BigKey(key.database(), key.bytes(), type, keys.bytes(handle), elements));
       }
     }
-    reportFromSmallest();
+    updateThreshold();
     return found;
   }
 
   /** Returns the largest tracked keys in descending order of bytes or of elements. */
   public List<BigKey> biggest(int max, boolean byElements) {
-    List<BigKey> all = refresh();
+    List<BigKey> keys = refresh();
     Comparator<BigKey> order =
         byElements
             ? Comparator.comparingLong(BigKey::elements).thenComparingLong(BigKey::bytes)
             : Comparator.comparingLong(BigKey::bytes);
-    all.sort(order.reversed());
-    return all.subList(0, Math.min(max, all.size()));
+    keys.sort(order.reversed());
+    return keys.subList(0, Math.min(max, keys.size()));
   }
 }

@@ -32,13 +32,13 @@ public final class HotKeys {
    * The divisor for the reporting threshold. Keys with less than 1/{@value} of all accesses are not
    * reported.
    */
-  private static final int SMALLEST_PART = 1000;
+  private static final int THRESHOLD_DIVISOR = 1000;
 
   private SpaceSaving current = new SpaceSaving(CAPACITY);
   private SpaceSaving previous = new SpaceSaving(CAPACITY);
   private long currentSinceMs = -1;
   private long previousSinceMs = -1;
-  private int every = DEFAULT_SAMPLE;
+  private int sampleInterval = DEFAULT_SAMPLE;
   private int untilNext = 1;
   private long randomState;
 
@@ -47,12 +47,12 @@ public final class HotKeys {
   }
 
   public int sample() {
-    return every;
+    return sampleInterval;
   }
 
   /** Sets the sampling interval to one in this many requests. 0 disables sampling. */
   public void sample(int interval) {
-    every = interval;
+    sampleInterval = interval;
     untilNext = interval == 0 ? 0 : 1;
     clear();
   }
@@ -61,7 +61,7 @@ public final class HotKeys {
    * Returns whether the current request is sampled and should be passed to {@link #record}. Must be
    * called once for each request.
    */
-  public boolean isDue() {
+  public boolean shouldSample() {
     return untilNext > 0 && --untilNext == 0;
   }
 
@@ -70,11 +70,12 @@ public final class HotKeys {
     randomState ^= randomState << 13;
     randomState ^= randomState >>> 7;
     randomState ^= randomState << 17;
-    untilNext = 1 + (int) ((randomState >>> 33) % (2L * every - 1));
+    untilNext = 1 + (int) ((randomState >>> 33) % (2L * sampleInterval - 1));
     rotate(nowMs);
     for (KeyArgument key : KeyPositions.of(spec, request)) {
       int index = key.index();
-      current.add(database, request.array(), request.offset(index), request.length(index), every);
+      current.add(
+          database, request.array(), request.offset(index), request.length(index), sampleInterval);
     }
   }
 
@@ -86,14 +87,14 @@ public final class HotKeys {
     if (nowMs - currentSinceMs < WINDOW_MS) {
       return;
     }
-    boolean silent = nowMs - currentSinceMs >= 2 * WINDOW_MS;
+    boolean wasIdle = nowMs - currentSinceMs >= 2 * WINDOW_MS;
     SpaceSaving filled = current;
     current = previous;
     current.clear();
     previous = filled;
     previousSinceMs = currentSinceMs;
     currentSinceMs = nowMs;
-    if (silent) { // After a long idle period, the previous counts are out of date.
+    if (wasIdle) { // After a long idle period, the previous counts are out of date.
       previous.clear();
       previousSinceMs = nowMs;
     }
@@ -110,11 +111,11 @@ public final class HotKeys {
   public List<HotKey> hottest(int max, long nowMs) {
     rotate(nowMs);
     long total = current.total() + previous.total();
-    long min = Math.max((long) MIN_SEEN * every, total / SMALLEST_PART);
+    long min = Math.max((long) MIN_SEEN * sampleInterval, total / THRESHOLD_DIVISOR);
     double seconds = Math.max(1, (nowMs - previousSinceMs) / 1000.0);
     List<HotKey> hot = new ArrayList<>();
-    for (KeyCount each : both()) {
-      if (each.atLeast() >= min && hot.size() < max) {
+    for (KeyCount each : mergedCounts()) {
+      if (each.minCount() >= min && hot.size() < max) {
         hot.add(
             new HotKey(
                 each.database(),
@@ -127,15 +128,15 @@ public final class HotKeys {
     return hot;
   }
 
-  private List<KeyCount> both() {
+  private List<KeyCount> mergedCounts() {
     Map<DatabaseKey, KeyCount> all = new HashMap<>();
     for (SpaceSaving sketch : List.of(current, previous)) {
-      for (KeyCount each : sketch.counted()) {
+      for (KeyCount each : sketch.counts()) {
         all.merge(new DatabaseKey(each.database(), each.key()), each, HotKeys::sum);
       }
     }
     List<KeyCount> sorted = new ArrayList<>(all.values());
-    sorted.sort(Comparator.comparingLong(KeyCount::atLeast).reversed());
+    sorted.sort(Comparator.comparingLong(KeyCount::minCount).reversed());
     return sorted;
   }
 

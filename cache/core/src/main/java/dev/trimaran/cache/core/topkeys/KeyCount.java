@@ -8,7 +8,7 @@ package dev.trimaran.cache.core.topkeys;
  */
 record KeyCount(int database, byte[] key, long count, long error) {
 
-  long atLeast() {
+  long minCount() {
     return count - error;
   }
 }

@@ -64,7 +64,7 @@ final class SpaceSaving {
       chains[chain] = slot;
     }
     slot.count += weight;
-    sink(slot);
+    siftDown(slot);
   }
 
   private static int hash(int database, byte[] array, int offset, int length) {
@@ -121,7 +121,7 @@ final class SpaceSaving {
     }
   }
 
-  private void sink(Slot slot) {
+  private void siftDown(Slot slot) {
     while (true) {
       int child = 2 * slot.at + 1;
       if (child + 1 < size && heap[child + 1].count < heap[child].count) {
@@ -143,7 +143,7 @@ final class SpaceSaving {
   }
 
   /** Returns the tracked keys and their counts, in no particular order. */
-  List<KeyCount> counted() {
+  List<KeyCount> counts() {
     List<KeyCount> all = new ArrayList<>(size);
     for (int i = 0; i < size; i++) {
       Slot slot = heap[i];

@@ -19,7 +19,7 @@ public final class TopKeyCommands {
   private static final Word BY = Word.of("BY");
   private static final Word BYTES = Word.of("BYTES");
   private static final Word ELEMENTS = Word.of("ELEMENTS");
-  private static final CommandException COUNT =
+  private static final CommandException BAD_COUNT =
       new CommandException("ERR count should be greater than 0");
   private static final int DEFAULT_COUNT = 10;
 
@@ -43,7 +43,7 @@ public final class TopKeyCommands {
   private static int count(Call call) {
     long count = call.integer(1);
     if (count < 1) {
-      throw COUNT;
+      throw BAD_COUNT;
     }
     return (int) Math.min(Integer.MAX_VALUE, count);
   }
@@ -53,10 +53,10 @@ public final class TopKeyCommands {
       throw CommandErrors.SYNTAX;
     }
     int count = call.count() == 2 ? count(call) : DEFAULT_COUNT;
-    List<HotKey> all = hot.hottest(count, call.now());
+    List<HotKey> keys = hot.hottest(count, call.now());
     Reply reply = call.reply();
-    reply.array(all.size());
-    for (HotKey each : all) {
+    reply.array(keys.size());
+    for (HotKey each : keys) {
       reply.map(5);
       reply.bulk("key");
       reply.bulk(each.key());
@@ -72,21 +72,22 @@ public final class TopKeyCommands {
   }
 
   private static void replyBig(Call call, BigKeys big) {
-    int by = call.count() > 1 && !call.arguments().is(1, BY) ? 2 : 1;
-    if (call.count() != by && call.count() != by + 2) {
+    int optionIndex = call.count() > 1 && !call.arguments().is(1, BY) ? 2 : 1;
+    if (call.count() != optionIndex && call.count() != optionIndex + 2) {
       throw CommandErrors.SYNTAX;
     }
     boolean byElements = false;
-    if (call.count() == by + 2) {
-      byElements = call.arguments().is(by + 1, ELEMENTS);
-      if (!call.arguments().is(by, BY) || !byElements && !call.arguments().is(by + 1, BYTES)) {
+    if (call.count() == optionIndex + 2) {
+      byElements = call.arguments().is(optionIndex + 1, ELEMENTS);
+      if (!call.arguments().is(optionIndex, BY)
+          || !byElements && !call.arguments().is(optionIndex + 1, BYTES)) {
         throw CommandErrors.SYNTAX;
       }
     }
-    List<BigKey> all = big.biggest(by == 2 ? count(call) : DEFAULT_COUNT, byElements);
+    List<BigKey> keys = big.biggest(optionIndex == 2 ? count(call) : DEFAULT_COUNT, byElements);
     Reply reply = call.reply();
-    reply.array(all.size());
-    for (BigKey each : all) {
+    reply.array(keys.size());
+    for (BigKey each : keys) {
       reply.map(5);
       reply.bulk("key");
       reply.bulk(each.key());

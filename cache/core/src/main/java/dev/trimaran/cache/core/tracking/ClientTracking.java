@@ -19,7 +19,7 @@ public final class ClientTracking {
    * Whether an invalidation message could not be delivered because the client to which messages are
    * redirected had disconnected.
    */
-  boolean broken;
+  boolean redirectBroken;
 
   public ClientTracking(Session session) {
     this.session = session;
@@ -31,7 +31,7 @@ public final class ClientTracking {
   }
 
   /** Returns whether the keys read by the current request should be tracked. */
-  boolean remembers() {
+  boolean shouldTrackReads() {
     return on
         && !options.broadcast()
         && (!options.optIn() || caching)
@@ -48,6 +48,6 @@ public final class ClientTracking {
 
   /** Returns the tracking letters for the {@code flags} field of {@code CLIENT LIST}. */
   public String flags() {
-    return (on ? "t" : "") + (broken ? "R" : "") + (on && options.broadcast() ? "B" : "");
+    return (on ? "t" : "") + (redirectBroken ? "R" : "") + (on && options.broadcast() ? "B" : "");
   }
 }

@@ -22,14 +22,14 @@ final class Readers {
    * Adds an ID, and returns the change in the number of IDs. The change can be negative, because
    * adding an ID may first remove several stale IDs.
    */
-  int add(long id, LongPredicate present) {
+  int add(long id, LongPredicate isActive) {
     int at = Arrays.binarySearch(ids, 0, count, id);
     if (at >= 0) {
       return 0;
     }
     int before = count;
     if (count == ids.length) {
-      drop(present);
+      purge(isActive);
       at = Arrays.binarySearch(ids, 0, count, id);
     }
     if (count == ids.length) {
@@ -42,10 +42,10 @@ final class Readers {
     return count - before;
   }
 
-  private void drop(LongPredicate present) {
+  private void purge(LongPredicate isActive) {
     int kept = 0;
     for (int i = 0; i < count; i++) {
-      if (present.test(ids[i])) {
+      if (isActive.test(ids[i])) {
         ids[kept++] = ids[i];
       }
     }

@@ -25,15 +25,15 @@ final class TrackedPrefixes {
   }
 
   private final TreeMap<Name, Prefix> byPrefix = new TreeMap<>();
-  private boolean waiting;
+  private boolean pending;
 
   int prefixes() {
     return byPrefix.size();
   }
 
   /** Returns whether any changes have not been broadcast yet. */
-  boolean isWaiting() {
-    return waiting;
+  boolean hasPending() {
+    return pending;
   }
 
   void add(ClientTracking tracker, Name prefix) {
@@ -52,26 +52,26 @@ final class TrackedPrefixes {
   }
 
   /** Records that a client changed a key. */
-  void modified(Name key, ClientTracking by) {
-    modified(key, by.session.id());
+  void modified(Name key, ClientTracking writer) {
+    modified(key, writer.session.id());
   }
 
   void modified(Name key) {
     modified(key, NO_CLIENT);
   }
 
-  private void modified(Name key, long by) {
+  private void modified(Name key, long writer) {
     for (Map.Entry<Name, Prefix> each : byPrefix.entrySet()) {
       if (key.startsWith(each.getKey())) {
-        each.getValue().changed.put(key, by);
-        waiting = true;
+        each.getValue().changed.put(key, writer);
+        pending = true;
       }
     }
   }
 
   /** Sends the pending invalidations as one message per prefix and client, with the keys sorted. */
   void send(BiConsumer<ClientTracking, Consumer<Reply>> send) {
-    waiting = false;
+    pending = false;
     for (Prefix prefix : byPrefix.values()) {
       if (prefix.changed.isEmpty()) {
         continue;
@@ -89,19 +89,19 @@ final class TrackedPrefixes {
   }
 
   /**
-   * Encodes the changed keys as an array, leaving out the keys that client {@code exceptBy}
+   * Encodes the changed keys as an array, leaving out the keys that client {@code excludedClient}
    * changed. The result is empty if no keys remain.
    */
-  private static Reply message(Map<Name, Long> changed, long exceptBy) {
+  private static Reply message(Map<Name, Long> changed, long excludedClient) {
     Reply message = new Reply();
     int count = 0;
-    for (long by : changed.values()) {
-      count += by == NO_CLIENT || by != exceptBy ? 1 : 0;
+    for (long writer : changed.values()) {
+      count += writer == NO_CLIENT || writer != excludedClient ? 1 : 0;
     }
     if (count > 0) {
       message.array(count);
-      changed.forEach((key, by) -> {
-        if (by == NO_CLIENT || by != exceptBy) {
+      changed.forEach((key, writer) -> {
+        if (writer == NO_CLIENT || writer != excludedClient) {
           message.bulk(key.bytes());
         }
       });

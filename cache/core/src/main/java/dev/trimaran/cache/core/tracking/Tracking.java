@@ -38,15 +38,15 @@ public final class Tracking {
   private static final byte[] MESSAGE = "message".getBytes(US_ASCII);
   private static final byte[] CHANNEL = "__redis__:invalidate".getBytes(US_ASCII);
 
-  private record Late(ClientTracking tracker, Consumer<Reply> keys) {}
+  private record Deferred(ClientTracking tracker, Consumer<Reply> keys) {}
 
   private final Sessions sessions;
   private final Map<Long, ClientTracking> trackers = new HashMap<>();
   private final LinkedHashMap<Name, Readers> readers = new LinkedHashMap<>();
   private final TrackedPrefixes broadcasts = new TrackedPrefixes();
-  private final List<Late> late = new ArrayList<>();
+  private final List<Deferred> deferred = new ArrayList<>();
   private @Nullable ClientTracking running;
-  private boolean used;
+  private boolean active;
   private long limit = DEFAULT_LIMIT;
   private long items;
 
@@ -58,10 +58,10 @@ public final class Tracking {
 
   void on(ClientTracking tracker, TrackingOptions options) {
     options.check(tracker);
-    used = true;
+    active = true;
     trackers.put(tracker.session.id(), tracker);
     tracker.on = true;
-    tracker.broken = false;
+    tracker.redirectBroken = false;
     tracker.options = options;
     options.prefixes().forEach(prefix -> broadcasts.add(tracker, prefix));
     if (options.broadcast() && options.prefixes().isEmpty()) {
@@ -75,7 +75,7 @@ public final class Tracking {
       broadcasts.remove(tracker);
       trackers.remove(tracker.session.id());
       tracker.on = false;
-      tracker.broken = false;
+      tracker.redirectBroken = false;
       tracker.caching = false;
       tracker.options = TrackingOptions.NONE;
     }
@@ -88,7 +88,7 @@ public final class Tracking {
     off(tracker);
     if (trackers.isEmpty()) {
       clearReaders();
-      used = false;
+      active = false;
     }
   }
 
@@ -110,18 +110,18 @@ public final class Tracking {
   public void end(ClientTracking tracker, boolean queueing, @Nullable CommandSpec spec) {
     running = null;
     if (tracker.caching) {
-      tracker.caching = queueing || (spec != null && spec.inside("client"));
+      tracker.caching = queueing || (spec != null && spec.isSubcommandOf("client"));
     }
-    if (!late.isEmpty()) {
-      List<Late> messages = List.copyOf(late);
-      late.clear();
+    if (!deferred.isEmpty()) {
+      List<Deferred> messages = List.copyOf(deferred);
+      deferred.clear();
       messages.forEach(each -> send(each.tracker, each.keys));
     }
   }
 
   /** Tracks the keys of a read-only command that the client has run. */
   public void read(ClientTracking tracker, CommandSpec spec, Arguments request) {
-    if (!tracker.remembers()) {
+    if (!tracker.shouldTrackReads()) {
       return;
     }
     for (KeyArgument key : KeyPositions.of(spec, request)) {
@@ -134,28 +134,28 @@ public final class Tracking {
 
   /** Invalidates a key that was changed or deleted. */
   public void modified(byte[] array, int offset, int length) {
-    if (!used) {
+    if (!active) {
       return;
     }
     Name key = Name.of(array, offset, length);
-    ClientTracking by = running;
-    if (by == null) {
+    ClientTracking writer = running;
+    if (writer == null) {
       broadcasts.modified(key);
     } else {
-      broadcasts.modified(key, by);
+      broadcasts.modified(key, writer);
     }
     Readers keyReaders = readers.remove(key);
     if (keyReaders != null) {
-      invalidate(key, keyReaders, by);
+      invalidate(key, keyReaders, writer);
     }
   }
 
-  private void invalidate(Name key, Readers keyReaders, @Nullable ClientTracking by) {
+  private void invalidate(Name key, Readers keyReaders, @Nullable ClientTracking writer) {
     items -= keyReaders.count();
     keyReaders.forEach(id -> {
       ClientTracking tracker = trackers.get(id);
-      boolean own = tracker == by && by != null && by.options.noLoop();
-      if (tracker != null && !tracker.options.broadcast() && !own) {
+      boolean isOwnChange = tracker == writer && writer != null && writer.options.noLoop();
+      if (tracker != null && !tracker.options.broadcast() && !isOwnChange) {
         send(
             tracker,
             reply -> {
@@ -183,8 +183,8 @@ public final class Tracking {
   }
 
   /** Sends the pending broadcasts at the end of a batch of requests. */
-  public void burstEnds() {
-    if (broadcasts.isWaiting()) {
+  public void endBatch() {
+    if (broadcasts.hasPending()) {
       broadcasts.send(this::send);
     }
   }
@@ -207,9 +207,9 @@ public final class Tracking {
   private void shrink() {
     while (limit > 0 && readers.size() > limit) {
       Iterator<Map.Entry<Name, Readers>> oldest = readers.entrySet().iterator();
-      Map.Entry<Name, Readers> given = oldest.next();
+      Map.Entry<Name, Readers> evicted = oldest.next();
       oldest.remove();
-      invalidate(given.getKey(), given.getValue(), null);
+      invalidate(evicted.getKey(), evicted.getValue(), null);
     }
   }
 
@@ -237,21 +237,21 @@ public final class Tracking {
 
   private void send(ClientTracking tracker, Consumer<Reply> keys) {
     long redirect = tracker.options.redirect();
-    Session to = redirect == 0 ? tracker.session : sessions.byId(redirect);
-    ClientTracking by = running;
-    if (by != null && (by == tracker || by.session == to)) {
-      late.add(new Late(tracker, keys));
+    Session recipient = redirect == 0 ? tracker.session : sessions.byId(redirect);
+    ClientTracking writer = running;
+    if (writer != null && (writer == tracker || writer.session == recipient)) {
+      deferred.add(new Deferred(tracker, keys));
       return;
     }
-    if (to == null) {
+    if (recipient == null) {
       sendBroken(tracker);
       return;
     }
-    Reply reply = to.outbox().reply();
+    Reply reply = recipient.outbox().reply();
     if (reply.resp3()) {
       reply.push(2);
       reply.bulk(INVALIDATE);
-    } else if (redirect != 0 && to.isSubscribed()) {
+    } else if (redirect != 0 && recipient.isSubscribed()) {
       reply.push(3);
       reply.bulk(MESSAGE);
       reply.bulk(CHANNEL);
@@ -259,11 +259,11 @@ public final class Tracking {
       return;
     }
     keys.accept(reply);
-    to.outbox().wrote();
+    recipient.outbox().wrote();
   }
 
   private static void sendBroken(ClientTracking tracker) {
-    tracker.broken = true;
+    tracker.redirectBroken = true;
     Reply reply = tracker.session.outbox().reply();
     if (reply.resp3()) {
       reply.push(2);

@@ -51,23 +51,23 @@ public final class TrackingCommands {
    */
   public static List<CommandSpec> of(
       Tracking tracking, Sessions sessions, Supplier<ClientTracking> current) {
-    TrackingCommands all = new TrackingCommands(tracking, sessions, current);
+    TrackingCommands commands = new TrackingCommands(tracking, sessions, current);
     return List.of(
         spec("tracking", -3, "6.0.0")
             .does(
                 "Turns invalidation messages for keys on or off.",
                 "ON|OFF [REDIRECT client-id] [PREFIX prefix [PREFIX prefix ...]] [BCAST] [OPTIN]"
                     + " [OPTOUT] [NOLOOP]")
-            .runs(all::tracking),
+            .runs(commands::tracking),
         spec("caching", 3, "6.0.0")
             .does("Controls whether the keys read by the next command are tracked.", "YES|NO")
-            .runs(all::caching),
+            .runs(commands::caching),
         spec("getredir", 2, "6.0.0")
             .does("Returns the ID of the client that receives the invalidation messages.", "")
             .runs(call -> call.reply().integer(current.get().redirection())),
         spec("trackinginfo", 2, "6.2.0")
             .does("Returns the tracking options of the connection.", "")
-            .runs(all::info));
+            .runs(commands::info));
   }
 
   private static CommandSpec.Builder spec(String name, int arity, String since) {
@@ -133,12 +133,12 @@ public final class TrackingCommands {
     add(flags, options.optOut(), "optout");
     add(flags, options.optOut() && tracker.caching, "caching-no");
     add(flags, options.noLoop(), "noloop");
-    add(flags, tracker.broken, "broken_redirect");
+    add(flags, tracker.redirectBroken, "broken_redirect");
     return flags;
   }
 
-  private static void add(List<String> flags, boolean is, String flag) {
-    if (is) {
+  private static void add(List<String> flags, boolean enabled, String flag) {
+    if (enabled) {
       flags.add(flag);
     }
   }

@@ -65,10 +65,10 @@ record TrackingOptions(
     boolean noLoop = false;
     List<Name> prefixes = new ArrayList<>();
     for (int i = 3; i < call.count(); i++) {
-      boolean more = i + 1 < call.count();
-      if (call.arguments().is(i, REDIRECT) && more) {
+      boolean hasValue = i + 1 < call.count();
+      if (call.arguments().is(i, REDIRECT) && hasValue) {
         redirect = redirection(call, ++i, redirect, sessions);
-      } else if (call.arguments().is(i, PREFIX) && more) {
+      } else if (call.arguments().is(i, PREFIX) && hasValue) {
         prefixes.add(Name.of(call.arguments(), ++i));
       } else if (call.arguments().is(i, BCAST)) {
         broadcast = true;
@@ -101,11 +101,11 @@ record TrackingOptions(
    * made in the same order as in Redis.
    */
   void check(ClientTracking tracker) {
-    TrackingOptions now = tracker.options;
+    TrackingOptions current = tracker.options;
     if (!broadcast && !prefixes.isEmpty()) {
       throw NO_BCAST;
     }
-    if (tracker.on && now.broadcast != broadcast) {
+    if (tracker.on && current.broadcast != broadcast) {
       throw SWITCHES_BCAST;
     }
     if (broadcast && (optIn || optOut)) {
@@ -114,7 +114,7 @@ record TrackingOptions(
     if (optIn && optOut) {
       throw BOTH_OPTS;
     }
-    if (tracker.on && ((optIn && now.optOut) || (optOut && now.optIn))) {
+    if (tracker.on && ((optIn && current.optOut) || (optOut && current.optIn))) {
       throw SWITCHES_OPT;
     }
     if (broadcast) {
@@ -126,19 +126,19 @@ record TrackingOptions(
     for (int i = 0; i < prefixes.size(); i++) {
       Name one = prefixes.get(i);
       for (Name other : tracker.prefixes) {
-        refuseOverlap(one, "an existing", other);
+        rejectOverlap(one, "an existing", other);
       }
       for (Name other : prefixes.subList(i + 1, prefixes.size())) {
-        refuseOverlap(one, "another provided", other);
+        rejectOverlap(one, "another provided", other);
       }
     }
   }
 
-  private static void refuseOverlap(Name one, String which, Name other) {
+  private static void rejectOverlap(Name one, String description, Name other) {
     if (one.startsWith(other) || other.startsWith(one)) {
       throw new CommandException(
           "ERR Prefix '%s' overlaps with %s prefix '%s'. Prefixes for a single client must not"
-                  .formatted(one.text(), which, other.text())
+                  .formatted(one.text(), description, other.text())
               + " overlap.");
     }
   }

@@ -76,10 +76,10 @@ final class BitsPropertyTest {
       long by = extreme(random);
       BigInteger sum = BigInteger.valueOf(value).add(BigInteger.valueOf(by));
       int expected =
-          sum.compareTo(BigInteger.valueOf(type.highest())) > 0
+          sum.compareTo(BigInteger.valueOf(type.maxValue())) > 0
               ? 1
-              : sum.compareTo(BigInteger.valueOf(type.lowest())) < 0 ? -1 : 0;
-      assertEquals(expected, Overflow.of(type, value, by), type + " " + value + " + " + by);
+              : sum.compareTo(BigInteger.valueOf(type.minValue())) < 0 ? -1 : 0;
+      assertEquals(expected, Overflow.direction(type, value, by), type + " " + value + " + " + by);
     }
   }
 

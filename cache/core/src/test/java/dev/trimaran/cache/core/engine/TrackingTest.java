@@ -26,7 +26,7 @@ class TrackingTest {
   }
 
   private String received(EngineHarness.User user) {
-    cache.engine.burstEnds();
+    cache.engine.endBatch();
     return user.heard();
   }
 

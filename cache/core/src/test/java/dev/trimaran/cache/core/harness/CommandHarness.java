@@ -75,7 +75,7 @@ public final class CommandHarness implements Databases, Effects {
       if (spec == null || spec.handler() == null) {
         throw new IllegalArgumentException(arguments.text(0));
       }
-      if (!spec.takes(arguments.count())) {
+      if (!spec.acceptsCount(arguments.count())) {
         throw CommandErrors.wrongNumberOfArguments(spec.name());
       }
       spec.handler().run(call.begin(session, arguments, reply, true));
@@ -154,7 +154,7 @@ public final class CommandHarness implements Databases, Effects {
   }
 
   @Override
-  public void emptied(Keyspace keys, Keyspace by) {}
+  public void beforeFlush(Keyspace keys, Keyspace by) {}
 
   @Override
   public void journal(int database, Arguments request) {

@@ -127,7 +127,7 @@ final class NaiveKeyspace implements Keyspace {
   }
 
   @Override
-  public void edit(long place) {
+  public void markEdited(long place) {
     entry(place).edited = true;
   }
 

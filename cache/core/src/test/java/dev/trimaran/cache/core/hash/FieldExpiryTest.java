@@ -104,7 +104,7 @@ class FieldExpiryTest {
 
   @Test
   void expiresAsTimePasses() {
-    PeriodicTask expiry = redis.table().periodics().getFirst();
+    PeriodicTask expiry = redis.table().periodicTasks().getFirst();
     assertThat(expiry.nextDeadline()).isEqualTo(NOW_MS + 1500);
     redis.run("HPEXPIRE h 2000 FIELDS 2 b c");
     redis.now(NOW_MS + 1499);

@@ -87,7 +87,7 @@ class ListValuePropertyTest {
       int next = right ? index : index - 1;
       assertThat(cursor.isValid()).isEqualTo(next >= 0 && next < model.size());
       if (cursor.isValid()) {
-        assertThat(text(cursor.show(view))).isEqualTo(model.get(next));
+        assertThat(text(cursor.view(view))).isEqualTo(model.get(next));
       }
     }
   }
@@ -122,7 +122,7 @@ class ListValuePropertyTest {
     List<String> all = new ArrayList<>();
     ListValue.Cursor cursor = list.cursor(list.size() - 1, false);
     while (cursor.isValid()) {
-      all.add(text(cursor.show(view)));
+      all.add(text(cursor.view(view)));
       cursor.advance();
     }
     return all;

@@ -12,7 +12,7 @@ class ExpiryLagHistogramTest {
   void nothingHasNoLag() {
     ExpiryLagHistogram lags = new ExpiryLagHistogram();
     assertThat(lags.percentile(99)).isZero();
-    assertThat(lags.longest()).isZero();
+    assertThat(lags.maxLag()).isZero();
     lags.add(-5);
     assertThat(lags.percentile(100)).isZero();
   }
@@ -26,7 +26,7 @@ class ExpiryLagHistogramTest {
     assertThat(lags.percentile(50)).isEqualTo(4);
     assertThat(lags.percentile(100)).isEqualTo(9);
     lags.add(Long.MAX_VALUE);
-    assertThat(lags.longest()).isEqualTo(Long.MAX_VALUE);
+    assertThat(lags.maxLag()).isEqualTo(Long.MAX_VALUE);
     assertThat(lags.percentile(100)).isEqualTo(Long.MAX_VALUE);
     lags.clear();
     assertThat(lags.percentile(100)).isZero();
@@ -47,7 +47,7 @@ class ExpiryLagHistogramTest {
         long truth = all[Math.max(0, percent * 10 - 1)];
         assertThat(lags.percentile(percent)).isBetween(truth, truth + truth / 8 + 1);
       }
-      assertThat(lags.longest()).isEqualTo(all[999]);
+      assertThat(lags.maxLag()).isEqualTo(all[999]);
     }
   }
 }

@@ -12,13 +12,13 @@ final class Inspection {
   static void check(Store store) {
     StoreState state = store.state();
     long sum = state.wheel.bytes() + state.ghosts.bytes() + state.slabs.spareBytes();
-    long[] live = new long[state.slabs.numbers()];
+    long[] live = new long[state.slabs.numberLimit()];
     for (int i = 0; i < store.count(); i++) {
       Database database = (Database) store.database(i);
       assertThat(database.number()).isEqualTo(i);
       sum += indexed(state, database, live);
     }
-    for (int i = 0; i < state.slabs.numbers(); i++) {
+    for (int i = 0; i < state.slabs.numberLimit(); i++) {
       Slab slab = state.slabs.peek(i);
       if (slab != null) {
         assertThat((long) slab.live).as("live bytes of slab " + i).isEqualTo(live[i]);
@@ -54,8 +54,9 @@ final class Inspection {
             }
             if (Records.kind(meta) != Records.INLINE) {
               OverflowValue overflow = records.overflow(place);
-              assertThat(overflow.accounted).isEqualTo(overflow.weight(state.ledger));
-              sums[2] += overflow.accounted;
+              assertThat(overflow.accountedBytes)
+                  .isEqualTo(overflow.computeBytes(state.memoryTracker));
+              sums[2] += overflow.accountedBytes;
             }
             if (state.owns(hash)) {
               sums[3]++;

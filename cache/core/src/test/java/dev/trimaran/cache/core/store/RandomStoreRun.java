@@ -39,7 +39,7 @@ final class RandomStoreRun {
     }
     store = new Store(config, model, () -> ++version, new SeededRandomness(seed + 1));
     for (int vnode = 0; vnode < store.vnodes().slots().vnodes(); vnode++) {
-      store.vnodes().own(vnode, true);
+      store.vnodes().setOwned(vnode, true);
     }
     now(1_700_000_000_000L);
   }
@@ -158,7 +158,7 @@ final class RandomStoreRun {
       assertThat(space.type(place)).isEqualTo(held.collection.type());
       return;
     }
-    assertThat(space.soft().get(place)).isEqualTo(held.soft);
+    assertThat(space.softTtls().get(place)).isEqualTo(held.soft);
     assertThat(space.edited(place)).isEqualTo(held.edited);
     int from = space.offset(place);
     int to = from + space.length(place);
@@ -213,7 +213,7 @@ final class RandomStoreRun {
     long place = find(space, key);
     if (held != null && held.collection == null) {
       held.soft = someDeadline();
-      place = space.soft().set(place, held.soft);
+      place = space.softTtls().set(place, held.soft);
       held.version = space.version(place);
       compare(space, place, key, held);
     }

@@ -61,7 +61,7 @@ class StreamValuePropertyTest {
       case 7 -> compareRange(someId(), someId(), random.nextInt(2) == 0);
       case 8, 9, 10, 11 -> assign();
       case 12, 13 -> acknowledge();
-      case 14 -> stream.history(stream.entries().topId(), StreamId.MIN, 0);
+      case 14 -> stream.setMetadata(stream.entries().topId(), StreamId.MIN, 0);
       default -> seldom();
     }
   }

@@ -28,7 +28,7 @@ class HotKeysTest {
   }
 
   private void request(CommandSpec spec, String... words) {
-    if (hot.isDue()) {
+    if (hot.shouldSample()) {
       hot.record(spec, Arguments.of(words), 0, nowMs);
     }
   }

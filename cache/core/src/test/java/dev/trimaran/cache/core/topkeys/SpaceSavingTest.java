@@ -29,16 +29,16 @@ class SpaceSavingTest {
     add(sketch, "b", 5);
     add(sketch, "a", 1);
     add(sketch, "", 1);
-    assertThat(sketch.counted())
+    assertThat(sketch.counts())
         .extracting(SpaceSavingTest::text, KeyCount::count, KeyCount::error)
         .containsExactlyInAnyOrder(
             org.assertj.core.groups.Tuple.tuple("a", 2L, 0L),
             org.assertj.core.groups.Tuple.tuple("b", 5L, 0L),
             org.assertj.core.groups.Tuple.tuple("", 1L, 0L));
     add(sketch, "c", 1);
-    assertThat(sketch.counted()).extracting(SpaceSavingTest::text).contains("c").doesNotContain("");
+    assertThat(sketch.counts()).extracting(SpaceSavingTest::text).contains("c").doesNotContain("");
     sketch.clear();
-    assertThat(sketch.counted()).isEmpty();
+    assertThat(sketch.counts()).isEmpty();
   }
 
   @Test
@@ -46,7 +46,7 @@ class SpaceSavingTest {
     SpaceSaving sketch = new SpaceSaving(3);
     sketch.add(0, new byte[] {1}, 0, 1, 1);
     sketch.add(1, new byte[] {1}, 0, 1, 1);
-    assertThat(sketch.counted()).hasSize(2);
+    assertThat(sketch.counts()).hasSize(2);
   }
 
   /** The theorem of the paper: every count is the truth, or more by at most total/capacity. */
@@ -63,7 +63,7 @@ class SpaceSavingTest {
         add(sketch, Integer.toString(key), 1);
       }
       Set<Integer> found = new HashSet<>();
-      for (KeyCount each : sketch.counted()) {
+      for (KeyCount each : sketch.counts()) {
         int key = Integer.parseInt(text(each));
         found.add(key);
         assertThat(each.count()).isBetween(truth[key], truth[key] + each.error());
@@ -84,8 +84,8 @@ class SpaceSavingTest {
     for (int i = 0; i < 1_000_000; i++) {
       add(sketch, Integer.toString(zipf.next()), 1);
     }
-    List<KeyCount> top = new java.util.ArrayList<>(sketch.counted());
-    top.sort(Comparator.comparingLong(KeyCount::atLeast).reversed());
+    List<KeyCount> top = new java.util.ArrayList<>(sketch.counts());
+    top.sort(Comparator.comparingLong(KeyCount::minCount).reversed());
     assertThat(top.subList(0, 20))
         .extracting(each -> Integer.parseInt(text(each)))
         .containsExactlyInAnyOrderElementsOf(

@@ -28,19 +28,19 @@ final class Alarm {
    *
    * @param atMs the time in milliseconds since the epoch, or {@link #NEVER}
    */
-  void at(long atMs, long nowMs) {
+  void wakeAt(long atMs, long nowMs) {
     if (atMs >= pendingMs) {
       return;
     }
-    ScheduledFuture<?> later = pending;
-    if (later != null) {
-      later.cancel(false);
+    ScheduledFuture<?> previous = pending;
+    if (previous != null) {
+      previous.cancel(false);
     }
     pendingMs = atMs;
-    pending = loop.schedule(this::ring, Math.max(0, atMs - nowMs), TimeUnit.MILLISECONDS);
+    pending = loop.schedule(this::fire, Math.max(0, atMs - nowMs), TimeUnit.MILLISECONDS);
   }
 
-  private void ring() {
+  private void fire() {
     pending = null;
     pendingMs = NEVER;
     action.run();

@@ -26,32 +26,32 @@ final class AppendOnlySwitch {
   /**
    * Turns the log on or off, and delays the client's reply until the switch is complete.
    *
-   * @param asking the client's connection, or null for an in-process request
+   * @param requester the client's connection, or null for an in-process request
    */
-  void appendOnly(boolean on, @Nullable Connection asking) {
+  void appendOnly(boolean on, @Nullable Connection requester) {
     persistence.appendOnly(on);
-    if (asking != null && persistence.isSwitching()) {
-      waiting.add(asking);
+    if (requester != null && persistence.isSwitching()) {
+      waiting.add(requester);
     }
   }
 
-  boolean holds(Connection connection) {
+  boolean isWaiting(Connection connection) {
     return waiting.contains(connection);
   }
 
-  void forget(Connection connection) {
+  void remove(Connection connection) {
     waiting.remove(connection);
   }
 
   /** Replies to the waiting clients if the switch is complete. */
-  void settle() {
+  void replyIfComplete() {
     if (waiting.isEmpty() || persistence.isSwitching()) {
       return;
     }
-    List<Connection> answered = List.copyOf(waiting);
+    List<Connection> ready = List.copyOf(waiting);
     waiting.clear();
     persistence.settle();
-    for (Connection connection : answered) {
+    for (Connection connection : ready) {
       durabilityQueue.add(connection::release, persistence.appended());
     }
     durabilityQueue.release(persistence.durable());

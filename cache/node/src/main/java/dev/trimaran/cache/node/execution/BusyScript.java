@@ -48,8 +48,8 @@ final class BusyScript implements Executor {
     this.onFailure = onFailure;
   }
 
-  void serve(CacheListener serving) {
-    listener = serving;
+  void setListener(CacheListener cacheListener) {
+    listener = cacheListener;
   }
 
   boolean isBusy() {
@@ -83,17 +83,17 @@ final class BusyScript implements Executor {
 
   /** Replies to waiting clients. Returns whether the script may continue. */
   boolean serveOthers() {
-    CacheListener serving = requireNonNull(listener, "scripts run only after startup");
+    CacheListener cacheListener = requireNonNull(listener, "scripts run only after startup");
     if (!busy) {
       LOG.warn("a script has run for too long; clients get BUSY until it ends or is killed");
-      for (Connection connection : serving.connections()) {
+      for (Connection connection : cacheListener.connections()) {
         if (mustFreeze.test(connection) && frozen.add(connection)) {
           connection.freeze();
         }
       }
       busy = true;
     }
-    serving.serveMeanwhile();
+    cacheListener.serveOtherClients();
     return !abort;
   }
 
@@ -113,10 +113,10 @@ final class BusyScript implements Executor {
     frozen.clear();
   }
 
-  /** Aborts the script for a shutdown. {@code then} runs before all other deferred work. */
-  void abort(Runnable then) {
+  /** Aborts the script for a shutdown. {@code callback} runs before all other deferred work. */
+  void abort(Runnable callback) {
     abort = true;
-    deferred.addFirst(then);
+    deferred.addFirst(callback);
   }
 
   boolean isAborted() {

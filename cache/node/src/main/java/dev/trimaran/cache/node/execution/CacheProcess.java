@@ -31,27 +31,27 @@ final class CacheProcess implements HostProcess {
     this.time = time;
   }
 
-  void of(CacheListener serving) {
-    socketInfo = new SocketInfo(serving);
+  void of(CacheListener listener) {
+    socketInfo = new SocketInfo(listener);
   }
 
-  void of(TextFiles beside) {
-    textFiles = beside;
+  void of(TextFiles files) {
+    textFiles = files;
   }
 
-  void of(Persistence active, PersistenceInfo info, LogLoader itsLog) {
+  void of(Persistence active, PersistenceInfo info, LogLoader loader) {
     persistence = active;
     persistenceInfo = info;
-    logLoader = itsLog;
+    logLoader = loader;
   }
 
   @Override
   public @Nullable String info(String field) {
-    String known = persistenceInfo == null ? null : persistenceInfo.info(field);
-    if (known == null && socketInfo != null) {
-      known = socketInfo.info(field);
+    String value = persistenceInfo == null ? null : persistenceInfo.info(field);
+    if (value == null && socketInfo != null) {
+      value = socketInfo.info(field);
     }
-    return known == null ? process.info(field) : known;
+    return value == null ? process.info(field) : value;
   }
 
   @Override
@@ -81,8 +81,10 @@ final class CacheProcess implements HostProcess {
   @Override
   public void sleep(long micros) {
     long end = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(micros);
-    for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
-      LockSupport.parkNanos(left);
+    for (long remaining = end - System.nanoTime();
+        remaining > 0;
+        remaining = end - System.nanoTime()) {
+      LockSupport.parkNanos(remaining);
     }
   }
 
@@ -101,8 +103,8 @@ final class CacheProcess implements HostProcess {
     return script.isEnding();
   }
 
-  void replaying(boolean is) {
-    replaying = is;
+  void replaying(boolean value) {
+    replaying = value;
   }
 
   @Override
@@ -130,18 +132,18 @@ final class CacheProcess implements HostProcess {
   }
 
   @Override
-  public Danger danger() {
+  public DiskProblem diskProblem() {
     Persistence active = persistence;
     if (active == null) {
-      return Danger.NONE;
+      return DiskProblem.NONE;
     }
     if (active.isFull()) {
-      return Danger.NO_ROOM;
+      return DiskProblem.FULL;
     }
     if (active.isAlmostFull()) {
-      return Danger.LITTLE_ROOM;
+      return DiskProblem.ALMOST_FULL;
     }
-    return active.isFailing() ? Danger.SNAPSHOT_FAILED : Danger.NONE;
+    return active.isFailing() ? DiskProblem.SNAPSHOT_FAILED : DiskProblem.NONE;
   }
 
   @Override
@@ -151,8 +153,8 @@ final class CacheProcess implements HostProcess {
   }
 
   @Override
-  public String shutdown(Shutdown how) {
-    return saves.shutdown(how);
+  public String shutdown(Shutdown options) {
+    return saves.shutdown(options);
   }
 
   @Override

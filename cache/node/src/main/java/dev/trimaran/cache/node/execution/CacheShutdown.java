@@ -21,22 +21,22 @@ final class CacheShutdown {
   private static final CommandException FAILED =
       new CommandException("ERR Errors trying to SHUTDOWN. Check logs.");
 
-  private final Runnable end;
-  private Shutdown how = Shutdown.DEFAULT;
+  private final Runnable stopProcess;
+  private Shutdown shutdownOptions = Shutdown.DEFAULT;
   private boolean requested;
   private boolean isSnapshotAwaited;
   private @Nullable Connection requester;
-  private @Nullable Runnable closing;
-  private boolean isLastBegun;
+  private @Nullable Runnable onClosed;
+  private boolean finalSnapshotStarted;
   private volatile boolean isSaving;
 
   /**
    * Creates the shutdown logic.
    *
-   * @param end initiates the shutdown of the process, without blocking
+   * @param stopProcess initiates the shutdown of the process, without blocking
    */
-  CacheShutdown(Runnable end) {
-    this.end = end;
+  CacheShutdown(Runnable stopProcess) {
+    this.stopProcess = stopProcess;
   }
 
   /** Handles {@code SHUTDOWN}. Returns the error that prevents the shutdown, or an empty string. */
@@ -44,12 +44,12 @@ final class CacheShutdown {
     if (persistence == null && options.save() == Shutdown.Save.ALWAYS) {
       return "ERR this cache has no directory to save to";
     }
-    how = options;
+    shutdownOptions = options;
     isSnapshotAwaited = persistence != null && isDue(persistence);
     if (persistence != null && isSnapshotAwaited) {
       persistence.snapshot();
       if (isRejected(persistence)) {
-        how = Shutdown.DEFAULT;
+        shutdownOptions = Shutdown.DEFAULT;
         return FAILED.text();
       }
     }
@@ -61,18 +61,18 @@ final class CacheShutdown {
 
   /** Handles {@code SHUTDOWN ABORT}. Returns false if no shutdown was in progress. */
   boolean abort() {
-    boolean was = requested;
-    if (was) {
+    boolean wasRequested = requested;
+    if (wasRequested) {
       reject();
     }
-    return was;
+    return wasRequested;
   }
 
   boolean waits(Connection connection) {
     return connection == requester;
   }
 
-  void forget(Connection connection) {
+  void remove(Connection connection) {
     if (connection == requester) {
       requester = null;
     }
@@ -80,28 +80,28 @@ final class CacheShutdown {
 
   /** Continues the shutdown once no snapshot is running. */
   void settle(@Nullable Persistence persistence) {
-    boolean waits = !requested || how.save() != Shutdown.Save.NEVER;
+    boolean waits = !requested || shutdownOptions.save() != Shutdown.Save.NEVER;
     if (persistence != null && persistence.isSaving() && waits) {
       return;
     }
-    if (persistence != null && closing != null) {
-      last(persistence, closing);
+    if (persistence != null && onClosed != null) {
+      writeFinalSnapshot(persistence, onClosed);
     } else if (requested && persistence != null && isRejected(persistence)) {
       reject();
     } else if (requested) {
       requested = false;
-      end.run();
+      stopProcess.run();
     }
   }
 
   private boolean isRejected(Persistence persistence) {
     boolean hasFailed = !persistence.isSaving() && persistence.saved().failedMs() != 0;
-    return isSnapshotAwaited && hasFailed && !how.force();
+    return isSnapshotAwaited && hasFailed && !shutdownOptions.force();
   }
 
   private void reject() {
     requested = false;
-    how = Shutdown.DEFAULT;
+    shutdownOptions = Shutdown.DEFAULT;
     Connection waiting = requester;
     requester = null;
     if (waiting != null) {
@@ -112,16 +112,16 @@ final class CacheShutdown {
   }
 
   /**
-   * Writes the final snapshot if one is needed, and then runs {@code then}. All connections must
-   * already be closed.
+   * Writes the final snapshot if one is needed, and then runs {@code callback}. All connections
+   * must already be closed.
    */
-  void close(Persistence persistence, Runnable then) {
+  void close(Persistence persistence, Runnable callback) {
     if (!isDue(persistence)) {
-      then.run();
+      callback.run();
       return;
     }
     isSaving = true;
-    closing = then;
+    onClosed = callback;
     settle(persistence);
   }
 
@@ -130,9 +130,9 @@ final class CacheShutdown {
     return isSaving;
   }
 
-  private void last(Persistence persistence, Runnable then) {
-    if (!isLastBegun && isDue(persistence)) {
-      isLastBegun = true;
+  private void writeFinalSnapshot(Persistence persistence, Runnable callback) {
+    if (!finalSnapshotStarted && isDue(persistence)) {
+      finalSnapshotStarted = true;
       persistence.snapshot();
       if (persistence.isSaving()) {
         return;
@@ -141,14 +141,14 @@ final class CacheShutdown {
     if (persistence.saved().failedMs() != 0) {
       LOG.error("the final snapshot failed, so changes since the previous snapshot are lost");
     }
-    closing = null;
+    onClosed = null;
     isSaving = false;
-    then.run();
+    callback.run();
   }
 
   private boolean isDue(Persistence persistence) {
-    return switch (how.save()) {
-      case IF_DUE -> persistence.isBehind();
+    return switch (shutdownOptions.save()) {
+      case IF_DUE -> persistence.hasUnsavedChanges();
       case ALWAYS -> persistence.hasChanged();
       case NEVER -> false;
     };

@@ -42,27 +42,29 @@ final class ClientMemory {
    */
   void enforce() {
     long limit = limit();
-    long held = 0;
+    long usedBytes = 0;
     long queued = 0;
     for (Connection connection : listener.connections()) {
-      held += bytes(connection);
+      usedBytes += bytes(connection);
       if (connection.attachment() instanceof Client client) {
         queued += client.queuedBytes();
       }
     }
     heap.queued(queued);
-    if (held <= limit) {
+    if (usedBytes <= limit) {
       return;
     }
     List<Usage> usages = usages();
     usages.sort(Comparator.comparingLong(Usage::bytes).reversed());
     for (Usage largest : usages) {
-      if (held <= limit || largest.bytes == 0) {
+      if (usedBytes <= limit || largest.bytes == 0) {
         return;
       }
       LOG.info(
-          "clients use {} bytes, but the limit is {}: closing the largest client", held, limit);
-      held -= largest.bytes;
+          "clients use {} bytes, but the limit is {}: closing the largest client",
+          usedBytes,
+          limit);
+      usedBytes -= largest.bytes;
       listener.traffic().closedForMemory();
       largest.connection.kill();
     }

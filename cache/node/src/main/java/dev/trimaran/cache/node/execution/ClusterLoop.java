@@ -60,8 +60,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   /**
    * The services that the cache's event loop provides to this class.
    *
-   * @param safe an executor that runs a task once the append-only log is as durable as the fsync
-   *     policy requires
+   * @param whenDurable an executor that runs a task once the append-only log is as durable as the
+   *     fsync policy requires
    * @param flushed a callback that runs after each flush
    */
   record Context(
@@ -69,12 +69,12 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
       Transport transport,
       EngineLoop.ProcessContext process,
       BusyScript script,
-      Executor safe,
+      Executor whenDurable,
       Runnable flushed) {}
 
-  private record Arrived(String from, byte[] frame) {}
+  private record IncomingFrame(String from, byte[] frame) {}
 
-  private record Leaving(String to, Bus.Channel channel, byte[] frame) {}
+  private record OutgoingFrame(String to, Bus.Channel channel, byte[] frame) {}
 
   private final ClusterSetup setup;
   private final Context context;
@@ -83,17 +83,17 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   private final TcpBus bus;
   private final StallNotice stalls;
   private final ClusterNode node;
-  private final ArrayDeque<Arrived> inbox = new ArrayDeque<>();
+  private final ArrayDeque<IncomingFrame> inbox = new ArrayDeque<>();
   private final Runnable flush = this::flush;
   private final Runnable tick = this::tick;
-  private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private final CompletableFuture<Void> leftCluster = new CompletableFuture<>();
 
-  private List<Leaving> unsafe = new ArrayList<>();
+  private List<OutgoingFrame> awaitingDurability = new ArrayList<>();
   private @Nullable Persistence persistence;
   private @Nullable TextFiles files;
-  private @Nullable Client lastAsking;
+  private @Nullable Client lastClient;
   private long clusterId;
-  private boolean flushesSoon;
+  private boolean flushScheduled;
   private boolean closed;
   private long statusMs;
   private volatile RingStatus status =
@@ -138,7 +138,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     node.holdings().belongsTo(clusterId);
     TableGroup group = setup.group();
     if (group != null) {
-      group.listen(new News());
+      group.listen(new TableListener());
     }
     context
         .loop()
@@ -183,8 +183,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
   /** Starts a request. Returns whether the client's next request may run. */
   boolean request(Client client, Arguments request) {
-    if (client != lastAsking && !context.script().isBusy()) {
-      lastAsking = client;
+    if (client != lastClient && !context.script().isBusy()) {
+      lastClient = client;
       // Refresh the node's clock, so that the request does not run with a time from before it
       // arrived.
       node.wake();
@@ -221,28 +221,28 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
   /** Schedules a flush for after the event loop has read all ready sockets. */
   private void flushSoon() {
-    if (!flushesSoon) {
-      flushesSoon = true;
+    if (!flushScheduled) {
+      flushScheduled = true;
       context.script().execute(flush);
     }
   }
 
   private void flush() {
-    flushesSoon = false;
-    lastAsking = null;
+    flushScheduled = false;
+    lastClient = null;
     if (closed) {
       return;
     }
     node.wake();
-    for (Arrived next = inbox.poll(); next != null; next = inbox.poll()) {
+    for (IncomingFrame next = inbox.poll(); next != null; next = inbox.poll()) {
       node.received(next.from(), next.frame());
     }
-    node.parts().engine().burstEnds();
+    node.parts().engine().endBatch();
     boolean hasMore = node.flush();
-    if (!unsafe.isEmpty()) {
-      List<Leaving> frames = unsafe;
-      unsafe = new ArrayList<>();
-      context.safe().execute(() -> sendNow(frames));
+    if (!awaitingDurability.isEmpty()) {
+      List<OutgoingFrame> frames = awaitingDurability;
+      awaitingDurability = new ArrayList<>();
+      context.whenDurable().execute(() -> sendNow(frames));
     }
     bus.flush();
     if (hasMore) {
@@ -251,7 +251,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     context.flushed().run();
   }
 
-  private void sendNow(List<Leaving> frames) {
+  private void sendNow(List<OutgoingFrame> frames) {
     frames.forEach(each -> bus.send(each.to(), each.channel(), each.frame()));
     bus.flush();
   }
@@ -264,7 +264,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
       status = new RingStatus(node.view().obstacle(), node.view().numbers());
     }
     if (node.hasLeft()) {
-      left.complete(null);
+      leftCluster.complete(null);
     }
   }
 
@@ -279,13 +279,14 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
    */
   public void leave() {
     actLater(node::leave);
-    left.completeOnTimeout(null, 5 * setup.node().rules().patienceMs(), TimeUnit.MILLISECONDS)
+    leftCluster
+        .completeOnTimeout(null, 5 * setup.node().rules().patienceMs(), TimeUnit.MILLISECONDS)
         .join();
   }
 
   void close() {
     closed = true;
-    left.complete(null);
+    leftCluster.complete(null);
     bus.close();
     stalls.close();
   }
@@ -297,7 +298,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   @Override
   public void received(String from, byte[] frame) {
     if (!context.script().isBusy()) {
-      inbox.add(new Arrived(from, frame));
+      inbox.add(new IncomingFrame(from, frame));
       flushSoon();
     }
   }
@@ -307,7 +308,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     actLater(() -> node.unreachable(address));
   }
 
-  private final class News implements TableGroup.Listener {
+  private final class TableListener implements TableGroup.Listener {
 
     @Override
     public void changed(OwnershipTable table) {
@@ -315,8 +316,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     }
 
     @Override
-    public void leads(boolean is) {
-      actLater(() -> node.leads(is));
+    public void leads(boolean isLeader) {
+      actLater(() -> node.leads(isLeader));
     }
   }
 
@@ -325,7 +326,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   @Override
   public void send(String address, Channel channel, byte[] frame) {
     if (channel == Channel.ACKNOWLEDGEMENTS || channel == Channel.CLIENTS) {
-      unsafe.add(new Leaving(address, channel, frame));
+      awaitingDurability.add(new OutgoingFrame(address, channel, frame));
     } else {
       bus.send(address, channel, frame);
     }
@@ -366,14 +367,14 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   @Override
-  public void refused(String why) {
-    context.process().onFailure().accept(new RefusedByClusterException(why));
+  public void refused(String reason) {
+    context.process().onFailure().accept(new RefusedByClusterException(reason));
   }
 
   @Override
   public void removed() {
     LOG.info("this node has left its cluster and is shutting down");
-    left.complete(null);
+    leftCluster.complete(null);
     context.process().onEnd().run();
   }
 

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 /**
  * The outbox through which the engine sends replies to a client that has a network connection.
  *
- * @param waits tests whether a connection is waiting for something outside the engine, such as
+ * @param isWaiting tests whether a connection is waiting for something outside the engine, such as
  *     {@code SAVE}
  */
-record ConnectionOutbox(Connection connection, Predicate<Connection> waits) implements Outbox {
+record ConnectionOutbox(Connection connection, Predicate<Connection> isWaiting) implements Outbox {
 
   @Override
   public Reply reply() {
@@ -27,7 +27,7 @@ record ConnectionOutbox(Connection connection, Predicate<Connection> waits) impl
 
   @Override
   public void unblocked() {
-    if (!waits.test(connection)) {
+    if (!isWaiting.test(connection)) {
       connection.resume();
     }
   }
@@ -63,13 +63,13 @@ record ConnectionOutbox(Connection connection, Predicate<Connection> waits) impl
   }
 
   @Override
-  public void listening(boolean is) {
-    connection.listening(is);
+  public void listening(boolean value) {
+    connection.listening(value);
   }
 
   @Override
-  public void unauthenticated(boolean is) {
-    connection.unauthenticated(is);
+  public void unauthenticated(boolean value) {
+    connection.unauthenticated(value);
   }
 
   private static String text(SocketAddress address) {

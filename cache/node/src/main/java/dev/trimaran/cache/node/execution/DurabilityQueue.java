@@ -8,22 +8,22 @@ import java.util.ArrayDeque;
  */
 final class DurabilityQueue {
 
-  private record Waiter(Runnable then, long until) {}
+  private record Waiter(Runnable task, long until) {}
 
   private final ArrayDeque<Waiter> waiting = new ArrayDeque<>();
 
-  /** Runs {@code then} once the first {@code until} logged requests are durable. */
-  void add(Runnable then, long until) {
-    waiting.add(new Waiter(then, until));
+  /** Runs {@code task} once the first {@code until} logged requests are durable. */
+  void add(Runnable task, long until) {
+    waiting.add(new Waiter(task, until));
   }
 
   /**
-   * Runs the tasks that were waiting for the first {@code safe} logged requests, or fewer, to
-   * become durable.
+   * Runs the tasks that were waiting for the first {@code durableCount} logged requests, or fewer,
+   * to become durable.
    */
-  void release(long safe) {
-    while (!waiting.isEmpty() && waiting.getFirst().until() <= safe) {
-      waiting.removeFirst().then().run();
+  void release(long durableCount) {
+    while (!waiting.isEmpty() && waiting.getFirst().until() <= durableCount) {
+      waiting.removeFirst().task().run();
     }
   }
 }

@@ -131,14 +131,14 @@ public final class EngineLoop implements RequestHandler {
             new ProcessInfo(clock::currentTimeMillis, context.randomness()),
             new Microseconds(clock),
             script);
-    StoreConfig alone = EntryMemory.config(config.memory());
+    StoreConfig baseConfig = EntryMemory.config(config.memory());
     ClusterNode.EngineParts parts;
     if (setup == null) {
       cluster = null;
-      parts = parts(alone, () -> ++version, journal);
+      parts = parts(baseConfig, () -> ++version, journal);
     } else {
       StoreConfig shared =
-          alone.withSharing(
+          baseConfig.withSharing(
               new StoreConfig.Sharing(
                   setup.node().shape().slots(), Handshake.hashSeed(setup.secret())));
       Transport transport = Transport.named(config.listeners().transport());
@@ -146,7 +146,7 @@ public final class EngineLoop implements RequestHandler {
           new ClusterLoop(
               setup,
               new ClusterLoop.Context(
-                  loop, transport, context, script, this::whenSafe, this::flushed),
+                  loop, transport, context, script, this::whenDurable, this::flushed),
               (versions, units) -> parts(shared, versions, units));
       parts = cluster.node().parts();
     }
@@ -161,17 +161,17 @@ public final class EngineLoop implements RequestHandler {
   }
 
   private ClusterNode.EngineParts parts(
-      StoreConfig ofStore, LongSupplier versions, Journal changesTo) {
+      StoreConfig storeConfig, LongSupplier versions, Journal sink) {
     CommandTable table = AllCommands.table(limits);
     saves.register(table);
     ClusterCommands.register(table, () -> cluster == null ? null : cluster.node().view());
-    CacheEngine made =
+    CacheEngine created =
         new CacheEngine(
-            storeListener -> new Store(ofStore, storeListener, versions, randomness),
+            storeListener -> new Store(storeConfig, storeListener, versions, randomness),
             table,
             limits,
-            new EngineContext(randomness, changesTo, clock::nanoTime, process, interpreter));
-    return new ClusterNode.EngineParts(made, (Store) made.databases(), journal);
+            new EngineContext(randomness, sink, clock::nanoTime, process, interpreter));
+    return new ClusterNode.EngineParts(created, (Store) created.databases(), journal);
   }
 
   /** Returns the cluster integration, or null for a standalone node. */
@@ -186,7 +186,7 @@ public final class EngineLoop implements RequestHandler {
    */
   public void start(@Nullable Disk disk, CacheListener serving) throws IOException {
     listener = serving;
-    script.serve(serving);
+    script.setListener(serving);
     if (cluster != null) {
       cluster.start(disk);
     } else if (disk != null && disk.exists(ClusterLoop.ID_FILE)) {
@@ -197,12 +197,12 @@ public final class EngineLoop implements RequestHandler {
     }
     if (disk != null) {
       Persistence.PersistenceContext context =
-          new Persistence.PersistenceContext(script, clock, onFailure, this::moreIsDurable);
+          new Persistence.PersistenceContext(script, clock, onFailure, this::onDurable);
       Persistence active = new Persistence(disk, config.durability(), source, context);
       persistence = active;
       replay(active, serving);
-      journal.to(active, engine.databases());
-      saves.by(active, durabilityQueue);
+      journal.attach(active, engine.databases());
+      saves.attach(active, durabilityQueue);
       process.of(
           active,
           new PersistenceInfo(
@@ -215,30 +215,30 @@ public final class EngineLoop implements RequestHandler {
     } else {
       Checks.argument(!config.durability().appendOnly(), "the append-only log requires a disk");
     }
-    limits.share(heap.forClient(), heap::hasRoom); // These limits do not apply to the replay.
+    limits.clientLimit(heap.forClient(), heap::hasRoom); // These limits do not apply to the replay.
     memory.limit();
     process.of(serving);
     parameters.set(config);
-    parameters.follow(serving);
+    parameters.bind(serving);
     if (disk != null && persistence != null) {
       TextFiles texts = new TextFiles(disk);
       process.of(texts);
       parameters.directory(disk.place(), persistence);
-      parameters.follow(persistence, saves::appendOnly);
+      parameters.bind(persistence, saves::appendOnly);
       texts.restore(engine);
       parameters.password(config);
     }
     repeat(this::everySecond, 0, 1000);
     ClientMemory clients = new ClientMemory(engine.settings(), serving, heap);
     repeat(clients::enforce, CLIENTS_MS, CLIENTS_MS);
-    alarm.at(deadline(), clock.currentTimeMillis());
+    alarm.wakeAt(deadline(), clock.currentTimeMillis());
     if (cluster != null) {
       cluster.loaded(persistence);
     }
   }
 
   private void repeat(Runnable task, long firstMs, long everyMs) {
-    loop.scheduleAtFixedRate(() -> attempt(task), firstMs, everyMs, TimeUnit.MILLISECONDS);
+    loop.scheduleAtFixedRate(() -> runOrDefer(task), firstMs, everyMs, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -269,7 +269,7 @@ public final class EngineLoop implements RequestHandler {
       from.start(replayer);
       replayer.end();
     } else {
-      from.start(cluster.replayer(memory::check, serving::serveMeanwhile));
+      from.start(cluster.replayer(memory::check, serving::serveOtherClients));
     }
     process.replaying(false);
     store.maxBytes(config.memory().maxBytes());
@@ -316,7 +316,7 @@ public final class EngineLoop implements RequestHandler {
   }
 
   @Override
-  public void ahead(Connection connection, Arguments keys, Arguments members) {
+  public void prefetch(Connection connection, Arguments keys, Arguments members) {
     engine.prefetch(client(connection), keys, members);
   }
 
@@ -326,11 +326,11 @@ public final class EngineLoop implements RequestHandler {
     if (script.isBusy()) {
       return true;
     }
-    engine.burstEnds();
-    alarm.at(deadline(), nowMs);
+    engine.endBatch();
+    alarm.wakeAt(deadline(), nowMs);
     Persistence active = persistence;
     boolean safe = active == null || active.settle();
-    if (saves.holds(connection)) {
+    if (saves.holdsReplies(connection)) {
       return false;
     }
     if (active == null || safe) {
@@ -349,13 +349,13 @@ public final class EngineLoop implements RequestHandler {
 
   @Override
   public void closed(Connection connection) {
-    attempt(() -> {
+    runOrDefer(() -> {
       if (cluster == null) {
         engine.close(client(connection));
       } else {
         cluster.close(client(connection));
       }
-      saves.forget(connection);
+      saves.remove(connection);
     });
   }
 
@@ -382,20 +382,20 @@ public final class EngineLoop implements RequestHandler {
   }
 
   CompletableFuture<byte[]> ask(Inside requester, List<Arguments> requests) {
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    CompletableFuture<byte[]> future = new CompletableFuture<>();
     loop.execute(() ->
-        attempt(() -> {
+        runOrDefer(() -> {
           if (closed || script.isAborted()) {
-            answer.completeExceptionally(new IllegalStateException("the cache is closed"));
+            future.completeExceptionally(new IllegalStateException("the cache is closed"));
             return;
           }
-          if (requester.enqueue(requests, answer)) {
+          if (requester.enqueue(requests, future)) {
             proceed(requester);
           } else {
-            blocked.add(answer);
+            blocked.add(future);
           }
         }));
-    return answer;
+    return future;
   }
 
   /**
@@ -412,26 +412,27 @@ public final class EngineLoop implements RequestHandler {
         engine.request(client, next.take(reply), reply, nowMs);
       }
       if (client.isBlocked()) {
-        blocked.add(next.answer);
-        requester.outbox.then(() -> loop.execute(() -> attempt(() -> proceed(requester))));
+        blocked.add(next.future);
+        requester.outbox.onUnblocked(
+            () -> loop.execute(() -> runOrDefer(() -> proceed(requester))));
         break;
       }
-      complete(next.answer, next.result(reply));
+      complete(next.future, next.result(reply));
     }
-    engine.burstEnds();
-    alarm.at(deadline(), nowMs);
+    engine.endBatch();
+    alarm.wakeAt(deadline(), nowMs);
     if (listener != null) {
       listener.catchUp();
     }
   }
 
   /** Completes the future once the changes are as durable as the sync policy requires. */
-  private void complete(CompletableFuture<byte[]> answer, byte[] bytes) {
-    blocked.remove(answer);
-    whenSafe(() -> answer.complete(bytes));
+  private void complete(CompletableFuture<byte[]> future, byte[] bytes) {
+    blocked.remove(future);
+    whenDurable(() -> future.complete(bytes));
   }
 
-  private void whenSafe(Runnable task) {
+  private void whenDurable(Runnable task) {
     Persistence active = persistence;
     if (active == null || active.settle()) {
       task.run();
@@ -447,22 +448,22 @@ public final class EngineLoop implements RequestHandler {
   private void flushed() {
     if (!process.isReplaying()) {
       settle();
-      alarm.at(deadline(), clock.currentTimeMillis());
+      alarm.wakeAt(deadline(), clock.currentTimeMillis());
     }
   }
 
   /** Sets the listener for key changes, which is called on the event loop. */
-  public void listen(KeyListener changesTo) {
+  public void listen(KeyListener sink) {
     try {
-      loop.execute(() -> attempt(() -> engine.keyChanges().listener(changesTo)));
+      loop.execute(() -> runOrDefer(() -> engine.keyChanges().listener(sink)));
     } catch (RejectedExecutionException e) {
       throw new IllegalStateException("the cache is closed", e);
     }
   }
 
-  void forget(Inside requester) {
+  void closeInside(Inside requester) {
     loop.execute(() ->
-        attempt(() -> {
+        runOrDefer(() -> {
           if (requester.client != null) {
             engine.close(requester.client);
           }
@@ -475,14 +476,14 @@ public final class EngineLoop implements RequestHandler {
   }
 
   private void tick() {
-    attempt(() -> {
+    runOrDefer(() -> {
       nowMs = clock.currentTimeMillis();
       engine.tick(nowMs);
       if (cluster != null) {
         cluster.changed();
       }
       settle();
-      alarm.at(deadline(), nowMs);
+      alarm.wakeAt(deadline(), nowMs);
     });
   }
 
@@ -510,13 +511,13 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  private void moreIsDurable() {
+  private void onDurable() {
     if (persistence != null) {
       durabilityQueue.release(persistence.durable());
     }
   }
 
-  private void attempt(Runnable work) {
+  private void runOrDefer(Runnable work) {
     script.runOrDefer(work);
   }
 
@@ -540,7 +541,7 @@ public final class EngineLoop implements RequestHandler {
       cluster.close();
     }
     if (script.isBusy()) {
-      boolean isHalfWritten = engine.isHalfWritten();
+      boolean isHalfWritten = engine.hasPartialScriptWrites();
       if (isHalfWritten) {
         LOG.warn(
             "shutting down during a script: its writes are discarded, and no final snapshot is"
@@ -577,7 +578,7 @@ public final class EngineLoop implements RequestHandler {
     if (cluster != null) {
       cluster.close();
     }
-    attempt(interpreter::close);
+    runOrDefer(interpreter::close);
   }
 
   /** Returns whether {@link #close} is writing the final snapshot. Thread-safe. */

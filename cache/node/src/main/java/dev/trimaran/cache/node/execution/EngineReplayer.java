@@ -16,7 +16,7 @@ final class EngineReplayer implements Replayer {
 
   private final CacheEngine engine;
   private final Client client;
-  private final Reply ignored;
+  private final Reply discardedReply;
   private final Runnable check;
 
   /**
@@ -28,15 +28,15 @@ final class EngineReplayer implements Replayer {
     this.check = check;
     LocalOutbox outbox = new LocalOutbox();
     this.engine = engine;
-    this.client = outbox.enter(engine);
-    this.ignored = outbox.reply();
+    this.client = outbox.openClient(engine);
+    this.discardedReply = outbox.reply();
   }
 
   @Override
   public void replay(long timeMs, int database, Arguments request) {
     WireReader record = StoredRecords.of(request);
     if (record != null) { // The file is a backup of a cluster.
-      StoredRecords.entry(record, (each, itsDatabase) -> replay(timeMs, itsDatabase, each));
+      StoredRecords.entry(record, (each, entryDatabase) -> replay(timeMs, entryDatabase, each));
       return;
     }
     if (database >= engine.databases().count()) {
@@ -48,14 +48,15 @@ final class EngineReplayer implements Replayer {
     }
     check.run();
     client.session().database(database);
-    ignored.clear();
-    engine.request(client, request, ignored, timeMs);
-    if (ignored.length() > 0 && ignored.array()[0] == '-') {
+    discardedReply.clear();
+    engine.request(client, request, discardedReply, timeMs);
+    if (discardedReply.length() > 0 && discardedReply.array()[0] == '-') {
       throw new IllegalStateException(
           "cannot replay a stored request: %s (%s)"
               .formatted(
                   request.text(0),
-                  new String(ignored.array(), 1, ignored.length() - 1, UTF_8).strip()));
+                  new String(discardedReply.array(), 1, discardedReply.length() - 1, UTF_8)
+                      .strip()));
     }
   }
 

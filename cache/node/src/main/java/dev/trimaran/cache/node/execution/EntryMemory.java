@@ -55,12 +55,12 @@ final class EntryMemory {
    */
   void limit() {
     databases.memory(heap.forEntries(), region());
-    long wanted = databases.maxBytes();
-    if (wanted > heap.forEntries()) {
+    long configured = databases.maxBytes();
+    if (configured > heap.forEntries()) {
       LOG.warn(
           "maxmemory is {} MB, but the heap has room for only {} MB of entries, so that lower limit"
               + " applies; give the JVM a larger heap (-Xmx)",
-          wanted >> 20,
+          configured >> 20,
           heap.forEntries() >> 20);
     }
   }
@@ -68,8 +68,8 @@ final class EntryMemory {
   /** Logs a warning when the share is nearly exhausted. Must be called once per second. */
   void watch() {
     long max = databases.memory();
-    boolean nearly = databases.usedBytes() > max / 100 * 98;
-    if (nearly && !full) {
+    boolean nearlyFull = databases.usedBytes() > max / 100 * 98;
+    if (nearlyFull && !full) {
       LOG.warn(
           "entries have filled their share of the heap ({} MB), so under the policy {}, {}; give"
               + " the JVM a larger heap (-Xmx)",
@@ -79,7 +79,7 @@ final class EntryMemory {
               ? "writes are rejected"
               : "keys are evicted");
     }
-    full = nearly || full && databases.usedBytes() > max / 10 * 9;
+    full = nearlyFull || full && databases.usedBytes() > max / 10 * 9;
   }
 
   /**

@@ -19,14 +19,14 @@ public final class Inside implements AutoCloseable {
    * loop.
    */
   static final class Exchange {
-    final CompletableFuture<byte[]> answer;
+    final CompletableFuture<byte[]> future;
     private final List<Arguments> requests;
     private int taken;
     private byte @Nullable [] firstError;
 
-    Exchange(List<Arguments> requests, CompletableFuture<byte[]> answer) {
+    Exchange(List<Arguments> requests, CompletableFuture<byte[]> future) {
       this.requests = requests;
-      this.answer = answer;
+      this.future = future;
     }
 
     boolean hasRequest() {
@@ -97,8 +97,8 @@ public final class Inside implements AutoCloseable {
   }
 
   /** Queues an exchange. Returns whether it is the only one and can therefore run now. */
-  boolean enqueue(List<Arguments> requests, CompletableFuture<byte[]> answer) {
-    exchanges.add(new Exchange(requests, answer));
+  boolean enqueue(List<Arguments> requests, CompletableFuture<byte[]> future) {
+    exchanges.add(new Exchange(requests, future));
     return exchanges.size() == 1;
   }
 
@@ -116,7 +116,7 @@ public final class Inside implements AutoCloseable {
   Client client(CacheEngine engine) {
     Client opened = client;
     if (opened == null) {
-      opened = outbox.enter(engine);
+      opened = outbox.openClient(engine);
       opened.session().database(database);
       client = opened;
     }
@@ -126,7 +126,7 @@ public final class Inside implements AutoCloseable {
   @Override
   public void close() {
     try {
-      execution.forget(this);
+      execution.closeInside(this);
     } catch (RejectedExecutionException e) {
       client = null; // The event loop has already stopped.
     }

@@ -13,10 +13,10 @@ import dev.trimaran.cache.core.session.Outbox;
 final class LocalOutbox implements Outbox {
 
   private final Reply reply = new Reply();
-  private Runnable then = () -> {};
+  private Runnable onUnblocked = () -> {};
 
   /** Opens a client with full permissions, even if other clients must authenticate. */
-  Client enter(CacheEngine engine) {
+  Client openClient(CacheEngine engine) {
     Client client = engine.open(this);
     client.session().identity(Identity.UNRESTRICTED);
     client.session().authenticated(true);
@@ -24,8 +24,8 @@ final class LocalOutbox implements Outbox {
   }
 
   /** Sets the task to run when the blocked request gets its reply. */
-  void then(Runnable next) {
-    then = next;
+  void onUnblocked(Runnable next) {
+    onUnblocked = next;
   }
 
   @Override
@@ -38,8 +38,8 @@ final class LocalOutbox implements Outbox {
 
   @Override
   public void unblocked() {
-    Runnable next = then;
-    then = () -> {};
+    Runnable next = onUnblocked;
+    onUnblocked = () -> {};
     next.run();
   }
 

@@ -12,7 +12,7 @@ final class Microseconds {
    * The offset between the two clocks is updated only if both were read within this many
    * microseconds of each other. A longer gap means that the thread was paused between the reads.
    */
-  private static final long TOGETHER_MICROS = 100;
+  private static final long MAX_READ_GAP_MICROS = 100;
 
   private final Clock clock;
 
@@ -27,13 +27,13 @@ final class Microseconds {
   long now() {
     long before = clock.nanoTime() / 1000;
     long min = clock.currentTimeMillis() * 1000;
-    long passed = clock.nanoTime() / 1000;
-    boolean isBehind = passed + offset < min;
-    boolean isSetBack = passed + offset >= min + 1000 + TOGETHER_MICROS;
-    boolean isTogether = passed - before < TOGETHER_MICROS || offset == Long.MIN_VALUE;
-    if (isTogether && (isBehind || isSetBack)) {
-      offset = min - passed;
+    long monotonic = clock.nanoTime() / 1000;
+    boolean isBehind = monotonic + offset < min;
+    boolean isSetBack = monotonic + offset >= min + 1000 + MAX_READ_GAP_MICROS;
+    boolean readsWereClose = monotonic - before < MAX_READ_GAP_MICROS || offset == Long.MIN_VALUE;
+    if (readsWereClose && (isBehind || isSetBack)) {
+      offset = min - monotonic;
     }
-    return passed + offset;
+    return monotonic + offset;
   }
 }

@@ -43,7 +43,7 @@ final class NodeParameters {
           settings.fixed("port", Integer.toString(address.getPort()));
         });
     settings.fixed("enable-debug-command", config.debugCommand());
-    settings.add("appendonly", ParameterType.special(NodeParameters::withoutDisk), "no", _ -> {});
+    settings.add("appendonly", ParameterType.custom(NodeParameters::withoutDisk), "no", _ -> {});
     password(config);
   }
 
@@ -56,14 +56,14 @@ final class NodeParameters {
   }
 
   /** Sets the parameters that backup tools read to locate the files. */
-  void directory(String place, Persistence persistence) {
-    settings.fixed("dir", place);
+  void directory(String path, Persistence persistence) {
+    settings.fixed("dir", path);
     settings.fixed("dbfilename", persistence::snapshotName);
-    settings.fixed("aclfile", place + "/" + Users.FILE);
+    settings.fixed("aclfile", path + "/" + Users.FILE);
   }
 
   /** Updates the listener's client limits whenever one of the connection parameters changes. */
-  void follow(CacheListener listener) {
+  void bind(CacheListener listener) {
     for (String name :
         List.of(
             "maxclients",
@@ -79,7 +79,7 @@ final class NodeParameters {
   /**
    * Binds the persistence parameters, so that reading or setting them goes to {@code persistence}.
    */
-  void follow(Persistence persistence, Consumer<Boolean> appendOnly) {
+  void bind(Persistence persistence, Consumer<Boolean> appendOnly) {
     settings.live(
         "appendonly",
         ParameterType.flag(),
@@ -92,7 +92,7 @@ final class NodeParameters {
         text -> persistence.sync(SyncPolicy.valueOf(text.toUpperCase(Locale.ROOT))));
     settings.live(
         "save",
-        ParameterType.special(text -> SavePoint.text(points(text))),
+        ParameterType.custom(text -> SavePoint.text(points(text))),
         () -> SavePoint.text(persistence.durability().savePoints()),
         text -> persistence.savePoints(points(text)));
     for (String name : List.of(GROWTH, GROWTH_MIN_SIZE)) {
@@ -105,7 +105,7 @@ final class NodeParameters {
   }
 
   private static String withoutDisk(String text) {
-    String value = ParameterType.flag().normal(text);
+    String value = ParameterType.flag().normalize(text);
     if (value.equals("yes")) {
       throw new IllegalArgumentException("this cache was started without a data directory");
     }

@@ -78,25 +78,27 @@ final class PersistenceInfo {
     Progress progress = persistence.progress();
     return switch (field) {
       case "current_save_keys_processed" -> text(progress.keys());
-      case "current_save_keys_total" -> text(progress.all());
+      case "current_save_keys_total" -> text(progress.total());
       default ->
           String.format(
               Locale.ROOT,
               "%.2f",
-              progress.all() == 0 ? 0 : Math.min(100, 100.0 * progress.keys() / progress.all()));
+              progress.total() == 0
+                  ? 0
+                  : Math.min(100, 100.0 * progress.keys() / progress.total()));
     };
   }
 
-  private String current(boolean runs) {
-    return runs ? seconds(nowMs.getAsLong() - persistence.savingSinceMs()) : "-1";
+  private String current(boolean running) {
+    return running ? seconds(nowMs.getAsLong() - persistence.savingSinceMs()) : "-1";
   }
 
   private static String seconds(long ms) {
     return text(ms < 0 ? -1 : ms / 1000);
   }
 
-  private static String flag(boolean is) {
-    return is ? "1" : "0";
+  private static String flag(boolean value) {
+    return value ? "1" : "0";
   }
 
   private static String text(long value) {

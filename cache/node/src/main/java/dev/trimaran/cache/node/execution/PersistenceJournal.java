@@ -20,7 +20,7 @@ final class PersistenceJournal implements Journal {
 
   private int depth;
 
-  void to(Persistence active, Databases all) {
+  void attach(Persistence active, Databases all) {
     persistence = active;
     databases = all;
   }
@@ -66,15 +66,15 @@ final class PersistenceJournal implements Journal {
    * these commands can change any database.
    */
   @Override
-  public void changing(CommandSpec spec, int database, Arguments request) {
+  public void beforeChange(CommandSpec spec, int database, Arguments request) {
     Persistence active = persistence;
     Databases all = databases;
     if (active == null || all == null || !active.isWalking()) {
       return;
     }
-    boolean elsewhere = spec.name().equals("move") || spec.name().equals("copy");
+    boolean crossesDatabases = spec.name().equals("move") || spec.name().equals("copy");
     for (int number = 0; number < all.count(); number++) {
-      if (number == database || elsewhere) {
+      if (number == database || crossesDatabases) {
         for (int i = 1; i < request.count(); i++) {
           active.changing(
               all.database(number), request.array(), request.offset(i), request.length(i));
@@ -84,14 +84,14 @@ final class PersistenceJournal implements Journal {
   }
 
   @Override
-  public void changing(Keyspace keys, byte[] key, int offset, int length) {
+  public void beforeChange(Keyspace keys, byte[] key, int offset, int length) {
     if (persistence != null && persistence.isWalking()) {
       persistence.changing(keys, key, offset, length);
     }
   }
 
   @Override
-  public void emptied(int database) {
+  public void beforeFlush(int database) {
     if (persistence != null) {
       persistence.databasesReplaced();
     }

@@ -114,14 +114,14 @@ final class ProcessInfo {
    * Returns a CPU time from {@code /proc/self/stat}, in seconds. The field index is counted from
    * the end of the program name, because the name may contain spaces.
    */
-  private static @Nullable String ticks(int place) {
+  private static @Nullable String ticks(int fieldIndex) {
     List<String> lines = lines(STAT);
     if (lines.isEmpty()) {
       return null;
     }
     String text = lines.getLast();
     String[] words = text.substring(text.lastIndexOf(')') + 2).split(" ");
-    return String.format(Locale.ROOT, "%.6f", Long.parseLong(words[place]) / TICKS);
+    return String.format(Locale.ROOT, "%.6f", Long.parseLong(words[fieldIndex]) / TICKS);
   }
 
   private static String seconds(long nanos) {

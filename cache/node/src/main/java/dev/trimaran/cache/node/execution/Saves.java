@@ -35,8 +35,8 @@ final class Saves {
   private final Supplier<@Nullable Connection> current;
   private final Set<Connection> waiting = new LinkedHashSet<>();
   private @Nullable Persistence persistence;
-  private @Nullable AppendOnlySwitch switches;
-  private boolean another;
+  private @Nullable AppendOnlySwitch appendOnlySwitch;
+  private boolean snapshotScheduled;
 
   /**
    * Creates the commands.
@@ -49,9 +49,9 @@ final class Saves {
     this.current = current;
   }
 
-  void by(Persistence active, DurabilityQueue durabilityQueue) {
+  void attach(Persistence active, DurabilityQueue durabilityQueue) {
     persistence = active;
-    switches = new AppendOnlySwitch(active, durabilityQueue);
+    appendOnlySwitch = new AppendOnlySwitch(active, durabilityQueue);
     active.whenSaved(this::settle);
   }
 
@@ -68,7 +68,7 @@ final class Saves {
         spec("bgrewriteaof", 1)
             .does("Compacts the append-only log by writing a snapshot in the background.", "")
             .runs(call -> {
-              begins(
+              startOrSchedule(
                   call,
                   true,
                   "Background append only file rewriting started",
@@ -80,18 +80,18 @@ final class Saves {
             .flags(Flag.LOADING, Flag.STALE, Flag.FAST)
             .group(Group.SERVER, "1.0.0")
             .does("Returns the Unix time at which the last successful snapshot started.", "")
-            .runs(call -> call.reply().integer(required().saved().lastMs() / 1000)));
+            .runs(call -> call.reply().integer(requirePersistence().saved().lastMs() / 1000)));
   }
 
-  private static CommandSpec.Builder spec(String name, int arity, Flag... more) {
+  private static CommandSpec.Builder spec(String name, int arity, Flag... extraFlags) {
     return CommandSpec.named(name)
         .arity(arity)
         .flags(Flag.ADMIN, Flag.NOSCRIPT, Flag.NO_ASYNC_LOADING)
-        .flags(more)
+        .flags(extraFlags)
         .group(Group.SERVER, "1.0.0");
   }
 
-  private Persistence required() {
+  private Persistence requirePersistence() {
     Persistence active = persistence;
     if (active == null) {
       throw NO_DISK;
@@ -100,10 +100,10 @@ final class Saves {
   }
 
   private void begin() {
-    if (!required().snapshot()) {
+    if (!requirePersistence().snapshot()) {
       throw BUSY;
     }
-    if (!required().isSaving() && required().saved().failedMs() != 0) {
+    if (!requirePersistence().isSaving() && requirePersistence().saved().failedMs() != 0) {
       throw FAILED;
     }
   }
@@ -113,13 +113,13 @@ final class Saves {
     if (call.count() > 1 && !schedule) {
       throw CommandErrors.SYNTAX;
     }
-    begins(call, schedule, "Background saving started", "Background saving scheduled");
+    startOrSchedule(call, schedule, "Background saving started", "Background saving scheduled");
   }
 
   /** Starts a snapshot now, or schedules it to follow the running snapshot. */
-  private void begins(Call call, boolean schedule, String started, String scheduled) {
-    if (schedule && required().isSaving()) {
-      another = true;
+  private void startOrSchedule(Call call, boolean schedule, String started, String scheduled) {
+    if (schedule && requirePersistence().isSaving()) {
+      snapshotScheduled = true;
       call.reply().simple(scheduled);
     } else {
       begin();
@@ -130,7 +130,7 @@ final class Saves {
   private void save(Call call) {
     begin();
     Connection requester = current.get();
-    if (requester == null || !required().isSaving()) {
+    if (requester == null || !requirePersistence().isSaving()) {
       call.reply().ok();
     } else {
       waiting.add(requester);
@@ -139,19 +139,19 @@ final class Saves {
 
   /** Returns whether another snapshot is scheduled after the running one. */
   boolean isScheduled() {
-    return another;
+    return snapshotScheduled;
   }
 
   /** Handles {@code CONFIG SET appendonly}. */
   void appendOnly(boolean on) {
-    if (switches != null) {
-      switches.appendOnly(on, current.get());
+    if (appendOnlySwitch != null) {
+      appendOnlySwitch.appendOnly(on, current.get());
     }
   }
 
   /** Handles {@code SHUTDOWN}. Returns the error that prevents the shutdown, or an empty string. */
-  String shutdown(Shutdown how) {
-    return shutdown.request(how, persistence, current.get());
+  String shutdown(Shutdown options) {
+    return shutdown.request(options, persistence, current.get());
   }
 
   /** Handles {@code SHUTDOWN ABORT}. Returns false if no shutdown was in progress. */
@@ -163,19 +163,19 @@ final class Saves {
    * Returns whether the connection's replies are held until the append-only log has been turned on
    * or off.
    */
-  boolean holds(Connection connection) {
-    return switches != null && switches.holds(connection);
+  boolean holdsReplies(Connection connection) {
+    return appendOnlySwitch != null && appendOnlySwitch.isWaiting(connection);
   }
 
   boolean waits(Connection connection) {
     return waiting.contains(connection) || shutdown.waits(connection);
   }
 
-  void forget(Connection connection) {
+  void remove(Connection connection) {
     waiting.remove(connection);
-    shutdown.forget(connection);
-    if (switches != null) {
-      switches.forget(connection);
+    shutdown.remove(connection);
+    if (appendOnlySwitch != null) {
+      appendOnlySwitch.remove(connection);
     }
   }
 
@@ -185,24 +185,24 @@ final class Saves {
    */
   void settle() {
     Persistence active = persistence;
-    if (switches != null) {
-      switches.settle();
+    if (appendOnlySwitch != null) {
+      appendOnlySwitch.replyIfComplete();
     }
     if (active == null || active.isSaving()) {
       return;
     }
-    answer(active);
+    replyToWaiters(active);
     shutdown.settle(active);
-    if (another && !active.isSaving()) {
-      another = false;
+    if (snapshotScheduled && !active.isSaving()) {
+      snapshotScheduled = false;
       active.snapshot();
     }
   }
 
-  private void answer(Persistence active) {
-    List<Connection> answered = List.copyOf(waiting);
+  private void replyToWaiters(Persistence active) {
+    List<Connection> waiters = List.copyOf(waiting);
     waiting.clear();
-    for (Connection connection : answered) {
+    for (Connection connection : waiters) {
       if (active.saved().failedMs() == 0) {
         connection.reply().ok();
       } else {

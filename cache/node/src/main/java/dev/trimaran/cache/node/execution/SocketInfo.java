@@ -19,7 +19,7 @@ final class SocketInfo {
       long bytesOut,
       long reads,
       long writes,
-      long refused,
+      long rejected,
       long queries,
       long outputs,
       long evicted) {
@@ -34,7 +34,7 @@ final class SocketInfo {
   private Counts last = Counts.NONE;
   private long lastNanos;
   private double seconds = 1;
-  private Counts before = Counts.NONE;
+  private Counts previous = Counts.NONE;
   private int second;
 
   SocketInfo(CacheListener listener) {
@@ -51,9 +51,9 @@ final class SocketInfo {
         traffic.reads(),
         traffic.writes(),
         listener.rejected(),
-        traffic.closedForQueries(),
-        traffic.closedForOutputs(),
-        traffic.closedForMemories());
+        traffic.queryLimitDisconnects(),
+        traffic.outputLimitDisconnects(),
+        traffic.evictedClients());
   }
 
   /** Updates the per-second rates. Must be called once per second. */
@@ -61,7 +61,7 @@ final class SocketInfo {
     long now = System.nanoTime();
     seconds = Math.max(1, now - lastNanos) / 1e9;
     lastNanos = now;
-    before = last;
+    previous = last;
     last = counts(commands);
     second = (second + 1) % RECENT;
     inputs[second] = 0;
@@ -84,14 +84,14 @@ final class SocketInfo {
       case "client_recent_max_input_buffer" -> largest(inputs);
       case "client_recent_max_output_buffer" -> largest(outputs);
       case "instantaneous_ops_per_sec" ->
-          Long.toString(Math.round((last.commands() - before.commands()) / seconds));
-      case "instantaneous_input_kbps" -> rate(last.bytesIn() - before.bytesIn());
-      case "instantaneous_output_kbps" -> rate(last.bytesOut() - before.bytesOut());
+          Long.toString(Math.round((last.commands() - previous.commands()) / seconds));
+      case "instantaneous_input_kbps" -> rate(last.bytesIn() - previous.bytesIn());
+      case "instantaneous_output_kbps" -> rate(last.bytesOut() - previous.bytesOut());
       case "total_net_input_bytes" -> Long.toString(now.bytesIn() - base.bytesIn());
       case "total_net_output_bytes" -> Long.toString(now.bytesOut() - base.bytesOut());
       case "total_reads_processed" -> Long.toString(now.reads() - base.reads());
       case "total_writes_processed" -> Long.toString(now.writes() - base.writes());
-      case "rejected_connections" -> Long.toString(now.refused() - base.refused());
+      case "rejected_connections" -> Long.toString(now.rejected() - base.rejected());
       case "client_query_buffer_limit_disconnections" ->
           Long.toString(now.queries() - base.queries());
       case "client_output_buffer_limit_disconnections" ->

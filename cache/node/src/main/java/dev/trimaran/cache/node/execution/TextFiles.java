@@ -115,21 +115,21 @@ final class TextFiles {
         : Arguments.of("CONFIG", "SET");
   }
 
-  private void run(CacheEngine engine, Arguments request, String where) throws IOException {
+  private void run(CacheEngine engine, Arguments request, String location) throws IOException {
     LocalOutbox outbox = new LocalOutbox();
     Reply reply = outbox.reply();
-    var client = outbox.enter(engine);
+    var client = outbox.openClient(engine);
     engine.request(client, request, reply, engine.databases().now());
-    String answer = new String(reply.array(), 0, reply.length(), UTF_8).strip();
+    String response = new String(reply.array(), 0, reply.length(), UTF_8).strip();
     engine.close(client);
-    if (answer.startsWith("-")) {
+    if (response.startsWith("-")) {
       throw new IOException(
           "%s/%s is invalid: %s; correct the line, or remove the file and lose %s"
               .formatted(
                   disk.place(),
-                  where,
-                  answer.substring(1),
-                  where.equals(Users.FILE)
+                  location,
+                  response.substring(1),
+                  location.equals(Users.FILE)
                       ? "the users and passwords in it"
                       : "the settings in it"));
     }

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  */
 public final class BusyPolling implements SelectStrategy {
 
-  static final long LINGER_NANOS = 50_000;
+  static final long POLL_NANOS = 50_000;
 
   /**
    * The maximum count of consecutive unsuccessful polls. At this count, 127 polls are skipped
@@ -23,7 +23,7 @@ public final class BusyPolling implements SelectStrategy {
   static final int MAX_FAILED_POLLS = 7;
 
   private final LongSupplier nanoTime;
-  private boolean lingering;
+  private boolean polling;
   private long sinceNanos;
   private int failedPolls;
   private int pollsToSkip;
@@ -47,27 +47,27 @@ public final class BusyPolling implements SelectStrategy {
   public int calculateStrategy(IntSupplier select, boolean hasTasks) throws Exception {
     int ready = select.get();
     if (ready > 0) {
-      failedPolls = lingering ? 0 : failedPolls;
-      lingering = false;
+      failedPolls = polling ? 0 : failedPolls;
+      polling = false;
       return ready;
     }
-    return hasTasks || lingers() ? 0 : SELECT;
+    return hasTasks || shouldKeepPolling() ? 0 : SELECT;
   }
 
-  private boolean lingers() {
-    if (!lingering) {
+  private boolean shouldKeepPolling() {
+    if (!polling) {
       if (pollsToSkip > 0) {
         pollsToSkip--;
         return false;
       }
-      lingering = true;
+      polling = true;
       sinceNanos = nanoTime.getAsLong();
       return true;
     }
-    if (nanoTime.getAsLong() - sinceNanos < LINGER_NANOS) {
+    if (nanoTime.getAsLong() - sinceNanos < POLL_NANOS) {
       return true;
     }
-    lingering = false;
+    polling = false;
     failedPolls = Math.min(failedPolls + 1, MAX_FAILED_POLLS);
     pollsToSkip = (1 << failedPolls) - 1;
     return false;

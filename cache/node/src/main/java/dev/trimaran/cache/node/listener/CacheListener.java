@@ -44,7 +44,7 @@ public final class CacheListener {
   private final Consumer<Throwable> onFailure;
   private final List<Channel> serverChannels = new ArrayList<>();
   private final Set<Connection> connections = new LinkedHashSet<>();
-  private final ArrayDeque<Connection> enlisted = new ArrayDeque<>();
+  private final ArrayDeque<Connection> resumeQueue = new ArrayDeque<>();
   private final ArrayDeque<Connection> postponed = new ArrayDeque<>();
   private final Lookahead lookahead = new Lookahead();
   private boolean catchingUp;
@@ -189,7 +189,7 @@ public final class CacheListener {
       return;
     }
     catchingUp = true;
-    for (Connection next = enlisted.poll(); next != null; next = enlisted.poll()) {
+    for (Connection next = resumeQueue.poll(); next != null; next = resumeQueue.poll()) {
       next.catchUp();
     }
     catchingUp = false;
@@ -211,7 +211,7 @@ public final class CacheListener {
   private void catchUpNow() {
     catchingUpSoon = false;
     for (Connection next = postponed.poll(); next != null; next = postponed.poll()) {
-      next.enlist();
+      next.scheduleResume();
     }
     try {
       catchUp();
@@ -236,10 +236,10 @@ public final class CacheListener {
    * RequestHandler#mayTakeLong long-running} request, so that other clients still get replies. The
    * connection of that request must be {@linkplain Connection#freeze frozen} first.
    */
-  public void serveMeanwhile() {
+  public void serveOtherClients() {
     boolean wasCatchingUp = catchingUp;
     catchingUp = false;
-    ((SocketLoop) loop).turn();
+    ((SocketLoop) loop).runNestedIteration();
     catchUp();
     catchingUp = wasCatchingUp;
   }
@@ -299,8 +299,8 @@ public final class CacheListener {
     return System.nanoTime();
   }
 
-  void enlist(Connection connection) {
-    enlisted.add(connection);
+  void scheduleResume(Connection connection) {
+    resumeQueue.add(connection);
   }
 
   void failed(Throwable cause) {
@@ -322,7 +322,7 @@ public final class CacheListener {
   int lookAhead(Connection connection, Input input) {
     int requests = lookahead.scan(input);
     if (lookahead.keys().count() + lookahead.members().count() > 1) {
-      commands.ahead(connection, lookahead.keys(), lookahead.members());
+      commands.prefetch(connection, lookahead.keys(), lookahead.members());
     }
     return requests;
   }

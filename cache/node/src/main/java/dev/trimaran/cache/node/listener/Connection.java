@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Connection extends ChannelInboundHandlerAdapter {
 
   private static final int SEND_BYTES = 64 * 1024;
-  private static final int HALTED_BYTES = 64 * 1024;
+  private static final int MAX_PAUSED_INPUT_BYTES = 64 * 1024;
 
   private final CacheListener listener;
   private final RequestParser parser;
@@ -50,12 +50,12 @@ public final class Connection extends ChannelInboundHandlerAdapter {
    */
   private @Nullable List<ByteBuf> frozen;
 
-  private boolean halted;
-  private boolean held;
+  private boolean blocked;
+  private boolean repliesHeld;
   private boolean running;
   private boolean inputClosed;
   private boolean closing;
-  private boolean enlisted;
+  private boolean resumeScheduled;
   private boolean closeSent;
   private boolean listening;
   private long lastReadNanos;
@@ -79,22 +79,22 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     return attachment;
   }
 
-  public void attach(Object mine) {
-    attachment = mine;
+  public void attach(Object object) {
+    attachment = object;
   }
 
   /**
    * Sets whether the client still has to authenticate. Until it has authenticated, smaller request
    * limits apply.
    */
-  public void unauthenticated(boolean is) {
-    parser.unauthenticated(is);
+  public void unauthenticated(boolean value) {
+    parser.unauthenticated(value);
   }
 
   /** Sets whether the client is a Pub/Sub subscriber, to which different limits apply. */
-  public void listening(boolean is) {
-    listening = is;
-    unsent().listening(is);
+  public void listening(boolean value) {
+    listening = value;
+    unsent().listening(value);
   }
 
   public SocketAddress remoteAddress() {
@@ -125,19 +125,19 @@ public final class Connection extends ChannelInboundHandlerAdapter {
    * the burst.
    */
   public void wrote() {
-    enlist();
+    scheduleResume();
   }
 
   /** Signals that a blocked request has its reply, so that the following requests can run. */
   public void resume() {
-    halted = false;
-    enlist();
+    blocked = false;
+    scheduleResume();
   }
 
   /** Sends the replies that were held back, and executes the next requests. */
   public void release() {
-    if (held) {
-      held = false;
+    if (repliesHeld) {
+      repliesHeld = false;
       if (frozen != null) {
         return;
       }
@@ -148,17 +148,17 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** Asks the listener to call {@link #catchUp} when no request is running. */
-  void enlist() {
-    if (!enlisted) {
-      enlisted = true;
-      listener.enlist(this);
+  void scheduleResume() {
+    if (!resumeScheduled) {
+      resumeScheduled = true;
+      listener.scheduleResume(this);
     }
   }
 
   /** Runs the requests that may run now, and sends the written replies. */
   void catchUp() {
-    enlisted = false;
-    if (!held) {
+    resumeScheduled = false;
+    if (!repliesHeld) {
       run();
       sendBurst();
     }
@@ -246,13 +246,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       int length = read.readableBytes();
       listener.traffic().read(length);
       if ((long) queryBytes() + length > listener.limits().queryBytes()) {
-        giveUp("closing a client that exceeded its query buffer limit");
+        closeForQueryLimit("closing a client that exceeded its query buffer limit");
         return;
       }
       Input into = input == null ? listener.inputs().borrow() : input;
       input = into;
       if (!listener.inputs().reserve(into, length, parser.expected())) {
-        giveUp("closing a client because there is no memory for its request");
+        closeForQueryLimit("closing a client because there is no memory for its request");
         return;
       }
       read.readBytes(into.array(), into.end(), length);
@@ -262,15 +262,15 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void giveUp(String why) {
-    listener.log().info(why);
+  private void closeForQueryLimit(String reason) {
+    listener.log().info(reason);
     listener.traffic().closedForQuery();
     kill();
   }
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
-    enlist();
+    scheduleResume();
     listener.catchUpSoon();
   }
 
@@ -287,7 +287,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-    unsent().count();
+    unsent().updateTotal();
     if (ctx.channel().isWritable() && !closing) {
       run();
       finishBurst();
@@ -327,7 +327,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private boolean mayRun() {
-    return !halted && !held && !closing && frozen == null && unsent().hasRoom();
+    return !blocked && !repliesHeld && !closing && frozen == null && unsent().hasRoom();
   }
 
   private void runAll(Input from) {
@@ -356,7 +356,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void execute(Arguments request) {
-    halted = !listener.commands().request(this, request);
+    blocked = !listener.commands().request(this, request);
     if (reply.length() >= SEND_BYTES || reply.hasOverflowed()) {
       sendBurst();
     }
@@ -372,8 +372,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
   /** Applies backpressure: stops reading while the buffered input cannot be executed. */
   private void throttle() {
-    boolean stuck = halted || held || !unsent().hasRoom();
-    boolean read = frozen == null && (!stuck || queryBytes() < HALTED_BYTES);
+    boolean stuck = blocked || repliesHeld || !unsent().hasRoom();
+    boolean read = frozen == null && (!stuck || queryBytes() < MAX_PAUSED_INPUT_BYTES);
     // Netty fails if reading is re-enabled on a socket whose input has been shut down.
     if (!inputClosed && channel().config().isAutoRead() != read) {
       channel().config().setAutoRead(read);
@@ -381,7 +381,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void finishBurst() {
-    if (!held) {
+    if (!repliesHeld) {
       sendBurst();
     }
     listener.catchUp();
@@ -391,8 +391,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     if (frozen != null) {
       return;
     }
-    held = !listener.commands().burstEnds(this);
-    if (!held) {
+    repliesHeld = !listener.commands().burstEnds(this);
+    if (!repliesHeld) {
       boolean hasMore = running || postponed != null || !unsent().hasRoom();
       closing |= inputClosed && !hasMore && !listener.commands().owesReplies(this);
       send();
@@ -414,7 +414,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       kill();
       return;
     }
-    unsent().waits();
+    unsent().updateSoftLimit();
     if (length > 0 && !unsent().write(ctx, reply)) {
       kill();
       return;
@@ -436,13 +436,14 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       return false;
     }
     ClientLimits limits = listener.limits();
-    boolean silent =
+    boolean idle =
         limits.idleSeconds() > 0
-            && !halted
+            && !blocked
             && !listening
             && nowNanos - lastReadNanos > limits.idleSeconds() * 1_000_000_000L;
-    boolean stuck = !closing && unsent().isStuck(input != null && !halted && !held, nowNanos);
-    return silent || stuck || isTrickling(nowNanos, limits) || isSlow(nowNanos);
+    boolean stuck =
+        !closing && unsent().isStuck(input != null && !blocked && !repliesHeld, nowNanos);
+    return idle || stuck || isTrickling(nowNanos, limits) || isSlow(nowNanos);
   }
 
   /**
@@ -452,7 +453,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   void trim() {
     reply.trim();
     if (input != null || postponed != null) {
-      enlist(); // Other clients may have drained their replies and freed space.
+      scheduleResume(); // Other clients may have drained their replies and freed space.
     }
   }
 
@@ -477,10 +478,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void dropInput() {
-    Input mine = input;
-    if (mine != null) {
+    Input object = input;
+    if (object != null) {
       input = null;
-      listener.inputs().release(mine);
+      listener.inputs().release(object);
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 public final class HeapShare {
 
   /** The bytes reserved for the JVM and libraries. */
-  private static final long OWN_BYTES = 24L << 20;
+  private static final long RESERVED_BYTES = 24L << 20;
 
   private final long bytes;
   private LongSupplier stored = () -> 0;
@@ -28,7 +28,7 @@ public final class HeapShare {
    * @param heapBytes the number of heap bytes available to the cache
    */
   public HeapShare(long heapBytes) {
-    bytes = Math.max(heapBytes - OWN_BYTES, heapBytes / 2);
+    bytes = Math.max(heapBytes - RESERVED_BYTES, heapBytes / 2);
   }
 
   /** Returns a share that covers the whole heap. */
@@ -56,8 +56,8 @@ public final class HeapShare {
   }
 
   /** Returns whether the heap has room for an array of the given size in bytes. */
-  public boolean hasRoom(long more) {
-    return more <= bytes / 16 * 15 - stored.getAsLong() - received - queued;
+  public boolean hasRoom(long additionalBytes) {
+    return additionalBytes <= bytes / 16 * 15 - stored.getAsLong() - received - queued;
   }
 
   /** Sets the total size of all queued requests in bytes. */
@@ -66,7 +66,7 @@ public final class HeapShare {
   }
 
   /** Adjusts the count of bytes received but not yet executed. The argument may be negative. */
-  void received(long more) {
-    received += more;
+  void received(long additionalBytes) {
+    received += additionalBytes;
   }
 }

@@ -24,11 +24,11 @@ final class InputPool {
   }
 
   Input borrow() {
-    Input taken = spare.pollLast();
+    Input pooled = spare.pollLast();
     minSpare = Math.min(minSpare, spare.size());
-    Input given = taken == null ? new Input() : taken;
-    heap.received(given.capacity());
-    return given;
+    Input buffer = pooled == null ? new Input() : pooled;
+    heap.received(buffer.capacity());
+    return buffer;
   }
 
   /**

@@ -9,7 +9,7 @@ final class OutputLimitCheck {
   private long softSinceNanos;
 
   /** Records the current backlog. A backlog within the soft limit resets the timer. */
-  void waits(OutputLimit limit, long bytes) {
+  void update(OutputLimit limit, long bytes) {
     if (softSinceNanos != 0 && bytes <= limit.softBytes()) {
       softSinceNanos = 0;
     }

@@ -23,7 +23,7 @@ public interface RequestHandler {
   /**
    * Returns whether a request may run for an unbounded time. Such a request is run from an event
    * loop task instead of from a socket read, so that it can call {@link
-   * CacheListener#serveMeanwhile}.
+   * CacheListener#serveOtherClients}.
    */
   default boolean mayTakeLong(Connection connection, Arguments arguments) {
     return false;
@@ -33,7 +33,7 @@ public interface RequestHandler {
    * Hints that upcoming requests will probably access the given keys, or the given members of a
    * single key, so that the handler can prefetch their data.
    */
-  default void ahead(Connection connection, Arguments keys, Arguments members) {}
+  default void prefetch(Connection connection, Arguments keys, Arguments members) {}
 
   /**
    * Called after the requests from one socket read have been executed, before their replies are

@@ -9,9 +9,9 @@ import java.util.concurrent.ThreadFactory;
 
 /**
  * The cache's event loop, which alternates between reading ready sockets and running tasks. A
- * long-running task can call {@link #turn} to run a nested iteration. Code that runs during a
- * socket read must not call that method, because Netty is still iterating over its list of ready
- * sockets.
+ * long-running task can call {@link #runNestedIteration} to run a nested iteration. Code that runs
+ * during a socket read must not call that method, because Netty is still iterating over its list of
+ * ready sockets.
  */
 public final class SocketLoop extends SingleThreadIoEventLoop {
 
@@ -51,7 +51,7 @@ public final class SocketLoop extends SingleThreadIoEventLoop {
   }
 
   /** Runs one non-blocking iteration: reads the ready sockets and runs pending tasks. */
-  void turn() {
+  void runNestedIteration() {
     Checks.that(!reading, "a nested event loop iteration must start from a task");
     execute(() -> {}); // A pending task keeps runIo() from blocking.
     runIo();

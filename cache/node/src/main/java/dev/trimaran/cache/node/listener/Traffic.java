@@ -57,17 +57,17 @@ public final class Traffic {
   /**
    * Returns the number of clients closed because their unexecuted requests used too much memory.
    */
-  public long closedForQueries() {
+  public long queryLimitDisconnects() {
     return queries;
   }
 
   /** Returns the number of clients closed because their unsent replies exceeded a limit. */
-  public long closedForOutputs() {
+  public long outputLimitDisconnects() {
     return outputs;
   }
 
   /** Returns the number of clients closed because all clients combined used too much memory. */
-  public long closedForMemories() {
+  public long evictedClients() {
     return evicted;
   }
 }

@@ -71,11 +71,11 @@ final class UnsentReplies {
 
   /** Returns whether another request may be executed. */
   boolean hasRoom() {
-    return channel.isWritable() || count() < listener.limits().waitingBytes();
+    return channel.isWritable() || updateTotal() < listener.limits().waitingBytes();
   }
 
   /** Updates this client's contribution to the total, and returns the total for all clients. */
-  long count() {
+  long updateTotal() {
     long now = bytes();
     total.bytes += now - counted;
     counted = now;
@@ -112,25 +112,25 @@ final class UnsentReplies {
   }
 
   /** Sets whether the client is a Pub/Sub subscriber, to which different limits apply. */
-  void listening(boolean is) {
-    listening = is;
+  void listening(boolean value) {
+    listening = value;
   }
 
   /**
    * Resets the soft limit timer if the client's unsent replies are back within the soft limit. Call
    * this before sending more replies.
    */
-  void waits() {
-    backlog.waits(limit(), bytes());
+  void updateSoftLimit() {
+    backlog.update(limit(), bytes());
   }
 
   /**
    * Returns whether the client exceeds the hard limit, or has exceeded the soft limit for too long.
    *
-   * @param more additional bytes that have not been written to the channel yet
+   * @param additionalBytes additional bytes that have not been written to the channel yet
    */
-  boolean exceeds(int more, long nowNanos) {
-    return backlog.exceeds(limit(), bytes() + more, nowNanos);
+  boolean exceeds(int additionalBytes, long nowNanos) {
+    return backlog.exceeds(limit(), bytes() + additionalBytes, nowNanos);
   }
 
   private OutputLimit limit() {

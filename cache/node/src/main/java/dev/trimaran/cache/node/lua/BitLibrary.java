@@ -16,12 +16,12 @@ final class BitLibrary {
     unary(lua, "tobit", value -> value);
     unary(lua, "bnot", value -> ~value);
     unary(lua, "bswap", Integer::reverseBytes);
-    folding(lua, "band", (one, other) -> one & other);
-    folding(lua, "bor", (one, other) -> one | other);
-    folding(lua, "bxor", (one, other) -> one ^ other);
-    binary(lua, "lshift", (value, by) -> value << by);
-    binary(lua, "rshift", (value, by) -> value >>> by);
-    binary(lua, "arshift", (value, by) -> value >> by);
+    folding(lua, "band", (left, right) -> left & right);
+    folding(lua, "bor", (left, right) -> left | right);
+    folding(lua, "bxor", (left, right) -> left ^ right);
+    binary(lua, "lshift", (value, shift) -> value << shift);
+    binary(lua, "rshift", (value, shift) -> value >>> shift);
+    binary(lua, "arshift", (value, shift) -> value >> shift);
     binary(lua, "rol", Integer::rotateLeft);
     binary(lua, "ror", Integer::rotateRight);
     lua.define("tohex", BitLibrary::toHex);
@@ -31,17 +31,17 @@ final class BitLibrary {
     return (int) Double.doubleToRawLongBits(lua.numberArgument(index) + SHIFTER);
   }
 
-  private static int answer(Lua lua, int value) {
+  private static int pushResult(Lua lua, int value) {
     lua.push(value);
     return 1;
   }
 
   private static void unary(Lua table, String name, IntUnaryOperator operation) {
-    table.define(name, lua -> answer(lua, operation.applyAsInt(bits(lua, 1))));
+    table.define(name, lua -> pushResult(lua, operation.applyAsInt(bits(lua, 1))));
   }
 
   private static void binary(Lua table, String name, IntBinaryOperator operation) {
-    table.define(name, lua -> answer(lua, operation.applyAsInt(bits(lua, 1), bits(lua, 2))));
+    table.define(name, lua -> pushResult(lua, operation.applyAsInt(bits(lua, 1), bits(lua, 2))));
   }
 
   private static void folding(Lua table, String name, IntBinaryOperator operation) {
@@ -52,7 +52,7 @@ final class BitLibrary {
           for (int i = lua.top(); i > 1; i--) {
             value = operation.applyAsInt(value, bits(lua, i));
           }
-          return answer(lua, value);
+          return pushResult(lua, value);
         });
   }
 

@@ -9,11 +9,11 @@ import java.util.Arrays;
  */
 final class ByteSink {
 
-  private static final int FIRST_BYTES = 256;
-  private static final int KEPT_BYTES = 64 << 10;
+  private static final int INITIAL_BYTES = 256;
+  private static final int MAX_RETAINED_BYTES = 64 << 10;
 
   private final Lua lua;
-  private byte[] array = new byte[FIRST_BYTES];
+  private byte[] array = new byte[INITIAL_BYTES];
   private int length;
 
   ByteSink(Lua lua) {
@@ -31,15 +31,15 @@ final class ByteSink {
   /** Empties the buffer, and releases the array if it is large. */
   ByteSink clear() {
     length = 0;
-    if (array.length > KEPT_BYTES) {
-      array = new byte[FIRST_BYTES];
+    if (array.length > MAX_RETAINED_BYTES) {
+      array = new byte[INITIAL_BYTES];
     }
     return this;
   }
 
-  void add(int one) {
+  void add(int value) {
     reserve(1);
-    array[length++] = (byte) one;
+    array[length++] = (byte) value;
   }
 
   void add(String ascii) {
@@ -85,7 +85,7 @@ final class ByteSink {
   private void reserve(long more) {
     if (array.length - length < more) {
       long size = Math.max(2L * array.length, length + more);
-      lua.worked(size);
+      lua.addWork(size);
       array = Arrays.copyOf(array, lua.mayHold(size));
     }
   }

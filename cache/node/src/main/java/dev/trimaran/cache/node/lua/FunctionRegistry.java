@@ -27,8 +27,8 @@ final class FunctionRegistry {
   private final Map<String, Script> functions = new LinkedHashMap<>();
   private @Nullable Routines routines;
 
-  void begin(Routines maker) {
-    routines = maker;
+  void begin(Routines factory) {
+    routines = factory;
   }
 
   List<Script> end() {
@@ -39,8 +39,8 @@ final class FunctionRegistry {
   }
 
   int register(Lua lua) {
-    Routines maker = routines;
-    if (maker == null) {
+    Routines factory = routines;
+    if (factory == null) {
       throw rejected("redis.register_function can only be called on FUNCTION LOAD command");
     }
     Set<ScriptFlag> flags = EnumSet.noneOf(ScriptFlag.class);
@@ -69,7 +69,7 @@ final class FunctionRegistry {
     lua.pushValue(CALLBACK);
     functions.put(
         name,
-        new Script(name, Script.Kind.FUNCTION, flags, description, maker.of(name, lua.keep())));
+        new Script(name, Script.Kind.FUNCTION, flags, description, factory.of(name, lua.ref())));
     return 0;
   }
 
@@ -123,13 +123,14 @@ final class FunctionRegistry {
     lua.pop();
   }
 
-  private static void expect(boolean holds, String argument, String what) {
-    if (!holds) {
-      throw rejected(argument + " argument given to redis.register_function must be " + what);
+  private static void expect(boolean condition, String argument, String expectedType) {
+    if (!condition) {
+      throw rejected(
+          argument + " argument given to redis.register_function must be " + expectedType);
     }
   }
 
-  private static LuaError rejected(String why) {
-    return LuaError.reply("ERR " + why);
+  private static LuaError rejected(String reason) {
+    return LuaError.reply("ERR " + reason);
   }
 }

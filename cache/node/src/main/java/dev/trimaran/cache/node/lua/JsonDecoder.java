@@ -53,7 +53,7 @@ final class JsonDecoder {
   private final JsonSettings settings;
   private final ByteSink string;
   private String text = "";
-  private int at;
+  private int position;
 
   // The start offset of the last token.
   private int begin;
@@ -72,11 +72,11 @@ final class JsonDecoder {
       throw lua.badArgument(1, "expected 1 argument");
     }
     text = new String(lua.stringArgument(1), ISO_8859_1);
-    at = 0;
+    position = 0;
     if (text.length() >= 2 && (text.charAt(0) == 0 || text.charAt(1) == 0)) {
       throw LuaError.of("JSON parser does not support UTF-16 or UTF-32");
     }
-    lua.worked(text.length());
+    lua.addWork(text.length());
     value(next("value"), 0);
     expect(Token.T_END, next("the end"));
     text = "";
@@ -92,14 +92,14 @@ final class JsonDecoder {
       case T_OBJ_BEGIN -> object(descend(depth));
       case T_ARR_BEGIN -> array(descend(depth));
       case T_STRING, T_NUMBER, T_BOOLEAN, T_NULL -> {}
-      case T_OBJ_END, T_ARR_END, T_COLON, T_COMMA, T_END -> throw found(token.name());
+      case T_OBJ_END, T_ARR_END, T_COLON, T_COMMA, T_END -> throw unexpected(token.name());
     }
   }
 
   private int descend(int depth) {
     if (depth >= settings.decodeDepth || !lua.reserve(4)) {
       throw LuaError.of(
-          "Found too many nested data structures (" + (depth + 1) + ") at character " + at);
+          "Found too many nested data structures (" + (depth + 1) + ") at character " + position);
     }
     lua.newTable(0, 0);
     return depth + 1;
@@ -144,25 +144,25 @@ final class JsonDecoder {
 
   private void expect(Token wanted, Token token) {
     if (token != wanted) {
-      throw found(token.name());
+      throw unexpected(token.name());
     }
   }
 
-  private LuaError found(String what) {
+  private LuaError unexpected(String actual) {
     return LuaError.of(
-        "Expected " + expected + " but found " + what + " at character " + (begin + 1));
+        "Expected " + expected + " but found " + actual + " at character " + (begin + 1));
   }
 
   /** Reads a token, and pushes it if it is a value. */
   private Token next(String expectation) {
     expected = expectation;
     while (" \t\n\r".indexOf(peek()) >= 0) {
-      at++;
+      position++;
     }
-    begin = at;
+    begin = position;
     int punctuation = PUNCTUATION.indexOf(peek());
     if (punctuation >= 0) {
-      at++;
+      position++;
       return TOKENS.get(punctuation);
     }
     if (peek() == 0) {
@@ -185,91 +185,91 @@ final class JsonDecoder {
   }
 
   private char peek() {
-    return at < text.length() ? text.charAt(at) : 0;
+    return position < text.length() ? text.charAt(position) : 0;
   }
 
   private boolean skip(String word) {
-    boolean there = text.startsWith(word, at);
-    at += there ? word.length() : 0;
-    return there;
+    boolean present = text.startsWith(word, position);
+    position += present ? word.length() : 0;
+    return present;
   }
 
   private double number() {
     boolean numeric = peek() == '-' || (peek() >= '0' && peek() <= '9');
-    Matcher invalid = INVALID.matcher(text).region(at, text.length());
+    Matcher invalid = INVALID.matcher(text).region(position, text.length());
     if (invalid.lookingAt()) {
       if (settings.decodesInvalid != JsonSettings.ON) {
-        throw found(numeric ? "invalid number" : "invalid token");
+        throw unexpected(numeric ? "invalid number" : "invalid token");
       }
       double sign = peek() == '-' ? -1 : 1;
       if (invalid.group("hex") != null
           || invalid.group("inf") != null
           || invalid.group("nan") != null) {
-        at = invalid.end();
+        position = invalid.end();
         return invalid.group("hex") != null
             ? Double.parseDouble(invalid.group() + "p0")
             : invalid.group("inf") != null ? sign * Double.POSITIVE_INFINITY : Double.NaN;
       }
-      at += peek() == '+' ? 1 : 0;
+      position += peek() == '+' ? 1 : 0;
     } else if (!numeric) {
-      throw found("invalid token");
+      throw unexpected("invalid token");
     }
-    Matcher number = NUMBER.matcher(text).region(at, text.length());
+    Matcher number = NUMBER.matcher(text).region(position, text.length());
     if (!number.lookingAt()) {
-      throw found("invalid number");
+      throw unexpected("invalid number");
     }
-    at = number.end();
+    position = number.end();
     return Double.parseDouble(number.group());
   }
 
   private void string() {
     string.clear();
-    for (at++; peek() != '"'; ) {
+    for (position++; peek() != '"'; ) {
       if (peek() == 0) {
-        begin = at;
-        throw found("unexpected end of string");
+        begin = position;
+        throw unexpected("unexpected end of string");
       }
       if (peek() == '\\') {
         escape();
       } else {
-        string.add(text.charAt(at++));
+        string.add(text.charAt(position++));
       }
     }
-    at++;
+    position++;
     string.push();
   }
 
   private void escape() {
-    if (text.startsWith("\\u", at)) {
-      int first = unit(at);
-      int second = first >= 0 && Character.isHighSurrogate((char) first) ? unit(at + 6) : -1;
+    if (text.startsWith("\\u", position)) {
+      int first = unit(position);
+      int second = first >= 0 && Character.isHighSurrogate((char) first) ? unit(position + 6) : -1;
       boolean pair = second >= 0 && Character.isLowSurrogate((char) second);
       if (first < 0 || (Character.isSurrogate((char) first) && !pair)) {
-        begin = at;
-        throw found("invalid unicode escape code");
+        begin = position;
+        throw unexpected("invalid unicode escape code");
       }
       byte[] bytes =
           Character.toString(pair ? Character.toCodePoint((char) first, (char) second) : first)
               .getBytes(UTF_8);
       string.add(bytes, 0, bytes.length);
-      at += pair ? 12 : 6;
+      position += pair ? 12 : 6;
       return;
     }
-    int escape = at + 1 < text.length() ? ESCAPES.indexOf(text.charAt(at + 1)) : -1;
+    int escape = position + 1 < text.length() ? ESCAPES.indexOf(text.charAt(position + 1)) : -1;
     if (escape < 0) {
-      begin = at;
-      throw found("invalid escape code");
+      begin = position;
+      throw unexpected("invalid escape code");
     }
     string.add(ESCAPED.charAt(escape));
-    at += 2;
+    position += 2;
   }
 
   /** Returns the UTF-16 code unit escaped at the index, or -1 if there is no valid escape. */
   private int unit(int index) {
-    boolean there =
+    boolean present =
         index + 6 <= text.length()
             && text.startsWith("\\u", index)
             && text.substring(index + 2, index + 6).chars().allMatch(HexFormat::isHexDigit);
-    return there ? HexFormat.fromHexDigits(text, index + 2, index + 6) : -1;
+    return present ? HexFormat.fromHexDigits(text, index + 2, index + 6) : -1;
   }
 }

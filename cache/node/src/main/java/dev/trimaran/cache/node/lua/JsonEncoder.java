@@ -40,23 +40,23 @@ final class JsonEncoder {
     }
   }
 
-  private static LuaError rejected(String type, String why) {
-    return LuaError.of("Cannot serialise " + type + ": " + why);
+  private static LuaError rejected(String type, String reason) {
+    return LuaError.of("Cannot serialise " + type + ": " + reason);
   }
 
   private void string(int index) {
     text.clear().addString(index);
     out.add('"');
     for (int i = 0; i < text.length(); i++) {
-      int one = text.array()[i] & 0xFF;
-      int escape = JsonDecoder.ESCAPED.indexOf(one);
+      int octet = text.array()[i] & 0xFF;
+      int escape = JsonDecoder.ESCAPED.indexOf(octet);
       if (escape >= 0) {
         out.add('\\');
         out.add(JsonDecoder.ESCAPES.charAt(escape));
-      } else if (one < ' ' || one == 0x7F) {
-        out.add("\\u00" + HexFormat.of().toHexDigits((byte) one));
+      } else if (octet < ' ' || octet == 0x7F) {
+        out.add("\\u00" + HexFormat.of().toHexDigits((byte) octet));
       } else {
-        out.add(one);
+        out.add(octet);
       }
     }
     out.add('"');

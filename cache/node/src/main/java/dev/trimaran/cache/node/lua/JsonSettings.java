@@ -108,8 +108,8 @@ final class JsonSettings {
         });
   }
 
-  private static int integer(Lua lua, int index, int before, int min, int max) {
-    long value = lua.integerArgument(index, before);
+  private static int integer(Lua lua, int index, int current, int min, int max) {
+    long value = lua.integerArgument(index, current);
     if (value < min || value > max) {
       throw lua.badArgument(1, "expected integer between " + min + " and " + max);
     }
@@ -117,8 +117,8 @@ final class JsonSettings {
     return (int) value;
   }
 
-  private static int choice(Lua lua, int index, int before, List<String> words) {
-    int value = before;
+  private static int choice(Lua lua, int index, int current, List<String> words) {
+    int value = current;
     if (lua.type(index) == Lua.BOOLEAN) {
       value = lua.bool(index) ? ON : 0;
     } else if (lua.type(index) != Lua.NIL) {

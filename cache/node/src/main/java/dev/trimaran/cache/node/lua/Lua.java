@@ -89,7 +89,7 @@ final class Lua implements AutoCloseable {
   private int running;
   private BooleanSupplier watchdog = () -> true;
   private boolean inLua;
-  private boolean ended;
+  private boolean aborted;
   private @Nullable Throwable bug;
   private long usedBytes;
   private long unwatchedBytes;
@@ -119,7 +119,7 @@ final class Lua implements AutoCloseable {
     long size = withMargin(newSize);
     long more = size - withMargin(oldSize);
     if (more > 0 && inLua) {
-      if (!memory.mayAllocate(size, more) || !goesOnAfter(more)) {
+      if (!memory.mayAllocate(size, more) || !mayRunAfter(more)) {
         return 0;
       }
       if (memory.needsCollection(more)) {
@@ -178,33 +178,33 @@ final class Lua implements AutoCloseable {
    * Polls the watchdog after enough allocation, because counting instructions misses the work done
    * in C calls and coroutines. Returns whether the script may continue.
    */
-  private boolean goesOnAfter(long bytes) {
+  private boolean mayRunAfter(long bytes) {
     unwatchedBytes += bytes;
-    return unwatchedBytes < ALLOCATED_BYTES || goesOn();
+    return unwatchedBytes < ALLOCATED_BYTES || mayRun();
   }
 
-  private boolean goesOn() {
+  private boolean mayRun() {
     unwatchedBytes = 0;
     try {
-      ended = ended || !watchdog.getAsBoolean();
+      aborted = aborted || !watchdog.getAsBoolean();
     } catch (RuntimeException | Error e) {
       failed(e);
     }
-    return !ended;
+    return !aborted;
   }
 
   /** Implements the instruction hook, {@code lua_Hook}. */
   @SuppressWarnings("unused")
   private void watch(long caller, long unused) {
     try {
-      if (!ended && !makeRoom(0)) {
+      if (!aborted && !makeRoom(0)) {
         exhausted = true;
-        ended = true;
+        aborted = true;
       }
     } catch (RuntimeException | Error e) {
       failed(e);
     }
-    goesOn();
+    mayRun();
     hook(caller);
   }
 
@@ -220,7 +220,7 @@ final class Lua implements AutoCloseable {
         return functions.get(running).call(this);
       } catch (LuaError error) {
         pushError(error);
-        CApi.integer(CApi.SET_HOOK, caller, raise, ended ? ON_RETURN | ON_COUNT : ON_RETURN, 1);
+        CApi.integer(CApi.SET_HOOK, caller, raise, aborted ? ON_RETURN | ON_COUNT : ON_RETURN, 1);
         return 1;
       }
     } catch (RuntimeException | Error e) {
@@ -235,7 +235,7 @@ final class Lua implements AutoCloseable {
   /** Aborts the script. An exception must not reach C, so {@link #call} rethrows it later. */
   private void failed(Throwable cause) {
     bug = bug == null ? cause : bug;
-    ended = true;
+    aborted = true;
   }
 
   private void pushError(LuaError error) {
@@ -257,8 +257,8 @@ final class Lua implements AutoCloseable {
   }
 
   private void hook(long of) {
-    int instructions = ended || overdueBytes >= 0 ? 1 : INSTRUCTIONS;
-    CApi.integer(CApi.SET_HOOK, of, ended ? raise : watch, ON_COUNT, instructions);
+    int instructions = aborted || overdueBytes >= 0 ? 1 : INSTRUCTIONS;
+    CApi.integer(CApi.SET_HOOK, of, aborted ? raise : watch, ON_COUNT, instructions);
   }
 
   // Running code.
@@ -279,17 +279,17 @@ final class Lua implements AutoCloseable {
    * Calls the function below the arguments on the stack, and leaves its results or error there.
    *
    * @param handler the stack index of the error handler, or 0 for none
-   * @param goesOn polled periodically; returning false aborts the call
+   * @param mayRun polled periodically; returning false aborts the call
    */
-  int call(int arguments, int results, int handler, BooleanSupplier goesOn) {
-    begin(goesOn);
+  int call(int arguments, int results, int handler, BooleanSupplier mayRun) {
+    begin(mayRun);
     hook(main);
     return end(CApi.integer(CApi.PROTECTED_CALL, main, arguments, results, handler));
   }
 
-  private void begin(BooleanSupplier goesOn) {
-    watchdog = goesOn;
-    ended = false;
+  private void begin(BooleanSupplier mayRun) {
+    watchdog = mayRun;
+    aborted = false;
     exhausted = false;
     inLua = true;
   }
@@ -304,8 +304,8 @@ final class Lua implements AutoCloseable {
   }
 
   /** Returns whether the watchdog or the memory limit aborted the last call. */
-  boolean isEnded() {
-    return ended;
+  boolean isAborted() {
+    return aborted;
   }
 
   /** Returns whether the last call was aborted because it exceeded the memory limit. */
@@ -314,8 +314,8 @@ final class Lua implements AutoCloseable {
   }
 
   /** Accounts for work done by a host function, and throws if the script was aborted. */
-  void worked(long bytes) {
-    if (!goesOnAfter(bytes)) {
+  void addWork(long bytes) {
+    if (!mayRunAfter(bytes)) {
       throw LuaError.of("the script was aborted");
     }
   }
@@ -477,10 +477,10 @@ final class Lua implements AutoCloseable {
     Integer reference = names.get(name);
     if (reference == null) {
       pushUnchecked(name);
-      reference = keep();
+      reference = ref();
       names.put(name, reference);
     }
-    pushKept(reference);
+    pushRef(reference);
   }
 
   /** Pushes a function of the native library. */
@@ -541,11 +541,11 @@ final class Lua implements AutoCloseable {
   }
 
   /** Pops a value into the registry and returns its reference. */
-  int keep() {
+  int ref() {
     return CApi.integer(CApi.REFER, thread, REGISTRY);
   }
 
-  void pushKept(int reference) {
+  void pushRef(int reference) {
     CApi.run(CApi.RAW_GET_AT, thread, REGISTRY, reference);
   }
 
@@ -555,9 +555,9 @@ final class Lua implements AutoCloseable {
 
   // Arguments of host functions.
 
-  LuaError badArgument(int index, String why) {
+  LuaError badArgument(int index, String reason) {
     return LuaError.of(
-        "bad argument #" + index + " to '" + functionNames.get(running) + "' (" + why + ")");
+        "bad argument #" + index + " to '" + functionNames.get(running) + "' (" + reason + ")");
   }
 
   double numberArgument(int index) {
@@ -567,9 +567,9 @@ final class Lua implements AutoCloseable {
     return number(index);
   }
 
-  /** Returns an integer argument, or {@code otherwise} if the argument is nil or missing. */
-  long integerArgument(int index, long otherwise) {
-    return type(index) <= NIL ? otherwise : (long) numberArgument(index);
+  /** Returns an integer argument, or {@code fallback} if the argument is nil or missing. */
+  long integerArgument(int index, long fallback) {
+    return type(index) <= NIL ? fallback : (long) numberArgument(index);
   }
 
   byte[] stringArgument(int index) {

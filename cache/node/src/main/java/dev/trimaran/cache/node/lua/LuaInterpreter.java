@@ -42,11 +42,11 @@ public final class LuaInterpreter implements Interpreter, AutoCloseable {
   }
 
   @Override
-  public List<Script> load(byte[] code, BooleanSupplier goesOn) {
+  public List<Script> load(byte[] code, BooleanSupplier mayContinue) {
     if (functions == null) {
       functions = open();
     }
-    return functions.load(code, goesOn);
+    return functions.load(code, mayContinue);
   }
 
   private Sandbox open() {

@@ -41,13 +41,15 @@ final class LuaMemory {
     maxBytes = bytes;
   }
 
-  boolean hasRoom(long more) {
-    return more <= maxBytes - usedBytes;
+  boolean hasRoom(long extra) {
+    return extra <= maxBytes - usedBytes;
   }
 
-  /** Returns whether the allocator may grow a block by {@code more} bytes to {@code size} bytes. */
-  boolean mayAllocate(long size, long more) {
-    return size <= maxBytes && usedBytes + more - maxBytes <= maxBytes;
+  /**
+   * Returns whether the allocator may grow a block by {@code extra} bytes to {@code size} bytes.
+   */
+  boolean mayAllocate(long size, long extra) {
+    return size <= maxBytes && usedBytes + extra - maxBytes <= maxBytes;
   }
 
   /**
@@ -59,23 +61,23 @@ final class LuaMemory {
   }
 
   /**
-   * Returns whether a collection is due. It is due if allocating {@code more} bytes would roughly
+   * Returns whether a collection is due. It is due if allocating {@code extra} bytes would roughly
    * double the usage since the last collection, or exceed the limit.
    */
-  boolean needsCollection(long more) {
+  boolean needsCollection(long extra) {
     long live = Math.min(liveBytes, maxBytes);
-    return usedBytes + more - live > Math.clamp(maxBytes - live, stepBytes(), live + stepBytes());
+    return usedBytes + extra - live > Math.clamp(maxBytes - live, stepBytes(), live + stepBytes());
   }
 
-  /** Collects all garbage, and returns whether {@code more} bytes then fit within the limit. */
-  boolean fits(long more) {
+  /** Collects all garbage, and returns whether {@code extra} bytes then fit within the limit. */
+  boolean fits(long extra) {
     long before;
     // Repeat, because each collection only halves Lua's concatenation buffer and its string table.
     do {
       before = usedBytes;
       collectAll.run();
-    } while (!hasRoom(more) && before - usedBytes > stepBytes() / 2);
-    return hasRoom(more);
+    } while (!hasRoom(extra) && before - usedBytes > stepBytes() / 2);
+    return hasRoom(extra);
   }
 
   /** Records the end of a full collection. */

@@ -90,9 +90,9 @@ final class MessagePackLibrary {
   }
 
   private void packNumber(double number) {
-    long whole = (long) number;
-    if (whole == number && number < 0x1p63) {
-      packInteger(whole);
+    long integral = (long) number;
+    if (integral == number && number < 0x1p63) {
+      packInteger(integral);
     } else if ((float) number == number) {
       out.add(FLOAT);
       out.addBigEndian(Float.floatToRawIntBits((float) number), Float.BYTES);
@@ -166,7 +166,7 @@ final class MessagePackLibrary {
     boolean all = limit == 0 && offset == 0;
     at = (int) offset;
     lua.top(0);
-    lua.worked(in.length);
+    lua.addWork(in.length);
     for (long count = 0; at < in.length && (all || count < limit); count++) {
       reserve();
       value();

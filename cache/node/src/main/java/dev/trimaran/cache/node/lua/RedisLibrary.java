@@ -60,8 +60,8 @@ final class RedisLibrary {
     lua.define("error_reply", RedisLibrary::errorReply);
     lua.define("status_reply", RedisLibrary::statusReply);
     lua.define("set_repl", RedisLibrary::setTargets);
-    lua.define("replicate_commands", caller -> answer(caller, true));
-    lua.define("breakpoint", caller -> answer(caller, false));
+    lua.define("replicate_commands", caller -> pushResult(caller, true));
+    lua.define("breakpoint", caller -> pushResult(caller, false));
     lua.define("debug", _ -> 0);
     for (int level = 0; level < LEVELS.size(); level++) {
       constant(lua, "LOG_" + LEVELS.get(level), level);
@@ -81,14 +81,14 @@ final class RedisLibrary {
     lua.setField(name);
   }
 
-  private static int answer(Lua lua, boolean value) {
+  private static int pushResult(Lua lua, boolean value) {
     lua.push(value);
     return 1;
   }
 
   private int call(Lua lua) {
     Reply reply = host().call(request(lua));
-    lua.worked(request.span() + reply.length());
+    lua.addWork(request.span() + reply.length());
     if (reply.array()[0] == '-') {
       throw LuaError.reply(new String(reply.array(), 1, reply.length() - 3, ISO_8859_1));
     }
@@ -123,7 +123,7 @@ final class RedisLibrary {
       }
       request.add(from, bytes.length() - from);
     }
-    request.moved(bytes.array(), 0);
+    request.rebase(bytes.array(), 0);
     return request;
   }
 
@@ -138,7 +138,7 @@ final class RedisLibrary {
 
   private int permits(Lua lua) {
     try {
-      return answer(lua, host().permits(request(lua)));
+      return pushResult(lua, host().permits(request(lua)));
     } catch (CommandException _) {
       throw rejected("Invalid command passed to redis.acl_check_cmd()");
     }
@@ -161,7 +161,7 @@ final class RedisLibrary {
       throw rejected("wrong number of arguments");
     }
     byte[] text = lua.bytes(1);
-    lua.worked(text.length);
+    lua.addWork(text.length);
     lua.push(sha1.hex(text, 0, text.length));
     return 1;
   }
@@ -238,7 +238,7 @@ final class RedisLibrary {
     return 0;
   }
 
-  private static LuaError rejected(String why) {
-    return LuaError.reply("ERR " + why);
+  private static LuaError rejected(String reason) {
+    return LuaError.reply("ERR " + reason);
   }
 }

@@ -49,7 +49,7 @@ final class ResultWriter {
         bytes.clear().addString(index);
         reply.bulk(bytes.array(), 0, bytes.length());
       }
-      case Lua.NUMBER -> reply.integer(whole(lua.number(index)));
+      case Lua.NUMBER -> reply.integer(toInteger(lua.number(index)));
       case Lua.BOOLEAN -> bool(reply, lua.bool(index));
       case Lua.TABLE -> table(reply, index);
       default -> reply.nil();
@@ -61,7 +61,7 @@ final class ResultWriter {
    * Converts to an integer. Out-of-range values become {@code Long.MIN_VALUE}, as in Redis on
    * x86-64.
    */
-  private static long whole(double number) {
+  private static long toInteger(double number) {
     return Math.abs(number) < 0x1p63 ? (long) number : Long.MIN_VALUE;
   }
 
@@ -76,13 +76,13 @@ final class ResultWriter {
   }
 
   private void table(Reply reply, int table) {
-    lua.worked(TABLE_WORK);
+    lua.addWork(TABLE_WORK);
     if (reply.hasOverflowed()) {
       return; // Stop early, because a table that contains itself twice would take exponential time.
     }
     if (!lua.reserve(12)) {
       reply.error("ERR reached lua stack limit");
-    } else if (!special(reply, table)) {
+    } else if (!writeSpecial(reply, table)) {
       lua.top(table);
       list(reply, table);
     }
@@ -92,7 +92,7 @@ final class ResultWriter {
    * Writes a table that represents a special reply type, such as an error, a map or a set. Returns
    * false, without writing anything, for an ordinary table.
    */
-  private boolean special(Reply reply, int table) {
+  private boolean writeSpecial(Reply reply, int table) {
     if (lua.field(table, "err") == Lua.STRING) {
       line(reply, '-', lua.text(-1).replaceAll("(?<![\r\n])[\r\n]++\\z", ""));
     } else if (lua.field(table, "ok") == Lua.STRING) {

@@ -63,10 +63,10 @@ final class Sandbox implements AutoCloseable {
     expect(lua.load(source(), "=sandbox"));
     pushLibraries(seed);
     expect(lua.call(1, 4, 0, () -> true));
-    scope = lua.keep();
-    libraryGlobals = lua.keep();
-    globals = lua.keep();
-    handler = lua.keep();
+    scope = lua.ref();
+    libraryGlobals = lua.ref();
+    globals = lua.ref();
+    handler = lua.ref();
   }
 
   private static byte[] source() {
@@ -115,7 +115,7 @@ final class Sandbox implements AutoCloseable {
 
   Interpreter.Routine compile(String name, byte[] body) {
     compile(body, "@user_script", "ERR Error compiling script (new function): ");
-    return new Kept(name, lua.keep(), false);
+    return new CompiledRoutine(name, lua.ref(), false);
   }
 
   /** Compiles code and pushes the resulting function. */
@@ -132,17 +132,17 @@ final class Sandbox implements AutoCloseable {
     }
   }
 
-  List<Script> load(byte[] code, BooleanSupplier goesOn) {
-    lua.pushKept(handler);
+  List<Script> load(byte[] code, BooleanSupplier mayContinue) {
+    lua.pushRef(handler);
     compile(code, "@user_function", "ERR Error compiling function: ");
-    loading(true);
-    registry.begin((name, function) -> new Kept(name, function, true));
-    int status = lua.call(0, 0, HANDLER, goesOn);
+    setLoading(true);
+    registry.begin((name, function) -> new CompiledRoutine(name, function, true));
+    int status = lua.call(0, 0, HANDLER, mayContinue);
     List<Script> functions = registry.end();
-    boolean failed = status != Lua.OK || lua.isEnded();
+    boolean failed = status != Lua.OK || lua.isAborted();
     String error = failed ? error(status, "ERR FUNCTION LOAD timeout") : "";
     clean();
-    loading(false);
+    setLoading(false);
     if (failed) {
       functions.forEach(function -> function.routine().close());
       throw new CommandException("ERR Error registering functions: " + inUtf8(error));
@@ -151,9 +151,9 @@ final class Sandbox implements AutoCloseable {
   }
 
   /** Switches between the globals for loading a library and the normal globals. */
-  private void loading(boolean is) {
-    lua.pushKept(scope);
-    lua.pushKept(is ? libraryGlobals : globals);
+  private void setLoading(boolean enabled) {
+    lua.pushRef(scope);
+    lua.pushRef(enabled ? libraryGlobals : globals);
     lua.setField("__index");
     lua.pop();
   }
@@ -163,12 +163,12 @@ final class Sandbox implements AutoCloseable {
   }
 
   /** A script or a function. */
-  private final class Kept implements Interpreter.Routine {
+  private final class CompiledRoutine implements Interpreter.Routine {
     private final String name;
     private final int reference;
     private final boolean isFunction;
 
-    Kept(String name, int reference, boolean isFunction) {
+    CompiledRoutine(String name, int reference, boolean isFunction) {
       this.name = name;
       this.reference = reference;
       this.isFunction = isFunction;
@@ -181,12 +181,12 @@ final class Sandbox implements AutoCloseable {
       errorPosition = "";
       int mark = reply.length();
       try {
-        lua.pushKept(handler);
-        lua.pushKept(reference);
+        lua.pushRef(handler);
+        lua.pushRef(reference);
         pushArguments(request, keys);
         int status = lua.call(isFunction ? 2 : 0, 1, HANDLER, host::mayContinue);
         mark = reply.length(); // Keep any Pub/Sub messages that the script sent to its own client.
-        if (status == Lua.OK && !lua.isEnded()) {
+        if (status == Lua.OK && !lua.isAborted()) {
           results.write(reply, host.resp3());
         } else {
           ResultWriter.line(reply, '-', failure(status));
@@ -208,7 +208,7 @@ final class Sandbox implements AutoCloseable {
         pushList(request, 3 + keys, request.count());
         return;
       }
-      lua.pushKept(globals);
+      lua.pushRef(globals);
       lua.pushName("KEYS");
       pushList(request, 3, 3 + keys);
       lua.set(-3);
@@ -246,7 +246,7 @@ final class Sandbox implements AutoCloseable {
    * was aborted by a timeout or a kill command.
    */
   private String error(int status, String killed) {
-    if (lua.isEnded()) {
+    if (lua.isAborted()) {
       return lua.isExhausted() ? outOfMemory() : killed;
     }
     try {
@@ -277,7 +277,7 @@ final class Sandbox implements AutoCloseable {
     lua.top(0);
     long garbage = lua.usedBytes() - collectedBytes;
     if (garbage > memory.maxBytes() / 16 || !memory.hasRoom(garbage)) {
-      lua.pushKept(globals);
+      lua.pushRef(globals);
       for (String name : List.of("KEYS", "ARGV")) {
         lua.pushNil();
         lua.setField(name);

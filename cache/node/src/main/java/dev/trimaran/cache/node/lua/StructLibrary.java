@@ -75,7 +75,7 @@ final class StructLibrary {
       return bytes;
     }
 
-    private int number(int otherwise) {
+    private int number(int fallback) {
       int from = at;
       long value = 0;
       while (at < text.length && text[at] >= '0' && text[at] <= '9') {
@@ -84,7 +84,7 @@ final class StructLibrary {
           throw LuaError.of("integral size overflow");
         }
       }
-      return at == from ? otherwise : (int) value;
+      return at == from ? fallback : (int) value;
     }
 
     /** Returns the number of padding bytes needed to align the value at the offset. */
@@ -158,7 +158,7 @@ final class StructLibrary {
       switch (format.option) {
         case 'x' -> at++;
         case 'c' -> at += unpackCounted(lua, format, data, (int) at);
-        case 's' -> at += unpackEnded(lua, data, (int) at);
+        case 's' -> at += unpackTerminated(lua, data, (int) at);
         default -> {
           lua.push(unpackNumber(format, data, (int) at));
           at += format.size;
@@ -193,7 +193,7 @@ final class StructLibrary {
     return (int) size;
   }
 
-  private static int unpackEnded(Lua lua, byte[] data, int at) {
+  private static int unpackTerminated(Lua lua, byte[] data, int at) {
     for (int end = at; end < data.length; end++) {
       if (data[end] == 0) {
         lua.push(data, at, end - at);

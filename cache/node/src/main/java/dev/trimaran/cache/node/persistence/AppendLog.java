@@ -130,19 +130,19 @@ final class AppendLog {
       return;
     }
     for (Recovery.Log each : found) {
-      Steps.Action again =
+      Steps.Action rewrite =
           completion -> {
             DiskFile read = disk.open(Layout.log(each.generation()), Disk.IoQueue.LOG);
             CombinedCompletion all = new CombinedCompletion(completion);
-            read.writeAgain(each.synced(), each.end() - each.synced(), all::one);
-            read.sync(all::last);
+            read.writeAgain(each.synced(), each.end() - each.synced(), all::onPart);
+            read.sync(all::onLastPart);
             read.close();
           };
       pendingRecoverySteps++;
-      steps.add(null, again, () -> pendingRecoverySteps--);
+      steps.add(null, rewrite, () -> pendingRecoverySteps--);
     }
     long upTo = ++appended;
-    steps.add(null, this::syncNames, () -> markDurable(upTo));
+    steps.add(null, this::syncDirectory, () -> markDurable(upTo));
     steps.runNext();
   }
 
@@ -154,18 +154,18 @@ final class AppendLog {
     file = resumed;
     position = end;
     durablePosition = last.synced();
-    Steps.Action cut =
+    Steps.Action truncate =
         completion -> {
           CombinedCompletion all = new CombinedCompletion(completion);
           if (resumed.current().size() > end) {
-            resumed.current().truncate(end, all::one);
+            resumed.current().truncate(end, all::onPart);
           }
-          resumed.current().sync(all::last);
+          resumed.current().sync(all::onLastPart);
         };
     pendingRecoverySteps++;
     steps.add(
         resumed,
-        cut,
+        truncate,
         () -> {
           pendingRecoverySteps--;
           synced(resumed, end);
@@ -187,12 +187,12 @@ final class AppendLog {
     Steps.Action create =
         completion -> {
           CombinedCompletion all = new CombinedCompletion(completion);
-          next.current().truncate(0, all::one);
-          next.current().write(0, header.encode(), all::one);
-          next.current().sync(all::last);
+          next.current().truncate(0, all::onPart);
+          next.current().write(0, header.encode(), all::onPart);
+          next.current().sync(all::onLastPart);
         };
     steps.add(next, create, () -> {});
-    steps.add(null, this::syncNames, () -> {});
+    steps.add(null, this::syncDirectory, () -> {});
     this.generation = generation;
     file = next;
     position = Layout.FILE_HEADER_BYTES;
@@ -213,7 +213,7 @@ final class AppendLog {
     }
   }
 
-  private void syncNames(Completion completion) {
+  private void syncDirectory(Completion completion) {
     disk.syncDirectory("", Disk.IoQueue.LOG, completion);
   }
 
@@ -246,13 +246,13 @@ final class AppendLog {
   }
 
   private static void write(
-      LogFile to, long at, ByteBuffer frame, boolean sync, Completion completion) {
+      LogFile target, long at, ByteBuffer frame, boolean sync, Completion completion) {
     if (sync) {
       CombinedCompletion all = new CombinedCompletion(completion);
-      to.current().write(at, frame.duplicate(), all::one);
-      to.current().sync(all::last);
+      target.current().write(at, frame.duplicate(), all::onPart);
+      target.current().sync(all::onLastPart);
     } else {
-      to.current().write(at, frame.duplicate(), completion);
+      target.current().write(at, frame.duplicate(), completion);
     }
   }
 
@@ -277,7 +277,7 @@ final class AppendLog {
       firstTimeMs = nowMs;
       lastTimeMs = nowMs;
     } else if (nowMs > lastTimeMs) {
-      filling.later((int) Math.min(Integer.MAX_VALUE, nowMs - lastTimeMs));
+      filling.advanceTime((int) Math.min(Integer.MAX_VALUE, nowMs - lastTimeMs));
       lastTimeMs = nowMs;
     }
     filling.add(database, request);
@@ -352,8 +352,8 @@ final class AppendLog {
 
   /** Queues a step that writes the appended requests. */
   private void takeBatch() {
-    LogFile to = file;
-    if (filling.isEmpty() || to == null) {
+    LogFile target = file;
+    if (filling.isEmpty() || target == null) {
       return;
     }
     Batch batch = filling;
@@ -366,13 +366,13 @@ final class AppendLog {
     boolean sync = policy == SyncPolicy.ALWAYS;
     ByteBuffer frame = batch.frame(Layout.REQUESTS, firstTimeMs, durablePosition);
     steps.add(
-        to,
-        completion -> write(to, start, frame, sync, completion),
+        target,
+        completion -> write(target, start, frame, sync, completion),
         () -> {
           if (sync) {
-            synced(to, end);
+            synced(target, end);
           } else {
-            dirty |= to == file;
+            dirty |= target == file;
           }
           markDurable(upTo);
           batch.clear();
@@ -400,8 +400,8 @@ final class AppendLog {
     durable = Math.max(durable, upTo);
   }
 
-  private void synced(LogFile of, long end) {
-    if (of == file) {
+  private void synced(LogFile logFile, long end) {
+    if (logFile == file) {
       durablePosition = Math.max(durablePosition, end);
     }
   }

@@ -13,11 +13,11 @@ import java.util.Arrays;
  */
 final class Batch implements EntryRequests.Sink {
 
-  private static final int FIRST_BYTES = 16 * 1024;
-  private static final int KEPT_BYTES = 1024 * 1024;
+  private static final int INITIAL_BYTES = 16 * 1024;
+  private static final int MAX_RETAINED_BYTES = 1024 * 1024;
   private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
-  private byte[] array = new byte[FIRST_BYTES];
+  private byte[] array = new byte[INITIAL_BYTES];
   private int end = Layout.FRAME_HEADER_BYTES;
 
   /** The offset that {@link #rewind} returns to. */
@@ -49,7 +49,7 @@ final class Batch implements EntryRequests.Sink {
   }
 
   /** Records that the following requests ran the given number of milliseconds later. */
-  void later(int milliseconds) {
+  void advanceTime(int milliseconds) {
     begin(milliseconds, 0);
   }
 
@@ -89,8 +89,8 @@ final class Batch implements EntryRequests.Sink {
   void clear() {
     end = Layout.FRAME_HEADER_BYTES;
     mark = end;
-    if (array.length > KEPT_BYTES) {
-      array = new byte[FIRST_BYTES];
+    if (array.length > MAX_RETAINED_BYTES) {
+      array = new byte[INITIAL_BYTES];
     }
   }
 

@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
 final class CombinedCompletion {
 
   private final Completion completion;
-  private @Nullable IOException first;
+  private @Nullable IOException firstFailure;
 
   CombinedCompletion(Completion completion) {
     this.completion = completion;
   }
 
-  void one(@Nullable IOException failure) {
-    if (first == null) {
-      first = failure;
+  void onPart(@Nullable IOException failure) {
+    if (firstFailure == null) {
+      firstFailure = failure;
     }
   }
 
-  void last(@Nullable IOException failure) {
-    one(failure);
-    completion.done(first);
+  void onLastPart(@Nullable IOException failure) {
+    onPart(failure);
+    completion.done(firstFailure);
   }
 }

@@ -18,13 +18,13 @@ public final class DamagedFileException extends IOException {
   private final String file;
   private final long offset;
 
-  DamagedFileException(Disk disk, String file, long offset, String what) {
+  DamagedFileException(Disk disk, String file, long offset, String description) {
     super(
         disk.describe(file)
             + " is damaged at offset "
             + offset
             + ": "
-            + what
+            + description
             + ". "
             + REMEDY
             + disk.place());

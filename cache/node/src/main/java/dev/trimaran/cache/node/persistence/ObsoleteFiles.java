@@ -15,7 +15,7 @@ record ObsoleteFiles(Disk disk) {
    * Deletes the log and snapshot files whose generation (sequence number) is lower than the given
    * one.
    */
-  void before(long generation) {
+  void deleteBefore(long generation) {
     try {
       for (String name : disk.list("")) {
         if (name.startsWith("cache-") && Layout.generation(name) < generation) {

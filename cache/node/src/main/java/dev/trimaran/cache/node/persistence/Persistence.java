@@ -91,7 +91,7 @@ public final class Persistence {
    * @throws IOException if a file is corrupt or has an unsupported format, or the disk fails
    */
   public void start(Replayer replayer) throws IOException {
-    long began = clock.nanoTime();
+    long startNanos = clock.nanoTime();
     Recovery.Recovered found = Recovery.read(disk, replayer);
     generation = found.generation();
     highest = found.highest();
@@ -101,13 +101,13 @@ public final class Persistence {
           "restored generation {}: replayed {} logged requests in {} ms",
           generation,
           found.requests(),
-          (clock.nanoTime() - began) / 1_000_000);
+          (clock.nanoTime() - startNanos) / 1_000_000);
     }
     snapshot = found.snapshot();
-    boolean ofRedis = RedisFile.read(disk, generation == 0, replayer, clock.currentTimeMillis());
+    boolean imported = RedisFile.read(disk, generation == 0, replayer, clock.currentTimeMillis());
     saved =
         SnapshotStats.initial(clock.currentTimeMillis(), source.changes(), found.snapshotBytes());
-    if (durability.appendOnly() && !ofRedis) {
+    if (durability.appendOnly() && !imported) {
       continueLog(found);
     } else if (durability.appendOnly() || found.log() != null) {
       // Take a snapshot, because the next startup would otherwise replay the old log over later
@@ -265,14 +265,14 @@ public final class Persistence {
     }
   }
 
-  private void endLog(Runnable then) {
+  private void endLog(Runnable callback) {
     if (log.isOpen()) {
       flushes++;
       log.end(
           clock.currentTimeMillis(),
           () -> {
             flushes--;
-            then.run();
+            callback.run();
             onSaved.run();
           });
     }
@@ -373,10 +373,10 @@ public final class Persistence {
    * Returns whether exiting now would lose changes that should be persisted according to the
    * configuration.
    */
-  public boolean isBehind() {
+  public boolean hasUnsavedChanges() {
     boolean isLogged = log.isOpen() && hasBase;
-    boolean isKept = durability.appendOnly() || !durability.savePoints().isEmpty();
-    return isKept && !isLogged && hasChanged();
+    boolean isConfigured = durability.appendOnly() || !durability.savePoints().isEmpty();
+    return isConfigured && !isLogged && hasChanged();
   }
 
   /**
@@ -394,7 +394,7 @@ public final class Persistence {
     long changes = source.changes() - saved.changes();
     if (isFailing()
         || schedule.isDue(durability.savePoints(), saved, now, changes)
-        || log.isOpen() && schedule.isLong(saved, log().bytes())) {
+        || log.isOpen() && schedule.isLogTooLarge(saved, log().bytes())) {
       snapshot();
     }
   }
@@ -414,7 +414,7 @@ public final class Persistence {
   private final class Outcome implements SnapshotRun.Listener {
 
     @Override
-    public void overtaken() {
+    public void invalidated() {
       snapshot();
     }
 
@@ -448,7 +448,7 @@ public final class Persistence {
     snapshot = generation;
     LOG.info("snapshot of generation {} took {} ms", generation, now - startedMs);
     long complete = generation;
-    log.afterStart(() -> obsoleteFiles.before(complete));
+    log.afterStart(() -> obsoleteFiles.deleteBefore(complete));
   }
 
   private void failed(IOException e) {

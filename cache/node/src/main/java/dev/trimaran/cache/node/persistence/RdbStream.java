@@ -46,7 +46,7 @@ final class RdbStream {
   private int at;
   private int end;
   private long position;
-  private long sum;
+  private long checksum;
   private byte[] record = new byte[1024];
   private int recorded = -1;
 
@@ -68,7 +68,7 @@ final class RdbStream {
     return record;
   }
 
-  int one() throws IOException {
+  int readByte() throws IOException {
     if (at == end) {
       fill();
     }
@@ -81,7 +81,7 @@ final class RdbStream {
   }
 
   private void fill() throws IOException {
-    sum = Crc64.update(sum, window, 0, end);
+    checksum = Crc64.update(checksum, window, 0, end);
     position += end;
     at = 0;
     end = file.read(position, ByteBuffer.wrap(window));
@@ -102,13 +102,13 @@ final class RdbStream {
   }
 
   private void take(long bytes, byte @Nullable [] into) throws IOException {
-    long left = bytes;
+    long remaining = bytes;
     int to = 0;
-    while (left > 0) {
+    while (remaining > 0) {
       if (at == end) {
         fill();
       }
-      int piece = (int) Math.min(left, end - at);
+      int piece = (int) Math.min(remaining, end - at);
       if (into != null) {
         System.arraycopy(window, at, into, to, piece);
         to += piece;
@@ -119,7 +119,7 @@ final class RdbStream {
         recorded += piece;
       }
       at += piece;
-      left -= piece;
+      remaining -= piece;
     }
   }
 
@@ -127,19 +127,19 @@ final class RdbStream {
   long fixed(int bytes) throws IOException {
     long value = 0;
     for (int i = 0; i < bytes; i++) {
-      value |= (long) one() << 8 * i;
+      value |= (long) readByte() << 8 * i;
     }
     return value;
   }
 
   long length() throws IOException {
-    return length(one());
+    return length(readByte());
   }
 
   private long length(int first) throws IOException {
     return switch (first >> 6) {
       case 0 -> first;
-      case 1 -> (first & 0x3F) << 8 | one();
+      case 1 -> (first & 0x3F) << 8 | readByte();
       default -> {
         if (first != 0x80 && first != 0x81) {
           throw damaged("invalid length encoding");
@@ -153,10 +153,10 @@ final class RdbStream {
 
   /** Reads a string, which Redis may have encoded as an integer or compressed. */
   byte[] string() throws IOException {
-    int first = one();
+    int first = readByte();
     if (first >> 6 == 3) {
       return switch (first & 0x3F) {
-        case 0 -> digits((byte) one());
+        case 0 -> digits((byte) readByte());
         case 1 -> digits((short) fixed(2));
         case 2 -> digits((int) fixed(4));
         default -> compressed();
@@ -187,7 +187,7 @@ final class RdbStream {
   }
 
   private void skipString() throws IOException {
-    int first = one();
+    int first = readByte();
     if (first >> 6 != 3) {
       skip(length(first));
     } else if ((first & 0x3F) < 3) {
@@ -206,7 +206,7 @@ final class RdbStream {
   }
 
   /** Skips a metadata section. Returns false if the code introduces a key instead. */
-  boolean skipAside(int code) throws IOException {
+  boolean skipMetadata(int code) throws IOException {
     switch (code) {
       case INFORMATION -> skipStrings(2);
       case SIZES -> skipLengths(2);
@@ -285,7 +285,7 @@ final class RdbStream {
       if (type == RdbType.SORTED_SET) {
         skip(8);
       } else {
-        int size = one();
+        int size = readByte();
         skip(size < 253 ? size : 0); // 253 and above encode NaN and the infinities
       }
     }
@@ -324,17 +324,17 @@ final class RdbStream {
 
   /** Verifies the checksum at the end of the file, unless it is zero (disabled). */
   void checkEnd() throws IOException {
-    long expected = Crc64.update(sum, window, 0, at);
+    long expected = Crc64.update(checksum, window, 0, at);
     long stored = fixed(8);
     if (stored != 0 && stored != expected) {
       throw damaged("its checksum is wrong");
     }
   }
 
-  private IOException damaged(String why) {
+  private IOException damaged(String reason) {
     return new IOException(
         "%s cannot be read at offset %s: %s; replace it with an intact copy, or move it away to"
-                .formatted(fullName, position + at, why)
+                .formatted(fullName, position + at, reason)
             + " start with an empty cache");
   }
 }

@@ -88,7 +88,7 @@ final class Recovery {
   }
 
   private Recovered read() throws IOException {
-    survey();
+    listFiles();
     Snapshot snapshot = null;
     if (!snapshots.isEmpty()) {
       snapshot = snapshot(Layout.snapshot(snapshots.lastKey()));
@@ -114,7 +114,7 @@ final class Recovery {
         List.copyOf(obsolete));
   }
 
-  private void survey() throws IOException {
+  private void listFiles() throws IOException {
     for (String name : disk.list("")) {
       long generation = Layout.generation(name);
       if (generation == Long.MAX_VALUE) {
@@ -190,7 +190,7 @@ final class Recovery {
         last = frames(name, generation, reader);
         read.add(last);
         if (!last.sealed()) {
-          tail(name, last.end(), reader);
+          checkTail(name, last.end(), reader);
         }
       } finally {
         file.close();
@@ -261,15 +261,15 @@ final class Recovery {
     }
   }
 
-  private void tail(String name, long end, FrameReader reader) throws IOException {
-    long later = reader.laterDurableFrame(end);
-    if (later >= 0) {
+  private void checkTail(String name, long end, FrameReader reader) throws IOException {
+    long laterOffset = reader.laterDurableFrame(end);
+    if (laterOffset >= 0) {
       throw new DamagedFileException(
           disk,
           name,
           end,
           "a frame is unreadable, although the frame at offset "
-              + later
+              + laterOffset
               + " shows that it had been synced");
     }
   }

@@ -32,7 +32,7 @@ final class RedisFile {
   private final RdbStream in;
   private final Replayer target;
   private final long nowMs;
-  private final List<String> unread = new ArrayList<>();
+  private final List<String> skippedKeys = new ArrayList<>();
   private long keys;
   private long skipped;
 
@@ -45,13 +45,14 @@ final class RedisFile {
   /**
    * Replays the file as requests that create its keys. Blocks.
    *
-   * @param isWanted whether the cache has no files of its own; if false, this method only logs that
-   *     the file is ignored
+   * @param shouldImport whether the cache has no files of its own; if false, this method only logs
+   *     that the file is ignored
    * @return whether the file was read
    */
-  static boolean read(Disk disk, boolean isWanted, Replayer target, long nowMs) throws IOException {
+  static boolean read(Disk disk, boolean shouldImport, Replayer target, long nowMs)
+      throws IOException {
     if (!disk.exists(NAME)) {
-      if (isWanted && !disk.list(LOGS).isEmpty()) {
+      if (shouldImport && !disk.list(LOGS).isEmpty()) {
         LOG.warn(
             "{}/{} is a Redis append-only log, which cannot be imported; run SAVE in Redis and copy"
                 + " its {} here",
@@ -61,7 +62,7 @@ final class RedisFile {
       }
       return false;
     }
-    if (!isWanted) {
+    if (!shouldImport) {
       LOG.info(
           "{}/{} is not read because the cache's own files (cache-*) take precedence",
           disk.place(),
@@ -88,29 +89,31 @@ final class RedisFile {
     in.skip(MAGIC.length + 4);
     int database = 0;
     long expiryMs = 0;
-    List<String> use = List.of();
+    List<String> evictionOption = List.of();
     while (true) {
-      int code = in.one();
+      int code = in.readByte();
       switch (code) {
         case RdbStream.DATABASE -> database = (int) in.length();
         case RdbStream.EXPIRE_TIME_MS -> expiryMs = in.fixed(8);
         case RdbStream.EXPIRE_TIME_S -> expiryMs = in.fixed(4) * 1000;
-        case RdbStream.IDLE -> use = List.of("IDLETIME", Long.toString(Math.max(0, in.length())));
-        case RdbStream.FREQUENCY -> use = List.of("FREQ", Integer.toString(in.one()));
+        case RdbStream.IDLE ->
+            evictionOption = List.of("IDLETIME", Long.toString(Math.max(0, in.length())));
+        case RdbStream.FREQUENCY ->
+            evictionOption = List.of("FREQ", Integer.toString(in.readByte()));
         case RdbStream.FUNCTION ->
             target.replay(
                 nowMs,
                 0,
-                Arguments.of(word("FUNCTION"), word("LOAD"), word("REPLACE"), in.string()));
+                Arguments.of(ascii("FUNCTION"), ascii("LOAD"), ascii("REPLACE"), in.string()));
         case RdbStream.END -> {
           in.checkEnd();
           logResult(place);
           return;
         }
         default -> {
-          if (!in.skipAside(code)) {
-            key(database, expiryMs, use, code);
-            use = List.of();
+          if (!in.skipMetadata(code)) {
+            key(database, expiryMs, evictionOption, code);
+            evictionOption = List.of();
             expiryMs = 0;
           }
         }
@@ -118,31 +121,35 @@ final class RedisFile {
     }
   }
 
-  /** Reads one key. {@code use} is the IDLETIME or FREQ option for {@code RESTORE}, if any. */
-  private void key(int database, long expiryMs, List<String> use, int type) throws IOException {
+  /**
+   * Reads one key. {@code evictionOption} is the IDLETIME or FREQ option for {@code RESTORE}, if
+   * any.
+   */
+  private void key(int database, long expiryMs, List<String> evictionOption, int type)
+      throws IOException {
     byte[] key = in.string();
     in.record();
-    boolean known = in.value(type, key);
+    boolean supported = in.value(type, key);
     if (expiryMs != 0 && expiryMs <= nowMs) {
       return;
     }
-    if (!known) {
+    if (!supported) {
       skipped++;
-      if (unread.size() < MAX_REPORTED_KEYS) {
-        unread.add(new String(key, UTF_8));
+      if (skippedKeys.size() < MAX_REPORTED_KEYS) {
+        skippedKeys.add(new String(key, UTF_8));
       }
       return;
     }
     byte[] payload = new RdbOutput().type(type).raw(in.recorded(), in.recordedLength()).finish();
-    List<byte[]> words =
-        new ArrayList<>(List.of(word("RESTORE"), key, word(Long.toString(expiryMs)), payload));
-    words.addAll(List.of(word("REPLACE"), word("ABSTTL")));
-    use.forEach(text -> words.add(word(text)));
-    target.replay(nowMs, database, Arguments.of(words.toArray(byte[][]::new)));
+    List<byte[]> arguments =
+        new ArrayList<>(List.of(ascii("RESTORE"), key, ascii(Long.toString(expiryMs)), payload));
+    arguments.addAll(List.of(ascii("REPLACE"), ascii("ABSTTL")));
+    evictionOption.forEach(text -> arguments.add(ascii(text)));
+    target.replay(nowMs, database, Arguments.of(arguments.toArray(byte[][]::new)));
     keys++;
   }
 
-  private static byte[] word(String text) {
+  private static byte[] ascii(String text) {
     return text.getBytes(US_ASCII);
   }
 
@@ -154,7 +161,7 @@ final class RedisFile {
               + " including {}",
           NAME,
           skipped,
-          unread);
+          skippedKeys);
     }
   }
 }

@@ -37,19 +37,19 @@ final class SnapshotFile {
    * @param done called on the event loop with the failure, or with null once the snapshot has been
    *     durably renamed
    */
-  SnapshotFile(Disk disk, Executor loop, Generation of, Runnable onProgress, Completion done)
+  SnapshotFile(Disk disk, Executor loop, Generation snapshot, Runnable onProgress, Completion done)
       throws IOException {
     this.disk = disk;
     this.loop = loop;
-    this.generation = of.number();
-    this.nowMs = of.nowMs();
+    this.generation = snapshot.number();
+    this.nowMs = snapshot.nowMs();
     this.onProgress = onProgress;
     this.done = done;
     file = disk.open(Layout.temporary(generation), Disk.IoQueue.BULK);
     FileHeader header =
         new FileHeader(Layout.VERSION, Layout.SNAPSHOT, generation, Layout.WITH_SNAPSHOT, nowMs);
-    file.truncate(0, this::unlessFailed);
-    file.write(0, header.encode(), this::unlessFailed);
+    file.truncate(0, this::abortOnFailure);
+    file.write(0, header.encode(), this::abortOnFailure);
   }
 
   /**
@@ -58,13 +58,13 @@ final class SnapshotFile {
    */
   record Generation(long number, long nowMs) {}
 
-  /** Returns the batch to add requests to. Call {@link #cut} after each entry. */
+  /** Returns the batch to add requests to. Call {@link #writeFrameIfFull} after each entry. */
   Batch batch() {
     return filling;
   }
 
   /** Writes a frame if the batch has reached the target frame size. */
-  void cut() {
+  void writeFrameIfFull() {
     if (filling.length() >= Layout.FRAME_BYTES) {
       submit(Layout.REQUESTS);
     }
@@ -90,23 +90,23 @@ final class SnapshotFile {
       submit(Layout.REQUESTS);
     }
     submit(Layout.SEAL);
-    file.sync(failure -> loop.execute(() -> named(failure)));
+    file.sync(failure -> loop.execute(() -> renameAfterSync(failure)));
     file.close();
   }
 
-  private void named(@Nullable IOException failure) {
+  private void renameAfterSync(@Nullable IOException failure) {
     if (failure != null) {
       end(failure);
     } else if (!ended) {
       String name = Layout.temporary(generation);
-      disk.rename(name, Layout.snapshot(generation), Disk.IoQueue.BULK, this::unlessFailed);
+      disk.rename(name, Layout.snapshot(generation), Disk.IoQueue.BULK, this::abortOnFailure);
       disk.syncDirectory("", Disk.IoQueue.BULK, failed -> loop.execute(() -> end(failed)));
     }
   }
 
   /** Aborts the snapshot and deletes its file. */
-  void abandon(String why) {
-    end(new IOException(why));
+  void abandon(String reason) {
+    end(new IOException(reason));
   }
 
   private void submit(int kind) {
@@ -134,7 +134,7 @@ final class SnapshotFile {
             }));
   }
 
-  private void unlessFailed(@Nullable IOException failure) {
+  private void abortOnFailure(@Nullable IOException failure) {
     if (failure != null) {
       loop.execute(() -> end(failure));
     }

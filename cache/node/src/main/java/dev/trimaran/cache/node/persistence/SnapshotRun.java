@@ -23,7 +23,7 @@ final class SnapshotRun {
   private @Nullable SnapshotFile file;
   private @Nullable SnapshotWalk walk;
   private boolean sliceDue;
-  private boolean overtaken;
+  private boolean invalidated;
   private boolean abandoning;
   private long bytes;
 
@@ -34,7 +34,7 @@ final class SnapshotRun {
      * Called when the snapshot was aborted because a whole database was flushed or swapped. A new
      * snapshot must be started.
      */
-    void overtaken();
+    void invalidated();
 
     /** Called when the snapshot is durable or has failed. */
     void ended(@Nullable IOException failure);
@@ -49,10 +49,10 @@ final class SnapshotRun {
   }
 
   void begin(SnapshotFile.Generation generation) throws IOException {
-    SnapshotFile begun = new SnapshotFile(disk, loop, generation, this::sliceLater, this::ended);
+    SnapshotFile begun = new SnapshotFile(disk, loop, generation, this::scheduleSlice, this::ended);
     file = begun;
     walk = new SnapshotWalk(source, begun);
-    sliceLater();
+    scheduleSlice();
   }
 
   /** Returns whether a snapshot is being written. */
@@ -73,7 +73,7 @@ final class SnapshotRun {
   }
 
   void databasesReplaced() {
-    overtaken |= walk != null;
+    invalidated |= walk != null;
   }
 
   Progress progress() {
@@ -86,10 +86,10 @@ final class SnapshotRun {
     return bytes;
   }
 
-  void abandon(String why) {
+  void abandon(String reason) {
     SnapshotFile writing = file;
     if (writing != null) {
-      writing.abandon(why);
+      writing.abandon(reason);
     }
   }
 
@@ -98,17 +98,17 @@ final class SnapshotRun {
    * continue.
    */
   void settle() {
-    boolean due = overtaken && walk != null;
-    overtaken = false;
+    boolean due = invalidated && walk != null;
+    invalidated = false;
     if (due) {
       abandoning = true;
       abandon("a database was flushed or swapped during the snapshot");
       abandoning = false;
-      listener.overtaken();
+      listener.invalidated();
     }
   }
 
-  private void sliceLater() {
+  private void scheduleSlice() {
     if (!sliceDue && walk != null) {
       sliceDue = true;
       loop.execute(this::slice);
@@ -134,7 +134,7 @@ final class SnapshotRun {
       writing.finish();
       bytes = writing.bytes();
     } else if (!writing.isFull()) {
-      sliceLater();
+      scheduleSlice();
     }
   }
 

@@ -43,12 +43,12 @@ final class SnapshotSchedule {
   }
 
   /** Returns whether the log has grown too large relative to its snapshot. */
-  boolean isLong(SnapshotStats saved, long logBytes) {
-    boolean isLong = growth.isPassed(saved.bytes(), logBytes);
-    if (isLong) {
+  boolean isLogTooLarge(SnapshotStats saved, long logBytes) {
+    boolean isLogTooLarge = growth.isPassed(saved.bytes(), logBytes);
+    if (isLogTooLarge) {
       LOG.info(
           "the log has {} bytes and its snapshot {}: starting a snapshot", logBytes, saved.bytes());
     }
-    return isLong;
+    return isLogTooLarge;
   }
 }

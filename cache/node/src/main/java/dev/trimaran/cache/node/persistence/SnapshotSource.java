@@ -15,7 +15,7 @@ public interface SnapshotSource {
   interface Moment {
 
     /** Returns whether an entry is unchanged since that point. */
-    boolean has(Keyspace keys, long place);
+    boolean isUnchanged(Keyspace keys, long place);
   }
 
   Databases databases();

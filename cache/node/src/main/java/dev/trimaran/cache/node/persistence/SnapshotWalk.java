@@ -34,18 +34,18 @@ final class SnapshotWalk {
   private int database;
   private long cursor;
   private long entries;
-  private final long all;
+  private final long total;
 
   /** Starts a scan that captures the current state. */
   SnapshotWalk(SnapshotSource source, SnapshotFile file) {
     this.source = source;
     this.file = file;
-    all = source.entryCount();
+    total = source.entryCount();
     moment = source.begin(file.batch());
   }
 
   Progress progress() {
-    return new Progress(entries, all);
+    return new Progress(entries, total);
   }
 
   /**
@@ -59,7 +59,7 @@ final class SnapshotWalk {
       return false;
     }
     Keyspace keys = databases.database(database);
-    cursor = keys.scanHeld(cursor, ENTRIES, place -> write(keys, place));
+    cursor = keys.scanAll(cursor, ENTRIES, place -> write(keys, place));
     if (cursor == 0) {
       database++;
     }
@@ -72,24 +72,24 @@ final class SnapshotWalk {
    */
   void changing(Keyspace keys, byte[] key, int offset, int length) {
     long place = source.peek(keys, key, offset, length);
-    if (place == Keyspace.ABSENT || !moment.has(keys, place)) {
+    if (place == Keyspace.ABSENT || !moment.isUnchanged(keys, place)) {
       return;
     }
-    if (keys.bytes(place) > LARGE_BYTES && !large.add(named(keys, key, offset, length))) {
+    if (keys.bytes(place) > LARGE_BYTES && !large.add(qualifiedKey(keys, key, offset, length))) {
       return;
     }
     write(keys, place);
   }
 
-  private static ByteBuffer named(Keyspace keys, byte[] key, int offset, int length) {
+  private static ByteBuffer qualifiedKey(Keyspace keys, byte[] key, int offset, int length) {
     ByteBuffer name = ByteBuffer.allocate(Integer.BYTES + length);
     return name.putInt(keys.number()).put(key, offset, length).flip();
   }
 
   private void write(Keyspace keys, long place) {
-    if (moment.has(keys, place)) {
+    if (moment.isUnchanged(keys, place)) {
       source.describe(keys, place, file.batch());
-      file.cut();
+      file.writeFrameIfFull();
       entries++;
     }
   }

@@ -26,7 +26,7 @@ final class Steps {
     void begin(Completion completion) throws IOException;
   }
 
-  private record Step(@Nullable LogFile file, Action action, Runnable then) {}
+  private record Step(@Nullable LogFile file, Action action, Runnable onSuccess) {}
 
   private final Executor loop;
   private final Runnable onIdle;
@@ -57,10 +57,10 @@ final class Steps {
    *
    * @param file the file that the step writes, or null if there is none. The file is reopened after
    *     a disk-full error
-   * @param then a callback that runs on the event loop when the step has succeeded
+   * @param onSuccess a callback that runs on the event loop when the step has succeeded
    */
-  void add(@Nullable LogFile file, Action action, Runnable then) {
-    waiting.add(new Step(file, action, then));
+  void add(@Nullable LogFile file, Action action, Runnable onSuccess) {
+    waiting.add(new Step(file, action, onSuccess));
   }
 
   /** Returns whether a step has found the disk full and is waiting for {@link #retry}. */
@@ -115,12 +115,12 @@ final class Steps {
   }
 
   private void begin(Step step) {
-    CompletableFuture<@Nullable IOException> mine = new CompletableFuture<>();
+    CompletableFuture<@Nullable IOException> result = new CompletableFuture<>();
     running = step;
-    outcome = mine;
+    outcome = result;
     Completion completion =
         failure -> {
-          mine.complete(failure);
+          result.complete(failure);
           loop.execute(() -> ended(step, failure));
         };
     LogFile file = step.file();
@@ -151,7 +151,7 @@ final class Steps {
         LOG.info("disk space is available again, and no changes to the append-only log were lost");
       }
       blockedByFullDisk = null;
-      step.then().run();
+      step.onSuccess().run();
       runNext();
       onProgress.run();
     }

@@ -251,7 +251,7 @@ final class SimulatedCluster {
       Keyspace keys = store.database(database);
       long cursor = shape.vnodes() == 1 ? 0 : VNodeStore.firstCursor(vnode);
       do {
-        cursor = keys.scanHeld(cursor, 1000, place -> all.add(entry(keys, place)));
+        cursor = keys.scanAll(cursor, 1000, place -> all.add(entry(keys, place)));
       } while (cursor != 0 && (shape.vnodes() == 1 || VNodeStore.vnodeOfCursor(cursor) == vnode));
     }
     return all.toString();

@@ -154,7 +154,7 @@ final class DayOfRequestsTest implements Journal {
           requests++;
         }
       }
-      engine.burstEnds();
+      engine.endBatch();
       reply.clear();
     }
 

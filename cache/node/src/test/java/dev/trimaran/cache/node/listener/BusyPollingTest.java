@@ -1,7 +1,7 @@
 package dev.trimaran.cache.node.listener;
 
-import static dev.trimaran.cache.node.listener.BusyPolling.LINGER_NANOS;
 import static dev.trimaran.cache.node.listener.BusyPolling.MAX_FAILED_POLLS;
+import static dev.trimaran.cache.node.listener.BusyPolling.POLL_NANOS;
 import static io.netty.channel.SelectStrategy.SELECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ class BusyPollingTest {
   /** Lingers until it gives up. */
   private void inVain() throws Exception {
     assertThat(next(false)).isZero();
-    now += LINGER_NANOS - 1;
+    now += POLL_NANOS - 1;
     assertThat(next(false)).isZero();
     now += 1;
     assertThat(next(false)).isEqualTo(SELECT);
@@ -31,7 +31,7 @@ class BusyPollingTest {
     while (next(false) == SELECT) {
       sleeps++;
     }
-    now += LINGER_NANOS;
+    now += POLL_NANOS;
     assertThat(next(false)).isEqualTo(SELECT);
     return sleeps;
   }

@@ -51,7 +51,7 @@ final class StoreSourceTest {
     Keyspace keys = store.database(0);
     byte[] text = "kv".getBytes(UTF_8);
     long place = keys.set(text, 0, 1, new StringValue().of(text, 1, 1), 5000);
-    long soft = keys.soft().set(place, 3000);
+    long soft = keys.softTtls().set(place, 3000);
     StoreSource source =
         new StoreSource(store, new Libraries(Interpreter.NONE), () -> version[0], () -> 0);
     Words words = new Words();

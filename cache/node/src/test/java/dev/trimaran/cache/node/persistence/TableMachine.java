@@ -237,7 +237,7 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
   }
 
   @Override
-  public void changing(Keyspace keys, byte[] key, int offset, int length) {
+  public void beforeChange(Keyspace keys, byte[] key, int offset, int length) {
     Persistence kept = persistence;
     if (!replaying && kept != null) {
       kept.changing(keys, key, offset, length);
@@ -251,5 +251,5 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
   public void event(Keyspace keys, KeyEvent kind, String event, View key) {}
 
   @Override
-  public void emptied(Keyspace keys, Keyspace by) {}
+  public void beforeFlush(Keyspace keys, Keyspace by) {}
 }

@@ -44,19 +44,19 @@ public final class Backup {
     List<BackupPart> parts = new ArrayList<>();
     for (Path file : files(directory)) {
       BackupPart part = BackupPart.open(file);
-      BackupPart before = parts.isEmpty() ? null : parts.getLast();
+      BackupPart previous = parts.isEmpty() ? null : parts.getLast();
       long number = parts.size() + 1L;
       if (!file.endsWith(name(number)) || part.header().number() != number) {
         throw new BadBackupException(
             directory, "part " + name(number) + " is missing", "restore it from a copy");
       }
-      boolean fits =
-          before == null
+      boolean isContiguous =
+          previous == null
               ? part.header().firstIndex() == 1 && part.header().previousChecksum() == 0
-              : part.header().previousChecksum() == before.checksum()
-                  && part.header().clusterId() == before.header().clusterId()
-                  && part.header().firstIndex() == before.footer().lastIndex() + 1;
-      if (!fits) {
+              : part.header().previousChecksum() == previous.checksum()
+                  && part.header().clusterId() == previous.header().clusterId()
+                  && part.header().firstIndex() == previous.footer().lastIndex() + 1;
+      if (!isContiguous) {
         throw BadBackupException.damaged(file, "it does not continue the previous part");
       }
       parts.add(part);

@@ -39,9 +39,9 @@ public final class BackupReader implements AutoCloseable {
    */
   public @Nullable ArchivedEntry next() throws IOException {
     while (true) {
-      DataInputStream open = in;
-      BackupPart of = part;
-      if (open == null || of == null) {
+      DataInputStream input = in;
+      BackupPart currentPart = part;
+      if (input == null || currentPart == null) {
         if (!parts.hasNext()) {
           return null;
         }
@@ -49,15 +49,15 @@ public final class BackupReader implements AutoCloseable {
         continue;
       }
       try {
-        int length = open.readInt();
+        int length = input.readInt();
         if (length != PartFooter.MARK) {
-          return entry(open, length);
+          return entry(input, length);
         }
-        end(open, of);
+        end(input, currentPart);
       } catch (EOFException e) {
-        throw BadBackupException.damaged(of.file(), "it is truncated");
+        throw BadBackupException.damaged(currentPart.file(), "it is truncated");
       } catch (IllegalArgumentException e) {
-        throw BadBackupException.damaged(of.file(), String.valueOf(e.getMessage()));
+        throw BadBackupException.damaged(currentPart.file(), String.valueOf(e.getMessage()));
       }
     }
   }
@@ -65,31 +65,31 @@ public final class BackupReader implements AutoCloseable {
   private void begin(BackupPart opened) throws IOException {
     part = opened;
     crc = new CRC32C();
-    DataInputStream open =
+    DataInputStream input =
         new DataInputStream(
             new CheckedInputStream(
                 new BufferedInputStream(Files.newInputStream(opened.file()), BUFFER_BYTES), crc));
-    in = open;
+    in = input;
     try {
-      PartHeader _ = PartHeader.read(open);
-      check(open, "its header");
+      PartHeader _ = PartHeader.read(input);
+      check(input, "its header");
     } catch (IllegalArgumentException e) {
       throw BadBackupException.damaged(opened.file(), String.valueOf(e.getMessage()));
     }
   }
 
-  private ArchivedEntry entry(DataInputStream open, int length) throws IOException {
+  private ArchivedEntry entry(DataInputStream input, int length) throws IOException {
     if (length < 0 || length > MAX_ENTRY_BYTES) {
       throw new IllegalArgumentException("entry " + next + " has the invalid length " + length);
     }
-    int kind = open.readInt();
-    long index = open.readLong();
-    long term = open.readLong();
-    byte[] data = open.readNBytes(length);
+    int kind = input.readInt();
+    long index = input.readLong();
+    long term = input.readLong();
+    byte[] data = input.readNBytes(length);
     if (data.length < length) {
       throw new EOFException();
     }
-    check(open, "entry " + next);
+    check(input, "entry " + next);
     if (index != next) {
       throw new IllegalArgumentException("expected entry " + next + " but found entry " + index);
     }
@@ -97,30 +97,30 @@ public final class BackupReader implements AutoCloseable {
     return new ArchivedEntry(index, term, kind, data);
   }
 
-  private void end(DataInputStream open, BackupPart of) throws IOException {
-    PartFooter footer = PartFooter.read(open);
-    check(open, "its footer");
-    if (footer.lastIndex() != next - 1 || open.read() >= 0) {
+  private void end(DataInputStream input, BackupPart currentPart) throws IOException {
+    PartFooter footer = PartFooter.read(input);
+    check(input, "its footer");
+    if (footer.lastIndex() != next - 1 || input.read() >= 0) {
       throw new IllegalArgumentException("its entries do not match its footer");
     }
     close();
   }
 
   /** Verifies everything read so far against the next stored checksum. */
-  private void check(DataInputStream open, String what) throws IOException {
+  private void check(DataInputStream input, String description) throws IOException {
     int expected = (int) crc.getValue();
-    if (open.readInt() != expected) {
-      throw new IllegalArgumentException("the checksum of " + what + " does not match");
+    if (input.readInt() != expected) {
+      throw new IllegalArgumentException("the checksum of " + description + " does not match");
     }
   }
 
   @Override
   public void close() throws IOException {
-    DataInputStream open = in;
+    DataInputStream input = in;
     in = null;
     part = null;
-    if (open != null) {
-      open.close();
+    if (input != null) {
+      input.close();
     }
   }
 }

@@ -66,10 +66,11 @@ public final class BackupWriter implements AutoCloseable {
   }
 
   private PartHeader header(long clusterId) {
-    BackupPart before = last;
-    return before == null
+    BackupPart previous = last;
+    return previous == null
         ? new PartHeader(0, clusterId, 1, 1)
-        : new PartHeader(before.checksum(), clusterId, before.header().number() + 1, lastIndex + 1);
+        : new PartHeader(
+            previous.checksum(), clusterId, previous.header().number() + 1, lastIndex + 1);
   }
 
   /**
@@ -78,10 +79,10 @@ public final class BackupWriter implements AutoCloseable {
    * @param nextPosition the position of the next event after the last entry
    */
   public void finish(long clusterId, long nextPosition) throws IOException {
-    BackupPart before = last;
+    BackupPart previous = last;
     PartWriter part = writing;
     if (part == null) {
-      if (before != null && before.footer().complete()) {
+      if (previous != null && previous.footer().complete()) {
         return;
       }
       part = new PartWriter(directory, header(clusterId));

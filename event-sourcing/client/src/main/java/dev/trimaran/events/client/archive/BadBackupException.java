@@ -11,15 +11,15 @@ public final class BadBackupException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  BadBackupException(Path file, String what, String remedy) {
-    super(file + ": " + what + "; " + remedy);
+  BadBackupException(Path file, String problem, String remedy) {
+    super(file + ": " + problem + "; " + remedy);
   }
 
   /** Creates the exception for a corrupt backup file. */
-  static BadBackupException damaged(Path part, String what) {
+  static BadBackupException damaged(Path part, String problem) {
     return new BadBackupException(
         part,
-        "damaged: " + what,
+        "damaged: " + problem,
         "replace this file with an intact copy, or remove it and all later parts and run the backup"
             + " again to continue from there");
   }

@@ -48,7 +48,7 @@ public final class CommandLimits {
         event(event, limits);
       }
       if (StreamNames.isMetadata(write.stream()) && !write.events().isEmpty()) {
-        metadata(StreamNames.described(write.stream()), write.events().getLast());
+        metadata(StreamNames.describedStream(write.stream()), write.events().getLast());
       }
     }
     Checks.argument(!append.writes().isEmpty(), "an append must name at least one stream");
@@ -84,20 +84,20 @@ public final class CommandLimits {
    * read by log position, such as {@code $all}. These settings would have no effect on such a
    * stream.
    */
-  private static void metadata(String described, ProposedEvent event) {
-    IndexedName name = IndexedName.parse(described);
-    if (described.equals(StreamNames.ALL) || name != null && !name.hasRevisions()) {
+  private static void metadata(String describedStream, ProposedEvent event) {
+    IndexedName name = IndexedName.parse(describedStream);
+    if (describedStream.equals(StreamNames.ALL) || name != null && !name.hasRevisions()) {
       Checks.argument(
           MetadataJson.read(event.data()).equals(StreamMetadata.NONE),
           "$maxCount, $maxAge and $tb have no effect on "
-              + described
+              + describedStream
               + ", which is read by position; set them on the streams that hold the events");
     }
   }
 
   private static void stream(String name, EventLimits limits) {
-    String refusal = StreamNames.rejectionReason(name);
-    Checks.argument(refusal.isEmpty(), refusal);
+    String reason = StreamNames.rejectionReason(name);
+    Checks.argument(reason.isEmpty(), reason);
     text("the stream name", name, limits);
   }
 
@@ -120,10 +120,14 @@ public final class CommandLimits {
         "the event has " + bytes + " bytes, but eventBytes allows " + limits.eventBytes());
   }
 
-  private static void text(String what, String text, EventLimits limits) {
+  private static void text(String description, String text, EventLimits limits) {
     int bytes = text.length() * 3L <= limits.streamNameBytes() ? 0 : text.getBytes(UTF_8).length;
     Checks.argument(
         bytes <= limits.streamNameBytes(),
-        what + " has " + bytes + " bytes, but streamNameBytes allows " + limits.streamNameBytes());
+        description
+            + " has "
+            + bytes
+            + " bytes, but streamNameBytes allows "
+            + limits.streamNameBytes());
   }
 }

@@ -84,16 +84,16 @@ public final class Deduplication {
   /** Looks for the events of a write anywhere in the stream. */
   public Finding find(StreamKey key, List<ProposedEvent> events) {
     long first = number(key, events.getFirst().id());
-    int known = first == NONE ? 0 : 1;
+    int knownCount = first == NONE ? 0 : 1;
     boolean inOrder = first != NONE;
     long last = first;
     for (int i = 1; i < events.size(); i++) {
       long number = number(key, events.get(i).id());
-      known += number == NONE ? 0 : 1;
+      knownCount += number == NONE ? 0 : 1;
       last = successor(last, number, key, events.get(i).id());
       inOrder &= last != NONE;
     }
-    if (known == 0) {
+    if (knownCount == 0) {
       return new Finding.New();
     }
     return inOrder
@@ -122,23 +122,23 @@ public final class Deduplication {
 
   /**
    * Returns the number of the event that has this id and directly follows event number {@code
-   * before} in its stream. Returns {@link #NONE} if there is no such event.
+   * previous} in its stream. Returns {@link #NONE} if there is no such event.
    */
-  private long successor(long before, long found, StreamKey key, EventId id) {
-    if (before == NONE) {
+  private long successor(long previous, long found, StreamKey key, EventId id) {
+    if (previous == NONE) {
       return NONE;
     }
-    if (found != NONE && get(found, REVISION) == get(before, REVISION) + 1) {
+    if (found != NONE && get(found, REVISION) == get(previous, REVISION) + 1) {
       return found;
     }
     // If a batch contains an id twice, the search finds only the first occurrence, so also check
     // the next event in the table.
-    long next = before + 1;
+    long next = previous + 1;
     boolean follows =
         next < count
-            && get(next, POSITION) == get(before, POSITION) + 1
-            && get(next, REVISION) == get(before, REVISION) + 1
-            && is(next, key, id);
+            && get(next, POSITION) == get(previous, POSITION) + 1
+            && get(next, REVISION) == get(previous, REVISION) + 1
+            && matches(next, key, id);
     return follows ? next : NONE;
   }
 
@@ -153,7 +153,7 @@ public final class Deduplication {
     for (long number = buckets[bucket(key.low(), id)];
         number >= oldest;
         number = get(number, PREVIOUS)) {
-      if (is(number, key, id) && (revision == ANYWHERE || get(number, REVISION) == revision)) {
+      if (matches(number, key, id) && (revision == ANYWHERE || get(number, REVISION) == revision)) {
         found = number;
       }
     }
@@ -164,10 +164,10 @@ public final class Deduplication {
     return Math.max(0, count - capacity);
   }
 
-  private boolean is(long number, StreamKey key, EventId id) {
+  private boolean matches(long number, StreamKey key, EventId id) {
     int row = row(number);
-    return rows[row + ID_HIGH] == id.max()
-        && rows[row + ID_LOW] == id.min()
+    return rows[row + ID_HIGH] == id.high()
+        && rows[row + ID_LOW] == id.low()
         && rows[row + STREAM] == key.low();
   }
 
@@ -183,7 +183,7 @@ public final class Deduplication {
     // Clients choose the ids. Both halves of the id are mixed with the hash of the stream name,
     // which depends on a secret key. A client therefore cannot choose ids that all fall into one
     // bucket.
-    long mixed = SeededRandomness.mix(id.max() + low) + SeededRandomness.mix(id.min() ^ low);
+    long mixed = SeededRandomness.mix(id.high() + low) + SeededRandomness.mix(id.low() ^ low);
     return (int) (mixed >>> 33) & buckets.length - 1;
   }
 
@@ -191,8 +191,8 @@ public final class Deduplication {
   public void add(StreamKey key, EventId id, long revision, long position) {
     int bucket = bucket(key.low(), id);
     int row = row(count);
-    rows[row + ID_HIGH] = id.max();
-    rows[row + ID_LOW] = id.min();
+    rows[row + ID_HIGH] = id.high();
+    rows[row + ID_LOW] = id.low();
     rows[row + STREAM] = key.low();
     rows[row + PREVIOUS] = buckets[bucket];
     rows[row + REVISION] = revision;
@@ -207,14 +207,14 @@ public final class Deduplication {
   public Supplier<ByteBuffer> checkpoint() {
     long oldest = oldest();
     int size = (int) (count - oldest);
-    long[] now = rows.clone();
+    long[] snapshot = rows.clone();
     return () -> {
       var out = new Encoder(16 + size * 40);
       out.varint(size);
       for (int n = 0; n < size; n++) {
         int row = row(oldest + n);
-        out.i64(now[row + ID_HIGH]).i64(now[row + ID_LOW]).i64(now[row + STREAM]);
-        out.varint(now[row + REVISION]).varint(now[row + POSITION]);
+        out.i64(snapshot[row + ID_HIGH]).i64(snapshot[row + ID_LOW]).i64(snapshot[row + STREAM]);
+        out.varint(snapshot[row + REVISION]).varint(snapshot[row + POSITION]);
       }
       return out.toBuffer();
     };
@@ -225,7 +225,7 @@ public final class Deduplication {
     Arrays.fill(buckets, NONE);
     count = 0;
     var in = new Decoder(encoded);
-    for (int left = in.count(26); left > 0; left--) {
+    for (int remaining = in.count(26); remaining > 0; remaining--) {
       var id = new EventId(in.i64(), in.i64());
       // Only the low half of the stream key is stored. That half is enough to distinguish two
       // streams that contain the same id.

@@ -12,8 +12,8 @@ public final class ExpectedRevisions {
    * Returns whether a stream is in the state that a write with events expects. Always returns false
    * for a tombstoned (permanently deleted) stream, which accepts no more events.
    */
-  public static boolean met(ExpectedRevision expected, StreamState actual) {
-    return actual.kind() != StreamState.Kind.TOMBSTONED && guarded(expected, actual);
+  public static boolean isMet(ExpectedRevision expected, StreamState actual) {
+    return actual.kind() != StreamState.Kind.TOMBSTONED && isGuardMet(expected, actual);
   }
 
   /**
@@ -21,16 +21,16 @@ public final class ExpectedRevisions {
    * events, which only checks a stream's state. Unlike other writes, a guard can succeed on a
    * tombstoned stream.
    */
-  public static boolean guarded(ExpectedRevision expected, StreamState actual) {
+  public static boolean isGuardMet(ExpectedRevision expected, StreamState actual) {
     StreamState.Kind kind = actual.kind();
-    boolean ended = kind == StreamState.Kind.TOMBSTONED;
+    boolean tombstoned = kind == StreamState.Kind.TOMBSTONED;
     return switch (expected) {
       case ExpectedRevision.Any _ -> true;
       case ExpectedRevision.NoStream _ -> kind != StreamState.Kind.LIVE;
       case ExpectedRevision.StreamExists _ -> kind == StreamState.Kind.LIVE;
       case ExpectedRevision.SoftDeleted _ -> kind == StreamState.Kind.SOFT_DELETED;
-      case ExpectedRevision.Tombstoned _ -> ended;
-      case ExpectedRevision.Exactly(long revision) -> !ended && actual.revision() == revision;
+      case ExpectedRevision.Tombstoned _ -> tombstoned;
+      case ExpectedRevision.Exactly(long revision) -> !tombstoned && actual.revision() == revision;
     };
   }
 }

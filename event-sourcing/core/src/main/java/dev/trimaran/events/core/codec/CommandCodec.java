@@ -76,7 +76,7 @@ public final class CommandCodec {
       case EventCommand.Tombstone tombstone -> {
         out.u8(TOMBSTONE).i64(tombstone.created()).string(tombstone.stream());
         expected(out, tombstone.expected());
-        out.i64(tombstone.id().max()).i64(tombstone.id().min());
+        out.i64(tombstone.id().high()).i64(tombstone.id().low());
       }
     }
     ByteBuffer encoded = out.toBuffer();
@@ -108,8 +108,8 @@ public final class CommandCodec {
       expected(out, write.expected());
       out.varint(write.events().size());
       for (ProposedEvent event : write.events()) {
-        boolean gone = scavenged.test(number++);
-        EventBytes.encode(out, gone ? withoutPayload(write.stream(), event) : event, gone);
+        boolean removed = scavenged.test(number++);
+        EventBytes.encode(out, removed ? withoutPayload(write.stream(), event) : event, removed);
       }
     }
     AppendCondition condition = append.condition();
@@ -207,11 +207,11 @@ public final class CommandCodec {
     for (int i = 0; i < count; i++) {
       String stream = in.string();
       ExpectedRevision expected = expected(in);
-      boolean wanted = payload.test(stream);
+      boolean needsPayload = payload.test(stream);
       int events = in.count(EventBytes.MIN_BYTES);
       List<ProposedEvent> decoded = new ArrayList<>(events);
       for (int n = 0; n < events; n++) {
-        decoded.add(EventBytes.decode(in, stream, created, wanted).event());
+        decoded.add(EventBytes.decode(in, stream, created, needsPayload).event());
       }
       writes.add(new StreamAppend(stream, expected, decoded));
     }

@@ -26,28 +26,30 @@ public final class CommandEvents {
     var in = new Decoder(command);
     int kind = CommandCodec.kind(in);
     long created = in.i64();
-    List<StoredEvent> wanted = new ArrayList<>(Math.min(count, 16));
+    List<StoredEvent> events = new ArrayList<>(Math.min(count, 16));
     if (kind == CommandCodec.TOMBSTONE) {
       String stream = in.string();
       CommandCodec.expected(in);
       var event = CommandCodec.tombstoneEvent(new EventId(in.i64(), in.i64()));
       if (first == 0 && count > 0) {
-        wanted.add(new StoredEvent(stream, created, event, false));
+        events.add(new StoredEvent(stream, created, event, false));
       }
-      return wanted;
+      return events;
     }
     int number = 0;
-    for (int writes = in.count(3); writes > 0 && wanted.size() < count; writes--) {
+    for (int writes = in.count(3); writes > 0 && events.size() < count; writes--) {
       String stream = in.string();
       CommandCodec.expected(in);
-      for (int left = in.count(EventBytes.MIN_BYTES); left > 0 && wanted.size() < count; left--) {
+      for (int remaining = in.count(EventBytes.MIN_BYTES);
+          remaining > 0 && events.size() < count;
+          remaining--) {
         if (number++ < first) {
           EventBytes.skip(in);
         } else {
-          wanted.add(EventBytes.decode(in, stream, created, true));
+          events.add(EventBytes.decode(in, stream, created, true));
         }
       }
     }
-    return wanted;
+    return events;
   }
 }

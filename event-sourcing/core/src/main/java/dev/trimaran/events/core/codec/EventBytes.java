@@ -38,7 +38,7 @@ final class EventBytes {
     int flags = event.contentType() == ContentType.JSON ? JSON : 0;
     flags |= event.tags().isEmpty() ? 0 : TAGS;
     flags |= scavenged ? SCAVENGED : 0;
-    out.u8(flags).i64(event.id().max()).i64(event.id().min()).string(event.type());
+    out.u8(flags).i64(event.id().high()).i64(event.id().low()).string(event.type());
     if (!event.tags().isEmpty()) {
       out.varint(event.tags().size());
       event.tags().forEach(out::string);
@@ -87,7 +87,7 @@ final class EventBytes {
     in.i64();
     in.bytes();
     if ((flags & TAGS) != 0) {
-      for (int left = in.count(1); left > 0; left--) {
+      for (int remaining = in.count(1); remaining > 0; remaining--) {
         in.bytes();
       }
     }

@@ -15,7 +15,7 @@ public final class MetadataJson {
   private static final int MAX_DEPTH = 64;
 
   private final String text;
-  private int at;
+  private int offset;
 
   private MetadataJson(String text) {
     this.text = text;
@@ -91,9 +91,9 @@ public final class MetadataJson {
 
   private void nested(boolean object, int depth) {
     char close = object ? '}' : ']';
-    at++;
+    offset++;
     if (peek() == close) {
-      at++;
+      offset++;
       return;
     }
     while (true) {
@@ -103,7 +103,7 @@ public final class MetadataJson {
       }
       value(depth + 1);
       if (peek() == close) {
-        at++;
+        offset++;
         return;
       }
       expect(',');
@@ -111,16 +111,16 @@ public final class MetadataJson {
   }
 
   private long scalar() {
-    int from = at;
-    while (at < text.length() && ",}] \t\r\n".indexOf(text.charAt(at)) < 0) {
-      at++;
+    int from = offset;
+    while (offset < text.length() && ",}] \t\r\n".indexOf(text.charAt(offset)) < 0) {
+      offset++;
     }
-    String word = text.substring(from, at);
-    if (word.isEmpty()) {
+    String token = text.substring(from, offset);
+    if (token.isEmpty()) {
       throw malformed();
     }
     try {
-      return Long.parseLong(word);
+      return Long.parseLong(token);
     } catch (NumberFormatException e) {
       return 0;
     }
@@ -152,7 +152,7 @@ public final class MetadataJson {
   }
 
   private char unicode() {
-    if (at + 4 > text.length()) {
+    if (offset + 4 > text.length()) {
       throw malformed();
     }
     int code = 0;
@@ -166,29 +166,29 @@ public final class MetadataJson {
     return (char) code;
   }
 
-  private void expect(char wanted) {
-    if (peek() != wanted) {
+  private void expect(char expected) {
+    if (peek() != expected) {
       throw malformed();
     }
-    at++;
+    offset++;
   }
 
   /** Skips whitespace and returns the next character without consuming it. */
   private char peek() {
-    while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-      at++;
+    while (offset < text.length() && " \t\r\n".indexOf(text.charAt(offset)) >= 0) {
+      offset++;
     }
-    if (at == text.length()) {
+    if (offset == text.length()) {
       throw malformed();
     }
-    return text.charAt(at);
+    return text.charAt(offset);
   }
 
   private char next() {
-    if (at == text.length()) {
+    if (offset == text.length()) {
       throw malformed();
     }
-    return text.charAt(at++);
+    return text.charAt(offset++);
   }
 
   private static IllegalStateException malformed() {

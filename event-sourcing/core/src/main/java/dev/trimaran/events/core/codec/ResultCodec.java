@@ -29,16 +29,16 @@ public final class ResultCodec {
       case CommandResult.Written written -> {
         out.u8(WRITTEN).varint(written.position() + 1).u8(written.repeated() ? 1 : 0);
         out.varint(written.written().size());
-        for (CommandResult.StreamRevisions one : written.written()) {
-          out.string(one.stream()).varint(one.first() + 1).i64(one.last());
+        for (CommandResult.StreamRevisions item : written.written()) {
+          out.string(item.stream()).varint(item.first() + 1).i64(item.last());
         }
       }
       case CommandResult.Refused refused -> {
         out.u8(REFUSED).varint(refused.violations().size());
-        for (CommandResult.Violation one : refused.violations()) {
-          out.varint(one.index()).string(one.stream());
-          CommandCodec.expected(out, one.expected());
-          out.u8(one.actual().kind().ordinal()).i64(one.actual().revision());
+        for (CommandResult.Violation item : refused.violations()) {
+          out.varint(item.index()).string(item.stream());
+          CommandCodec.expected(out, item.expected());
+          out.u8(item.actual().kind().ordinal()).i64(item.actual().revision());
         }
       }
       case CommandResult.ConditionFailed failed ->

@@ -39,23 +39,23 @@ public final class ScavengedCommand {
       return null;
     }
     long created = in.i64();
-    var gone = new BitSet();
-    boolean more = false;
+    var removed = new BitSet();
+    boolean changed = false;
     int number = 0;
     for (int writes = in.count(3); writes > 0; writes--) {
       String stream = in.string();
       CommandCodec.expected(in);
-      for (int left = in.count(EventBytes.MIN_BYTES); left > 0; left--) {
-        boolean before = EventBytes.skip(in);
-        boolean now = !before && rule.shouldRemove(number, stream, created);
-        more |= now;
-        gone.set(number++, before || now);
+      for (int remaining = in.count(EventBytes.MIN_BYTES); remaining > 0; remaining--) {
+        boolean alreadyRemoved = EventBytes.skip(in);
+        boolean removeNow = !alreadyRemoved && rule.shouldRemove(number, stream, created);
+        changed |= removeNow;
+        removed.set(number++, alreadyRemoved || removeNow);
       }
     }
-    if (!more) {
+    if (!changed) {
       return null;
     }
     int version = CommandCodec.version(command);
-    return CommandCodec.encode(CommandCodec.decode(command), version, gone::get);
+    return CommandCodec.encode(CommandCodec.decode(command), version, removed::get);
   }
 }

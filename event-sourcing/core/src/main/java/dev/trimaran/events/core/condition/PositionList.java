@@ -28,12 +28,12 @@ final class PositionList {
 
   void add(long position) {
     if (count % BLOCK == 0) {
-      int at = count / BLOCK * 2;
-      if (at == fences.length) {
-        fences = Arrays.copyOf(fences, at * 2);
+      int offset = count / BLOCK * 2;
+      if (offset == fences.length) {
+        fences = Arrays.copyOf(fences, offset * 2);
       }
-      fences[at] = last;
-      fences[at + 1] = size;
+      fences[offset] = last;
+      fences[offset + 1] = size;
     }
     if (size + 10 > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(32, bytes.length + bytes.length / 2));
@@ -52,32 +52,32 @@ final class PositionList {
   final class Cursor {
 
     private int block = -1;
-    private int at;
-    private int left;
+    private int offset;
+    private int remaining;
     private long value = -1;
 
     /**
-     * Returns the first position at or after {@code wanted}, or {@link Long#MAX_VALUE} if there is
+     * Returns the first position at or after {@code target}, or {@link Long#MAX_VALUE} if there is
      * none.
      */
-    long seek(long wanted) {
-      if (value >= wanted || wanted > last) {
-        return wanted > last ? Long.MAX_VALUE : value;
+    long seek(long target) {
+      if (value >= target || target > last) {
+        return target > last ? Long.MAX_VALUE : value;
       }
-      int jump = blockOf(wanted);
-      if (jump > block) {
-        block = jump;
+      int targetBlock = blockOf(target);
+      if (targetBlock > block) {
+        block = targetBlock;
         value = fences[2 * block];
-        at = (int) fences[2 * block + 1];
-        left = Math.min(BLOCK, count - block * BLOCK);
+        offset = (int) fences[2 * block + 1];
+        remaining = Math.min(BLOCK, count - block * BLOCK);
       }
-      while (value < wanted) {
-        if (left == 0) {
+      while (value < target) {
+        if (remaining == 0) {
           block++;
-          left = Math.min(BLOCK, count - block * BLOCK);
+          remaining = Math.min(BLOCK, count - block * BLOCK);
         }
         value += difference();
-        left--;
+        remaining--;
       }
       return value;
     }
@@ -86,7 +86,7 @@ final class PositionList {
       long result = 0;
       int shift = 0;
       while (true) {
-        byte next = bytes[at++];
+        byte next = bytes[offset++];
         result |= (long) (next & 0x7f) << shift;
         if (next >= 0) {
           return result;
@@ -97,14 +97,14 @@ final class PositionList {
 
     /**
      * Returns the last block for which the position just before the block is less than {@code
-     * wanted}.
+     * target}.
      */
-    private int blockOf(long wanted) {
+    private int blockOf(long target) {
       int low = Math.max(0, block);
       int high = (count - 1) / BLOCK;
       while (low < high) {
         int middle = low + high + 1 >>> 1;
-        if (fences[2 * middle] < wanted) {
+        if (fences[2 * middle] < target) {
           low = middle;
         } else {
           high = middle - 1;

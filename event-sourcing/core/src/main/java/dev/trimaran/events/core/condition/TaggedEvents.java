@@ -51,8 +51,8 @@ public final class TaggedEvents {
     if (name.length() <= MAX_NAME_LENGTH) {
       return name;
     }
-    StreamKey short128 = hash.hash(name);
-    return String.format(Locale.ROOT, "\0%016x%016x", short128.high(), short128.low());
+    StreamKey digest = hash.hash(name);
+    return String.format(Locale.ROOT, "\0%016x%016x", digest.high(), digest.low());
   }
 
   /** Adds the latest event of the log. System events match no condition and are left out. */
@@ -197,7 +197,7 @@ public final class TaggedEvents {
     decode(in, tags);
     decode(in, types);
     lastOfType.clear();
-    for (int left = in.count(2); left > 0; left--) {
+    for (int remaining = in.count(2); remaining > 0; remaining--) {
       lastOfType.put(key(in.string()), in.varint());
     }
     in.end();
@@ -205,7 +205,7 @@ public final class TaggedEvents {
 
   private void decode(Decoder in, Map<String, PositionList> lists) throws DecodeException {
     lists.clear();
-    for (int left = in.count(3); left > 0; left--) {
+    for (int remaining = in.count(3); remaining > 0; remaining--) {
       lists.put(key(in.string()), PositionList.decode(in));
     }
   }

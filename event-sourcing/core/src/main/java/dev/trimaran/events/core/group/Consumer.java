@@ -24,10 +24,10 @@ final class Consumer {
   }
 
   /** Returns the consumer's statistics and resets {@code recent}. */
-  GroupStatistics.OfConsumer measure(long now) {
+  GroupStatistics.ConsumerStatistics measure(long now) {
     long seconds = Math.max(1, (now - since) / 1_000);
     var statistics =
-        new GroupStatistics.OfConsumer(
+        new GroupStatistics.ConsumerStatistics(
             number,
             total,
             recent,

@@ -24,11 +24,11 @@ final class Consumers {
   private final Map<Long, Consumer> consumers = new LinkedHashMap<>();
 
   /** The consumers in rotation order; the first is next. */
-  private final List<Consumer> turn = new ArrayList<>();
+  private final List<Consumer> rotation = new ArrayList<>();
 
   private final Map<String, Pin> pins = new HashMap<>();
   private int inFlight;
-  private int room;
+  private int freeCapacity;
 
   Consumers(ConsumerStrategy strategy) {
     this.strategy = strategy;
@@ -62,46 +62,46 @@ final class Consumers {
 
   void add(Consumer consumer) {
     consumers.put(consumer.number, consumer);
-    turn.add(consumer);
-    room += consumer.buffer;
+    rotation.add(consumer);
+    freeCapacity += consumer.buffer;
   }
 
   /** Removes a consumer. The caller must first call {@link #release} for each of its messages. */
   void remove(Consumer consumer) {
     consumers.remove(consumer.number);
-    turn.remove(consumer);
-    room -= consumer.buffer;
+    rotation.remove(consumer);
+    freeCapacity -= consumer.buffer;
   }
 
   /** Returns whether any consumer has buffer space for a message. */
-  boolean anyRoom() {
-    return room > 0;
+  boolean hasCapacity() {
+    return freeCapacity > 0;
   }
 
   /** Returns the consumer that should receive a message, or null if the message must wait. */
   @Nullable Consumer choose(Message message) {
     return switch (strategy) {
       case DISPATCH_TO_SINGLE -> single();
-      case ROUND_ROBIN -> inTurn();
+      case ROUND_ROBIN -> nextInRotation();
       case PINNED, PINNED_BY_CORRELATION -> pinned(message.event.pin());
     };
   }
 
   /** Returns the first consumer that has buffer space, rotating full consumers to the back. */
   private @Nullable Consumer single() {
-    for (int i = 0; i < turn.size(); i++) {
-      if (turn.getFirst().hasRoom()) {
-        return turn.getFirst();
+    for (int i = 0; i < rotation.size(); i++) {
+      if (rotation.getFirst().hasRoom()) {
+        return rotation.getFirst();
       }
-      turn.addLast(turn.removeFirst());
+      rotation.addLast(rotation.removeFirst());
     }
     return null;
   }
 
-  private @Nullable Consumer inTurn() {
-    for (int i = 0; i < turn.size(); i++) {
-      Consumer next = turn.removeFirst();
-      turn.addLast(next);
+  private @Nullable Consumer nextInRotation() {
+    for (int i = 0; i < rotation.size(); i++) {
+      Consumer next = rotation.removeFirst();
+      rotation.addLast(next);
       if (next.hasRoom()) {
         return next;
       }
@@ -117,7 +117,7 @@ final class Consumers {
 
   private Consumer highest(String pin) {
     long hash = mix(pin.hashCode());
-    Consumer best = turn.getFirst();
+    Consumer best = rotation.getFirst();
     long highest = Long.MIN_VALUE;
     for (Consumer consumer : consumers.values()) {
       long weight = mix(hash ^ mix(consumer.number));
@@ -137,15 +137,15 @@ final class Consumers {
     return z ^ (z >>> 31);
   }
 
-  void give(Message message, Consumer to) {
-    message.deliveredTo(to);
-    to.unacknowledged.add(message);
-    to.total++;
-    to.recent++;
+  void assign(Message message, Consumer consumer) {
+    message.deliveredTo(consumer);
+    consumer.unacknowledged.add(message);
+    consumer.total++;
+    consumer.recent++;
     inFlight++;
-    room--;
+    freeCapacity--;
     if (strategy.pinned()) {
-      pins.computeIfAbsent(message.event.pin(), _ -> new Pin(to)).messages++;
+      pins.computeIfAbsent(message.event.pin(), _ -> new Pin(consumer)).messages++;
     }
   }
 
@@ -158,7 +158,7 @@ final class Consumers {
     message.consumer = null;
     consumer.unacknowledged.remove(message);
     inFlight--;
-    room++;
+    freeCapacity++;
     Pin pin = pins.get(message.event.pin());
     if (strategy.pinned() && pin != null && --pin.messages == 0) {
       pins.remove(message.event.pin());

@@ -27,8 +27,8 @@ public final class Group {
   /** The group stops reading while the messages it holds total at least this many bytes. */
   public static final long MAX_BYTES = 64L << 20;
 
-  /** The number of obsolete deadlines tolerated in {@link #due} before they are purged. */
-  private static final int STALE = 1_000;
+  /** The number of obsolete deadlines tolerated in {@link #deadlines} before they are purged. */
+  private static final int MAX_STALE_DEADLINES = 1_000;
 
   private final GroupSettings settings;
   private final Consumers consumers;
@@ -44,7 +44,7 @@ public final class Group {
   private final Map<EventId, Message> open = new HashMap<>();
 
   /** Deliveries in the order in which they time out. */
-  private final Deque<DeliveryDeadline> due = new ArrayDeque<>();
+  private final Deque<DeliveryDeadline> deadlines = new ArrayDeque<>();
 
   private final List<Message> parkAgain = new ArrayList<>();
   private List<GroupEffect> effects = new ArrayList<>();
@@ -100,7 +100,7 @@ public final class Group {
       case GroupInput.TruncateDone(boolean written) -> parking.truncateDone(written);
       case GroupInput.Tick _ -> parkAgain();
     }
-    timeOut();
+    expireDeliveries();
     dispatch();
     parking.advance(effects);
     readMore();
@@ -122,10 +122,10 @@ public final class Group {
    * {@link GroupInput.Tick} at that time.
    */
   public long deadline() {
-    while (!due.isEmpty() && stale(due.getFirst())) {
-      due.removeFirst();
+    while (!deadlines.isEmpty() && isStale(deadlines.getFirst())) {
+      deadlines.removeFirst();
     }
-    return due.isEmpty() ? -1 : due.getFirst().at();
+    return deadlines.isEmpty() ? -1 : deadlines.getFirst().at();
   }
 
   private void check() {
@@ -178,13 +178,13 @@ public final class Group {
 
   private void nack(GroupInput.Nack nack) {
     Consumer consumer = consumers.get(nack.consumer());
-    boolean any = false;
+    boolean anyMatched = false;
     for (EventId id : nack.ids()) {
       Message message = open.get(id);
       if (consumer == null || message == null || message.consumer != consumer) {
         continue; // already timed out and queued for a retry
       }
-      any = true;
+      anyMatched = true;
       switch (nack.action()) {
         case PARK -> park(message, nack.reason());
         case RETRY -> retry(message, nack.reason());
@@ -195,19 +195,19 @@ public final class Group {
         }
       }
     }
-    if (any && nack.action() == NackAction.STOP) {
+    if (anyMatched && nack.action() == NackAction.STOP) {
       disconnect(nack.consumer());
       effects.add(new GroupEffect.Drop(nack.consumer()));
     }
   }
 
-  private void timeOut() {
-    while (!due.isEmpty()) {
-      DeliveryDeadline first = due.getFirst();
-      if (stale(first)) {
-        due.removeFirst();
+  private void expireDeliveries() {
+    while (!deadlines.isEmpty()) {
+      DeliveryDeadline first = deadlines.getFirst();
+      if (isStale(first)) {
+        deadlines.removeFirst();
       } else if (first.at() <= now) {
-        due.removeFirst();
+        deadlines.removeFirst();
         retry(first.message(), "it was not acknowledged in time");
       } else {
         return;
@@ -215,9 +215,9 @@ public final class Group {
     }
   }
 
-  private static boolean stale(DeliveryDeadline due) {
-    return due.message().phase != Message.Phase.DELIVERED
-        || due.message().deliveries != due.delivery();
+  private static boolean isStale(DeliveryDeadline deadlines) {
+    return deadlines.message().phase != Message.Phase.DELIVERED
+        || deadlines.message().deliveries != deadlines.delivery();
   }
 
   // ---- the phases of a message
@@ -305,7 +305,7 @@ public final class Group {
 
   private void parkedPage(GroupInput.ParkedPage page) {
     for (GroupEvent event : page.events()) {
-      if (!parking.wanted(event.place())) {
+      if (!parking.isPendingReplay(event.place())) {
         continue;
       }
       Message message = new Message(event, 0, now);
@@ -335,7 +335,7 @@ public final class Group {
 
   private void dispatch(Deque<Message> queue) {
     Iterator<Message> waiting = queue.iterator();
-    while (waiting.hasNext() && consumers.anyRoom()) {
+    while (waiting.hasNext() && consumers.hasCapacity()) {
       Message message = waiting.next();
       if (message.phase == Message.Phase.SETTLED) {
         waiting.remove();
@@ -360,13 +360,13 @@ public final class Group {
     } else {
       open.put(message.event.id(), message);
     }
-    consumers.give(message, consumer);
+    consumers.assign(message, consumer);
     if (settings.messageTimeoutMs() > 0) {
-      due.addLast(
+      deadlines.addLast(
           new DeliveryDeadline(message, message.deliveries, now + settings.messageTimeoutMs()));
-      if (due.size() > STALE + 2 * consumers.inFlight()) {
+      if (deadlines.size() > MAX_STALE_DEADLINES + 2 * consumers.inFlight()) {
         // Lets settled messages be garbage collected before their deadline.
-        due.removeIf(Group::stale);
+        deadlines.removeIf(Group::isStale);
       }
     }
     effects.add(new GroupEffect.Deliver(consumer.number, message.event, message.retries));
@@ -402,7 +402,7 @@ public final class Group {
   /** Returns the group's statistics, and resets each consumer's count of recent messages. */
   public GroupStatistics measure(long time) {
     long oldest = Math.min(progress.oldestSince(time), parking.oldestSince(time));
-    List<GroupStatistics.OfConsumer> statistics = new ArrayList<>();
+    List<GroupStatistics.ConsumerStatistics> statistics = new ArrayList<>();
     for (Consumer consumer : consumers.all()) {
       statistics.add(consumer.measure(time));
     }

@@ -21,17 +21,17 @@ final class GroupProgress {
    * The number of scanned events after which a checkpoint is due, even if none of them passed the
    * filter.
    */
-  private static final int SCANNED = 1_000;
+  private static final int MAX_SCANNED_EVENTS = 1_000;
 
   /** The maximum delay before a changed retry count is written to a checkpoint. */
   private static final long RETRIES_MS = 100;
 
   private final GroupSettings settings;
-  private final boolean hasty;
+  private final boolean checkpointBeforeHandled;
   private final TreeMap<Long, Message> held = new TreeMap<>();
 
   /** Retry counts from the last checkpoint, for messages that have not been read again yet. */
-  private final Map<Long, Integer> remembered;
+  private final Map<Long, Integer> restoredRetries;
 
   /** The place to read from. */
   private long next;
@@ -39,18 +39,18 @@ final class GroupProgress {
   /** The place of the latest checkpoint. The write of that checkpoint may still be in progress. */
   private long written;
 
-  private long lastAt;
+  private long lastCheckpointAt;
   private int settled;
   private boolean retriesChanged;
   private boolean writing;
 
   GroupProgress(GroupSettings settings, GroupCheckpoint from, long now, Set<PlantedBug> bugs) {
     this.settings = settings;
-    this.hasty = bugs.contains(PlantedBug.CHECKPOINT_BEFORE_HANDLED);
-    this.remembered = new HashMap<>(from.retries());
+    this.checkpointBeforeHandled = bugs.contains(PlantedBug.CHECKPOINT_BEFORE_HANDLED);
+    this.restoredRetries = new HashMap<>(from.retries());
     this.next = from.place() + 1;
     this.written = from.place();
-    this.lastAt = now;
+    this.lastCheckpointAt = now;
   }
 
   long next() {
@@ -59,12 +59,12 @@ final class GroupProgress {
 
   void readTo(long place) {
     next = place;
-    remembered.keySet().removeIf(at -> at < place);
+    restoredRetries.keySet().removeIf(at -> at < place);
   }
 
   /** Returns the retry count that the last checkpoint recorded for the message at a place. */
   int retriesAt(long place) {
-    return remembered.getOrDefault(place, 0);
+    return restoredRetries.getOrDefault(place, 0);
   }
 
   void hold(Message message) {
@@ -90,16 +90,16 @@ final class GroupProgress {
 
   /** Returns the place up to which all messages are settled. */
   long place() {
-    return (held.isEmpty() || hasty ? next : held.firstKey()) - 1;
+    return (held.isEmpty() || checkpointBeforeHandled ? next : held.firstKey()) - 1;
   }
 
   /** Returns the creation time of the first held message. */
-  long oldestCreated(long otherwise) {
-    return held.isEmpty() ? otherwise : held.firstEntry().getValue().event.created();
+  long oldestCreated(long defaultValue) {
+    return held.isEmpty() ? defaultValue : held.firstEntry().getValue().event.created();
   }
 
-  long oldestSince(long otherwise) {
-    return held.isEmpty() ? otherwise : held.firstEntry().getValue().since;
+  long oldestSince(long defaultValue) {
+    return held.isEmpty() ? defaultValue : held.firstEntry().getValue().readAt;
   }
 
   void check() {
@@ -114,25 +114,25 @@ final class GroupProgress {
       return;
     }
     long place = place();
-    boolean onTime = now - lastAt >= settings.checkpointAfterMs();
+    boolean intervalElapsed = now - lastCheckpointAt >= settings.checkpointAfterMs();
     boolean moved = place > written;
     boolean full =
         settled >= settings.maxCheckpointCount()
-            || place - written >= Math.max(SCANNED, settings.maxCheckpointCount());
+            || place - written >= Math.max(MAX_SCANNED_EVENTS, settings.maxCheckpointCount());
     boolean enough = settled >= Math.max(1, settings.minCheckpointCount());
-    boolean soon = onTime || now - lastAt >= RETRIES_MS;
-    if ((moved && (full || (onTime && enough))) || (retriesChanged && soon)) {
+    boolean retriesDue = intervalElapsed || now - lastCheckpointAt >= RETRIES_MS;
+    if ((moved && (full || (intervalElapsed && enough))) || (retriesChanged && retriesDue)) {
       writing = true;
       retriesChanged = false;
       settled = 0;
-      lastAt = now;
+      lastCheckpointAt = now;
       written = place;
       effects.add(new GroupEffect.WriteCheckpoint(new GroupCheckpoint(place, retries())));
     }
   }
 
   private Map<Long, Integer> retries() {
-    Map<Long, Integer> retries = new HashMap<>(remembered);
+    Map<Long, Integer> retries = new HashMap<>(restoredRetries);
     held.forEach((place, message) -> {
       if (message.retries > 0) {
         retries.put(place, message.retries);

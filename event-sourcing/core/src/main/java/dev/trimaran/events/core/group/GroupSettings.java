@@ -44,9 +44,9 @@ public record GroupSettings(
     Checks.argument(start >= 0, "the start of a group must not be negative");
     Checks.argument(messageTimeoutMs >= 0, "the message timeout must not be negative");
     Checks.argument(maxRetryCount >= 0, "the maximum retry count must not be negative");
-    buffer(liveBufferSize, "live buffer");
-    buffer(historyBufferSize, "history buffer");
-    buffer(readBatchSize, "read batch");
+    checkBufferSize(liveBufferSize, "live buffer");
+    checkBufferSize(historyBufferSize, "history buffer");
+    checkBufferSize(readBatchSize, "read batch");
     Checks.argument(
         readBatchSize < historyBufferSize,
         "the read batch size must be smaller than the history buffer size");
@@ -56,7 +56,7 @@ public record GroupSettings(
     Checks.argument(maxSubscriberCount >= 0, "the maximum subscriber count must not be negative");
   }
 
-  private static void buffer(int size, String name) {
+  private static void checkBufferSize(int size, String name) {
     Checks.argument(
         size > 0 && size <= MAX_BUFFER_SIZE,
         "the " + name + " size must be between 1 and " + MAX_BUFFER_SIZE);

@@ -28,7 +28,7 @@ public record GroupStatistics(
     int held,
     long parked,
     long oldestMs,
-    List<OfConsumer> consumers) {
+    List<ConsumerStatistics> consumers) {
   public GroupStatistics {
     consumers = List.copyOf(consumers);
   }
@@ -41,6 +41,6 @@ public record GroupStatistics(
    * @param perSecond the average number of deliveries per second since the consumer connected
    * @param room the free space in the consumer's buffer, in messages
    */
-  public record OfConsumer(
+  public record ConsumerStatistics(
       long consumer, long total, long recent, int perSecond, int room, int inFlight) {}
 }

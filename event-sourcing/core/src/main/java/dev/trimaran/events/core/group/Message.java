@@ -23,7 +23,7 @@ final class Message {
   final GroupEvent event;
 
   /** The time at which the group read the message. */
-  final long since;
+  final long readAt;
 
   int retries;
   Phase phase = Phase.FRESH;
@@ -36,18 +36,18 @@ final class Message {
 
   private final List<Long> recipients = new ArrayList<>(1);
 
-  Message(GroupEvent event, int retries, long since) {
+  Message(GroupEvent event, int retries, long readAt) {
     this.event = event;
     this.retries = retries;
-    this.since = since;
+    this.readAt = readAt;
   }
 
-  void deliveredTo(Consumer to) {
-    consumer = to;
+  void deliveredTo(Consumer recipient) {
+    consumer = recipient;
     phase = Phase.DELIVERED;
     deliveries++;
-    if (!recipients.contains(to.number)) {
-      recipients.add(to.number);
+    if (!recipients.contains(recipient.number)) {
+      recipients.add(recipient.number);
     }
   }
 

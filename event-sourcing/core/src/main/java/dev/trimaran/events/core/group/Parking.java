@@ -56,15 +56,15 @@ final class Parking {
   }
 
   /**
-   * Returns the creation time of the first unsettled replayed message, or {@code otherwise} if
+   * Returns the creation time of the first unsettled replayed message, or {@code defaultValue} if
    * there is none.
    */
-  long oldestCreated(long otherwise) {
-    return held.isEmpty() ? otherwise : held.firstEntry().getValue().event.created();
+  long oldestCreated(long defaultValue) {
+    return held.isEmpty() ? defaultValue : held.firstEntry().getValue().event.created();
   }
 
-  long oldestSince(long otherwise) {
-    return held.isEmpty() ? otherwise : held.firstEntry().getValue().since;
+  long oldestSince(long defaultValue) {
+    return held.isEmpty() ? defaultValue : held.firstEntry().getValue().readAt;
   }
 
   int size() {
@@ -91,7 +91,7 @@ final class Parking {
   }
 
   /** Returns whether the parked message at a place has yet to be replayed. */
-  boolean wanted(long place) {
+  boolean isPendingReplay(long place) {
     return place >= next && place < stop;
   }
 
@@ -108,9 +108,9 @@ final class Parking {
     next = Math.min(stop, Math.max(next, place));
   }
 
-  void truncateDone(boolean done) {
+  void truncateDone(boolean succeeded) {
     truncating = false;
-    if (!done) {
+    if (!succeeded) {
       first = -1; // makes the next advance() retry the truncation
     }
   }
@@ -128,8 +128,8 @@ final class Parking {
       effects.add(new GroupEffect.ReadParked(next, (int) Math.min(batch, stop - next)));
     }
     long settled = Math.max(discarded, held.isEmpty() ? next : held.firstKey());
-    boolean pause = held.isEmpty() || discarded > first || settled - first >= max;
-    if (!reading && !truncating && settled > first && pause) {
+    boolean shouldTruncate = held.isEmpty() || discarded > first || settled - first >= max;
+    if (!reading && !truncating && settled > first && shouldTruncate) {
       truncating = true;
       first = settled;
       effects.add(new GroupEffect.TruncateParked(settled));

@@ -11,7 +11,7 @@ import dev.trimaran.base.codec.Encoder;
  */
 final class BloomFilter {
 
-  private static final int BITS_EACH = 12;
+  private static final int BITS_PER_HASH = 12;
   private static final int PROBES = 6;
   private static final int BLOCK_WORDS = 8;
 
@@ -24,7 +24,7 @@ final class BloomFilter {
   }
 
   static BloomFilter sizedFor(int hashes) {
-    int blocks = (int) (((long) hashes * BITS_EACH + 511) / 512);
+    int blocks = (int) (((long) hashes * BITS_PER_HASH + 511) / 512);
     return new BloomFilter(new long[Math.max(1, blocks) * BLOCK_WORDS]);
   }
 

@@ -12,14 +12,14 @@ import java.util.List;
 public final class Candidates {
 
   /** An additional candidate for a revision that already has one. */
-  private record Other(long revision, long position) {}
+  private record ExtraCandidate(long revision, long position) {}
 
   private static final long NONE = -1;
 
   private final long low;
   private final long high;
   private final long[] positions;
-  private final List<Other> others = new ArrayList<>(0);
+  private final List<ExtraCandidate> extras = new ArrayList<>(0);
   private int missing;
 
   /**
@@ -57,14 +57,15 @@ public final class Candidates {
     if (position == NONE) {
       return new long[0];
     }
-    if (others.isEmpty()) {
+    if (extras.isEmpty()) {
       return new long[] {position};
     }
-    List<Other> more = others.stream().filter(other -> other.revision == revision).toList();
-    long[] all = new long[1 + more.size()];
+    List<ExtraCandidate> matching =
+        extras.stream().filter(other -> other.revision == revision).toList();
+    long[] all = new long[1 + matching.size()];
     all[0] = position;
     for (int i = 1; i < all.length; i++) {
-      all[i] = more.get(i - 1).position;
+      all[i] = matching.get(i - 1).position;
     }
     return all;
   }
@@ -75,7 +76,7 @@ public final class Candidates {
       positions[slot] = position;
       missing--;
     } else {
-      others.add(new Other(revision, position));
+      extras.add(new ExtraCandidate(revision, position));
     }
   }
 }

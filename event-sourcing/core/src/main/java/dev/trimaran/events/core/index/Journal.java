@@ -24,10 +24,10 @@ public final class Journal {
   Journal() {}
 
   /** Writes an event. The caller must then write each of the event's terms. */
-  void event(EventLocation place, long newCreated, long streamHash, int terms) {
-    events.varint(place.entry() - entry).varint(place.number()).varint(place.revision());
+  void event(EventLocation location, long newCreated, long streamHash, int terms) {
+    events.varint(location.entry() - entry).varint(location.number()).varint(location.revision());
     events.varint(zigzag(newCreated - created)).i64(streamHash).varint(terms);
-    entry = place.entry();
+    entry = location.entry();
     created = newCreated;
   }
 
@@ -75,40 +75,40 @@ public final class Journal {
           "invalid index journal: " + size + " events starting at position " + first, 0);
     }
     OpenSegment segment = new OpenSegment(first, capacity, secret);
-    List<IndexTerm> known = new ArrayList<>();
+    List<IndexTerm> knownTerms = new ArrayList<>();
     long entry = 0;
     long created = 0;
     for (int i = 0; i < size; i++) {
       entry += in.varint();
-      EventLocation place = new EventLocation(entry, (int) in.varint(), in.varint());
+      EventLocation location = new EventLocation(entry, (int) in.varint(), in.varint());
       long change = in.varint();
       created += change >>> 1 ^ -(change & 1);
       long hash = in.i64();
       int count = in.count(1);
       List<IndexTerm> terms = new ArrayList<>(count);
       for (int t = 0; t < count; t++) {
-        terms.add(term(in, known));
+        terms.add(term(in, knownTerms));
       }
-      segment.add(place, created, hash, terms);
+      segment.add(location, created, hash, terms);
     }
     in.end();
     return segment;
   }
 
-  private static IndexTerm term(Decoder in, List<IndexTerm> known) throws DecodeException {
+  private static IndexTerm term(Decoder in, List<IndexTerm> knownTerms) throws DecodeException {
     long number = in.varint();
     if (number == 0) {
       int kind = in.u8();
       if (kind >= IndexTerm.Kind.values().length) {
         throw new DecodeException("unknown kind of term: " + kind, 0);
       }
-      known.add(new IndexTerm(IndexTerm.Kind.values()[kind], in.string()));
-      return known.getLast();
+      knownTerms.add(new IndexTerm(IndexTerm.Kind.values()[kind], in.string()));
+      return knownTerms.getLast();
     }
-    if (number < 0 || number > known.size()) {
+    if (number < 0 || number > knownTerms.size()) {
       throw new DecodeException(
-          "reference to term " + number + ", but the journal defines only " + known.size(), 0);
+          "reference to term " + number + ", but the journal defines only " + knownTerms.size(), 0);
     }
-    return known.get((int) number - 1);
+    return knownTerms.get((int) number - 1);
   }
 }

@@ -24,7 +24,7 @@ public final class Matches<X extends Exception> {
    * For each query item, the position of its next match. Positions are negated in a backward
    * search, so that the values always ascend.
    */
-  private final long[] ahead;
+  private final long[] nextKeys;
 
   public Matches(Segment<X> segment, EventQuery query, Direction direction) {
     this.forwards = direction == Direction.FORWARDS;
@@ -36,8 +36,8 @@ public final class Matches<X extends Exception> {
       var all = new EventQuery.Item(List.of(), List.of());
       items.add(new ItemMatches<>(segment, all, forwards));
     }
-    this.ahead = new long[items.size()];
-    Arrays.fill(ahead, Long.MIN_VALUE);
+    this.nextKeys = new long[items.size()];
+    Arrays.fill(nextKeys, Long.MIN_VALUE);
   }
 
   /**
@@ -48,13 +48,13 @@ public final class Matches<X extends Exception> {
    *     increase in a backward search
    */
   public long next(long position) throws X {
-    long wanted = forwards ? position : -position;
+    long target = forwards ? position : -position;
     long nearest = TermCursor.END;
-    for (int i = 0; i < ahead.length; i++) {
-      if (ahead[i] < wanted) {
-        ahead[i] = items.get(i).seek(wanted);
+    for (int i = 0; i < nextKeys.length; i++) {
+      if (nextKeys[i] < target) {
+        nextKeys[i] = items.get(i).seek(target);
       }
-      nearest = Math.min(nearest, ahead[i]);
+      nearest = Math.min(nearest, nextKeys[i]);
     }
     if (nearest == TermCursor.END) {
       return NONE;
@@ -78,9 +78,9 @@ public final class Matches<X extends Exception> {
     }
 
     long seek(long from) throws X {
-      long wanted = from;
-      while (wanted != TermCursor.END) {
-        long furthest = wanted;
+      long target = from;
+      while (target != TermCursor.END) {
+        long furthest = target;
         for (TermCursor<X> cursor : all) {
           furthest = cursor.seek(furthest);
           if (furthest == TermCursor.END) {
@@ -90,12 +90,12 @@ public final class Matches<X extends Exception> {
         if (!any.isEmpty()) {
           furthest = nearest(furthest);
         }
-        if (furthest == wanted) {
-          return wanted;
+        if (furthest == target) {
+          return target;
         }
-        wanted = furthest;
+        target = furthest;
       }
-      return wanted;
+      return target;
     }
 
     private long nearest(long from) throws X {

@@ -16,12 +16,12 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
   /** Reads the blocks of the file. */
   public interface Blocks<X extends Exception> {
 
-    /** Returns the {@link SegmentDirectory#verified verified} content of a block. */
+    /** Returns the {@link SegmentDirectory#verify verified} content of a block. */
     ByteBuffer read(SegmentDirectory.Block block) throws X;
   }
 
   /** A term's entry in a block: its event count and the offset of its posting list. */
-  private record Posting(ByteBuffer block, int count, int at) {}
+  private record Posting(ByteBuffer block, int count, int dataOffset) {}
 
   private final SegmentDirectory directory;
   private final Blocks<X> blocks;
@@ -59,12 +59,12 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
     int number = directory.firstBlock(Section.STREAMS, streamHash, into.low());
     while (number < count
         && !directory.isBeyond(Section.STREAMS, number, streamHash, into.high())) {
-      runs(read(Section.STREAMS, number), streamHash, into);
+      scanRuns(read(Section.STREAMS, number), streamHash, into);
       number++;
     }
   }
 
-  private void runs(ByteBuffer block, long streamHash, Candidates into) {
+  private void scanRuns(ByteBuffer block, long streamHash, Candidates into) {
     while (block.hasRemaining()) {
       long hash = block.getLong();
       if (hash > streamHash) {
@@ -72,14 +72,14 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
       }
       long revision = varint(block);
       int count = (int) varint(block);
-      int at = block.position();
+      int dataOffset = block.position();
       if (hash == streamHash) {
         int from = (int) Math.clamp(into.low() - revision, 0L, (long) count);
         for (int i = from; i < count && revision + i <= into.high(); i++) {
-          into.add(revision + i, first() + block.getChar(at + i * Character.BYTES));
+          into.add(revision + i, first() + block.getChar(dataOffset + i * Character.BYTES));
         }
       }
-      block.position(at + count * Character.BYTES);
+      block.position(dataOffset + count * Character.BYTES);
     }
   }
 
@@ -88,10 +88,10 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
     Checks.argument(
         from >= first() && from < end() && max > 0, "the position must be in this segment");
     int offset = (int) (from - first());
-    int skip = offset % SegmentWriter.PLACES_EACH;
-    int count = (int) Math.min(end() - from, SegmentWriter.PLACES_EACH - (long) skip);
+    int skip = offset % SegmentWriter.LOCATIONS_PER_BLOCK;
+    int count = (int) Math.min(end() - from, SegmentWriter.LOCATIONS_PER_BLOCK - (long) skip);
     count = Math.min(count, max);
-    ByteBuffer block = read(Section.PLACES, offset / SegmentWriter.PLACES_EACH);
+    ByteBuffer block = read(Section.PLACES, offset / SegmentWriter.LOCATIONS_PER_BLOCK);
     long entry = varint(block);
     // Start one lower, because the loop adds 1 for the first event, whose entry delta is 0.
     int number = (int) varint(block) - 1;
@@ -99,9 +99,9 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
     int[] numbers = new int[count];
     long[] revisions = new long[count];
     for (int i = 0; i < skip + count; i++) {
-      long further = varint(block);
-      entry += further;
-      number = further == 0 ? number + 1 : 0;
+      long entryDelta = varint(block);
+      entry += entryDelta;
+      number = entryDelta == 0 ? number + 1 : 0;
       long revision = varint(block);
       if (i >= skip) {
         entries[i - skip] = entry;
@@ -128,7 +128,8 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
     }
     if (posting.count <= SegmentWriter.MAX_ARRAY) {
       for (int i = 0; i < count; i++) {
-        found[i] = first() + posting.block.getChar(posting.at + (skip + i) * Character.BYTES);
+        found[i] =
+            first() + posting.block.getChar(posting.dataOffset + (skip + i) * Character.BYTES);
       }
     } else {
       fromBitmap(posting, skip, found);
@@ -148,7 +149,7 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
       int high = posting.count;
       while (low < high) {
         int middle = (low + high) >>> 1;
-        if (posting.block.getChar(posting.at + middle * Character.BYTES) < offset) {
+        if (posting.block.getChar(posting.dataOffset + middle * Character.BYTES) < offset) {
           low = middle + 1;
         } else {
           high = middle;
@@ -158,10 +159,10 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
     }
     int rank = 0;
     for (int word = 0; word < offset >>> 6; word++) {
-      rank += Long.bitCount(posting.block.getLong(posting.at + word * Long.BYTES));
+      rank += Long.bitCount(posting.block.getLong(posting.dataOffset + word * Long.BYTES));
     }
     if ((offset & 63) != 0) {
-      long bits = posting.block.getLong(posting.at + (offset >>> 6) * Long.BYTES);
+      long bits = posting.block.getLong(posting.dataOffset + (offset >>> 6) * Long.BYTES);
       rank += Long.bitCount(bits & (1L << offset) - 1);
     }
     return rank;
@@ -169,20 +170,20 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
 
   private void fromBitmap(Posting posting, int skip, long[] found) {
     int word = 0;
-    int left = skip;
-    long bits = posting.block.getLong(posting.at);
-    while (Long.bitCount(bits) <= left) {
-      left -= Long.bitCount(bits);
+    int remaining = skip;
+    long bits = posting.block.getLong(posting.dataOffset);
+    while (Long.bitCount(bits) <= remaining) {
+      remaining -= Long.bitCount(bits);
       word++;
-      bits = posting.block.getLong(posting.at + word * Long.BYTES);
+      bits = posting.block.getLong(posting.dataOffset + word * Long.BYTES);
     }
-    for (; left > 0; left--) {
+    for (; remaining > 0; remaining--) {
       bits &= bits - 1;
     }
     for (int i = 0; i < found.length; i++) {
       while (bits == 0) {
         word++;
-        bits = posting.block.getLong(posting.at + word * Long.BYTES);
+        bits = posting.block.getLong(posting.dataOffset + word * Long.BYTES);
       }
       found[i] = first() + word * 64L + Long.numberOfTrailingZeros(bits);
       bits &= bits - 1;
@@ -190,13 +191,13 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
   }
 
   private @Nullable Posting posting(IndexTerm term) throws X {
-    long wanted = term.hash();
-    if (!directory.mightContain(wanted)) {
+    long termHash = term.hash();
+    if (!directory.mightContain(termHash)) {
       return null;
     }
     int blockCount = directory.blocks(Section.TERMS);
-    int number = directory.firstBlock(Section.TERMS, wanted, 0);
-    while (number < blockCount && !directory.isBeyond(Section.TERMS, number, wanted, 0)) {
+    int number = directory.firstBlock(Section.TERMS, termHash, 0);
+    while (number < blockCount && !directory.isBeyond(Section.TERMS, number, termHash, 0)) {
       ByteBuffer block = read(Section.TERMS, number);
       while (block.hasRemaining()) {
         long hash = block.getLong();
@@ -204,15 +205,15 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
         byte[] name = new byte[(int) varint(block)];
         block.get(name);
         int count = (int) varint(block);
-        int at = block.position();
-        if (hash == wanted && kind == term.kind().ordinal() && isName(name, term)) {
-          return new Posting(block, count, at);
+        int dataOffset = block.position();
+        if (hash == termHash && kind == term.kind().ordinal() && isName(name, term)) {
+          return new Posting(block, count, dataOffset);
         }
         int bytes =
             count <= SegmentWriter.MAX_ARRAY
                 ? count * Character.BYTES
                 : SegmentWriter.BITMAP_WORDS * Long.BYTES;
-        block.position(at + bytes);
+        block.position(dataOffset + bytes);
       }
       number++;
     }

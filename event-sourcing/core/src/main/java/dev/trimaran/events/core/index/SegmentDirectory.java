@@ -16,10 +16,10 @@ import java.util.List;
 public final class SegmentDirectory {
 
   /** The offset and length of a block in the file, including its checksum. */
-  public record Block(int at, int bytes) {}
+  public record Block(int offset, int bytes) {}
 
   /** The footer of an index file. */
-  public record Footer(int directoryAt, int directoryBytes, long fileBytes) {}
+  public record Footer(int directoryOffset, int directoryBytes, long fileBytes) {}
 
   /**
    * Identifies the segment.
@@ -73,7 +73,7 @@ public final class SegmentDirectory {
    * @throws DecodeException if the directory is corrupt or belongs to another log
    */
   public static SegmentDirectory decode(ByteBuffer bytes, long identity) throws DecodeException {
-    Decoder in = new Decoder(verified(bytes));
+    Decoder in = new Decoder(verify(bytes));
     int version = in.i32();
     if (version != SegmentWriter.VERSION) {
       throw new DecodeException("unknown index file version " + version, 0);
@@ -100,7 +100,7 @@ public final class SegmentDirectory {
    *
    * @throws DecodeException if the checksum does not match
    */
-  public static ByteBuffer verified(ByteBuffer bytes) throws DecodeException {
+  public static ByteBuffer verify(ByteBuffer bytes) throws DecodeException {
     int length = bytes.remaining() - Long.BYTES;
     if (length < 0) {
       throw new DecodeException("the block is too short: " + bytes.remaining() + " bytes", 0);
@@ -195,7 +195,7 @@ public final class SegmentDirectory {
       Fences fences = fences(section);
       out.varint(fences.blocks.length);
       for (int i = 0; i < fences.blocks.length; i++) {
-        out.i32(fences.blocks[i].at).i32(fences.blocks[i].bytes);
+        out.i32(fences.blocks[i].offset).i32(fences.blocks[i].bytes);
         out.i64(fences.hashes[i]).i64(fences.revisions[i]);
       }
     }
@@ -237,8 +237,8 @@ public final class SegmentDirectory {
       sections.get(section.ordinal()).keys.add(new long[] {hash, revision});
     }
 
-    void end(Section section, int at, int bytes) {
-      sections.get(section.ordinal()).written.add(new Block(at, bytes));
+    void end(Section section, int offset, int bytes) {
+      sections.get(section.ordinal()).written.add(new Block(offset, bytes));
     }
 
     SegmentDirectory build() {

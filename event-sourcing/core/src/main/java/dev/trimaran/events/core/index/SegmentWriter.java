@@ -35,7 +35,7 @@ public final class SegmentWriter {
   /** The target size of a block, which is about one file system page. A lookup reads one block. */
   static final int BLOCK_BYTES = 4096;
 
-  static final int PLACES_EACH = 512;
+  static final int LOCATIONS_PER_BLOCK = 512;
 
   /** The maximum number of offsets stored as an array. Above this count, a bitmap is smaller. */
   static final int MAX_ARRAY = 4096;
@@ -115,8 +115,8 @@ public final class SegmentWriter {
   }
 
   private void places() {
-    for (long at = segment.first(); at < segment.end(); at += PLACES_EACH) {
-      EventLocations places = segment.locations(at, PLACES_EACH);
+    for (long at = segment.first(); at < segment.end(); at += LOCATIONS_PER_BLOCK) {
+      EventLocations places = segment.locations(at, LOCATIONS_PER_BLOCK);
       directory.begin(Section.PLACES, 0, 0);
       long entry = places.entry(at);
       block.varint(entry).varint(places.number(at));
@@ -191,19 +191,19 @@ public final class SegmentWriter {
     int length = file.size() - at;
     Encoder footer = new Encoder(FOOTER_BYTES);
     footer.i32(at).i32(length).i64((long) file.size() + FOOTER_BYTES);
-    ByteBuffer measures = footer.toBuffer();
-    raw(measures);
-    file.i64(Hashes.checksum(measures)).i64(MAGIC);
+    ByteBuffer footerFields = footer.toBuffer();
+    writeRaw(footerFields);
+    file.i64(Hashes.checksum(footerFields)).i64(MAGIC);
     return file.toBuffer();
   }
 
   private void append(Encoder part) {
     ByteBuffer bytes = part.toBuffer();
-    raw(bytes);
+    writeRaw(bytes);
     file.i64(Hashes.checksum(bytes));
   }
 
-  private void raw(ByteBuffer bytes) {
+  private void writeRaw(ByteBuffer bytes) {
     ByteBuffer rest = bytes.duplicate();
     while (rest.remaining() >= Long.BYTES) {
       file.i64(rest.getLong());

@@ -14,13 +14,13 @@ final class StreamTable {
   private static final int FREE = -1;
 
   private final long secret;
-  private int[] slots = free(64);
+  private int[] slots = emptySlots(64);
   private long[] hashes = new long[32];
   private long[] lastRevisions = new long[32];
   private Offsets[] offsets = new Offsets[32];
 
   /** Marks rows shared by streams with colliding hashes. Revisions in these rows are not sorted. */
-  private final BitSet mixed = new BitSet();
+  private final BitSet colliding = new BitSet();
 
   private int size;
 
@@ -50,7 +50,7 @@ final class StreamTable {
         grow();
       }
     } else if (revision <= lastRevisions[stream]) {
-      mixed.set(stream);
+      colliding.set(stream);
     }
     lastRevisions[stream] = revision;
     offsets[stream].add(offset);
@@ -62,8 +62,8 @@ final class StreamTable {
       return;
     }
     Offsets found = offsets[stream];
-    boolean ascending = !mixed.get(stream);
-    for (int i = ascending ? lowest(found, revisions, into.low()) : 0; i < found.size(); i++) {
+    boolean ascending = !colliding.get(stream);
+    for (int i = ascending ? lowerBound(found, revisions, into.low()) : 0; i < found.size(); i++) {
       int offset = found.get(i);
       long revision = revisions[offset];
       if (revision >= into.low() && revision <= into.high()) {
@@ -89,7 +89,7 @@ final class StreamTable {
   /**
    * Returns the index of the first revision that is at least {@code low}. Revisions must be sorted.
    */
-  private static int lowest(Offsets found, long[] revisions, long low) {
+  private static int lowerBound(Offsets found, long[] revisions, long low) {
     int from = 0;
     int to = found.size();
     while (from < to) {
@@ -123,13 +123,13 @@ final class StreamTable {
   }
 
   private void grow() {
-    slots = free(slots.length * 2);
+    slots = emptySlots(slots.length * 2);
     for (int stream = 0; stream < size; stream++) {
       slots[slot(hashes[stream])] = stream;
     }
   }
 
-  private static int[] free(int length) {
+  private static int[] emptySlots(int length) {
     int[] slots = new int[length];
     Arrays.fill(slots, FREE);
     return slots;

@@ -22,7 +22,7 @@ final class TermCursor<X extends Exception> {
   private long[] chunk = {};
 
   /** The current key. */
-  private long at = Long.MIN_VALUE;
+  private long current = Long.MIN_VALUE;
 
   TermCursor(Segment<X> segment, IndexTerm term, boolean forwards) {
     this.segment = segment;
@@ -31,25 +31,25 @@ final class TermCursor<X extends Exception> {
   }
 
   /**
-   * Returns the first key that is at least {@code wanted}, or {@link #END} if there is none.
+   * Returns the first key that is at least {@code target}, or {@link #END} if there is none.
    *
-   * @param wanted the target key, which must not be less than in the previous call
+   * @param target the target key, which must not be less than in the previous call
    */
-  long seek(long wanted) throws X {
-    if (at < wanted) {
-      at = find(wanted);
+  long seek(long target) throws X {
+    if (current < target) {
+      current = find(target);
     }
-    return at;
+    return current;
   }
 
-  private long find(long wanted) throws X {
-    long position = forwards ? wanted : -wanted;
+  private long find(long target) throws X {
+    long position = forwards ? target : -target;
     if (!isWithin(position)) {
       load(position);
     }
     int found = Arrays.binarySearch(chunk, position);
     if (found >= 0) {
-      return wanted;
+      return target;
     }
     int next = forwards ? -found - 1 : -found - 2;
     if (next < 0 || next >= chunk.length) {

@@ -5,10 +5,10 @@ import dev.trimaran.base.port.Randomness;
 /**
  * The UUID that a writer assigned to an event. The store uses event ids to detect retried appends.
  *
- * @param max the most significant 64 bits
- * @param min the least significant 64 bits
+ * @param high the most significant 64 bits
+ * @param low the least significant 64 bits
  */
-public record EventId(long max, long min) {
+public record EventId(long high, long low) {
 
   /** Returns a random version 4 UUID (RFC 9562). */
   public static EventId random(Randomness randomness) {
@@ -19,8 +19,8 @@ public record EventId(long max, long min) {
    * Creates an id from 122 of the given bits. The remaining bits mark the id as a version 4 UUID,
    * because some clients reject ids without that marker.
    */
-  public static EventId ofBits(long max, long min) {
+  public static EventId ofBits(long high, long low) {
     return new EventId(
-        max & 0xffffffffffff0fffL | 0x4000L, min & 0x3fffffffffffffffL | 0x8000000000000000L);
+        high & 0xffffffffffff0fffL | 0x4000L, low & 0x3fffffffffffffffL | 0x8000000000000000L);
   }
 }

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * the index. Writes to a virtual stream are rejected, because the written events could never be
  * read.
  *
- * @param of the category or event type; empty for kinds that have neither
+ * @param argument the category or event type; empty for kinds that have neither
  */
-public record IndexedName(Kind kind, String of) {
+public record IndexedName(Kind kind, String argument) {
 
   /**
    * The kinds of virtual stream. Some contain links (events that point to other events) and are
@@ -30,17 +30,17 @@ public record IndexedName(Kind kind, String of) {
     /** All user events. */
     ALL("$idx-all", false);
 
-    private final String word;
-    private final boolean open;
+    private final String text;
+    private final boolean isPrefix;
 
     /**
      * Creates a kind.
      *
-     * @param open whether {@code word} is a prefix that is followed by a category or type
+     * @param isPrefix whether {@code word} is a prefix that is followed by a category or type
      */
-    Kind(String word, boolean open) {
-      this.word = word;
-      this.open = open;
+    Kind(String text, boolean isPrefix) {
+      this.text = text;
+      this.isPrefix = isPrefix;
     }
   }
 
@@ -60,8 +60,8 @@ public record IndexedName(Kind kind, String of) {
       return null;
     }
     for (Kind kind : KINDS) {
-      if (kind.open ? name.startsWith(kind.word) : name.equals(kind.word)) {
-        return new IndexedName(kind, name.substring(kind.word.length()));
+      if (kind.isPrefix ? name.startsWith(kind.text) : name.equals(kind.text)) {
+        return new IndexedName(kind, name.substring(kind.text.length()));
       }
     }
     return null;

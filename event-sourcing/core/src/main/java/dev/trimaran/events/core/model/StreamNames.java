@@ -42,7 +42,7 @@ public final class StreamNames {
   }
 
   /** Returns the name of the stream that a metadata stream describes. */
-  public static String described(String metadataStream) {
+  public static String describedStream(String metadataStream) {
     return metadataStream.substring(METADATA.length());
   }
 
@@ -69,16 +69,16 @@ public final class StreamNames {
     if (!isSystem(name)) {
       return "";
     }
-    String why = "";
+    String reason = "";
     if (name.equals(ALL)) {
-      why = "it is a read-only view of the whole log; write to an individual stream";
+      reason = "it is a read-only view of the whole log; write to an individual stream";
     } else if (name.equals(METADATA) || name.startsWith(METADATA + METADATA)) {
-      why =
+      reason =
           "a metadata stream has no metadata of its own; name the stream that the metadata"
               + " describes";
     } else if (IndexedName.parse(name) != null) {
-      why = "it is a read-only view of other streams; write to one of those streams";
+      reason = "it is a read-only view of other streams; write to one of those streams";
     }
-    return why.isEmpty() ? "" : "cannot write to the stream \"" + name + "\": " + why;
+    return reason.isEmpty() ? "" : "cannot write to the stream \"" + name + "\": " + reason;
   }
 }

@@ -32,12 +32,12 @@ final class DuplicateWrites {
   private long position = -1;
 
   /** Adds a write without events. */
-  void guard(StreamAppend write, StreamState actual) {
+  void addGuard(StreamAppend write, StreamState actual) {
     revisions.add(new StreamRevisions(write.stream(), -1, actual.revision()));
   }
 
   /** Adds a write whose events are new. */
-  void fresh() {
+  void addNew() {
     writes++;
   }
 
@@ -47,7 +47,7 @@ final class DuplicateWrites {
    * @param conflict the violation to report if the write is neither new nor part of a complete
    *     retry
    */
-  void found(Deduplication.Finding finding, Violation conflict, int events) {
+  void addFinding(Deduplication.Finding finding, Violation conflict, int events) {
     writes++;
     switch (finding) {
       case Deduplication.Finding.New _ -> {}
@@ -61,8 +61,8 @@ final class DuplicateWrites {
   }
 
   /** Completes the evaluation. Call it after adding the last write. */
-  void end() {
-    if (!all()) {
+  void finish() {
+    if (!isRetry()) {
       // Only some of the writes are recorded, so this is not a retry of the same command.
       recordedBefore.forEach(this::conflict);
     }
@@ -74,7 +74,7 @@ final class DuplicateWrites {
   }
 
   /** Returns whether all events of the append were already recorded. */
-  boolean all() {
+  boolean isRetry() {
     return writes > 0 && recordedBefore.size() == writes;
   }
 

@@ -70,16 +70,16 @@ public final class EventState {
   /**
    * Creates an empty state.
    *
-   * @param remembered the number of recent event ids to remember for deduplication
+   * @param deduplicationEvents the number of recent event ids to remember for deduplication
    */
-  public EventState(NameHash hash, int remembered) {
-    this(hash, remembered, Set.of());
+  public EventState(NameHash hash, int deduplicationEvents) {
+    this(hash, deduplicationEvents, Set.of());
   }
 
   /** Creates an empty state with deliberate bugs, which the tests must detect. */
-  public EventState(NameHash hash, int remembered, Set<PlantedBug> bugs) {
+  public EventState(NameHash hash, int deduplicationEvents, Set<PlantedBug> bugs) {
     heads = new StreamHeads(hash);
-    recent = new Deduplication(remembered);
+    recent = new Deduplication(deduplicationEvents);
     tagged = new TaggedEvents(hash);
     scavenges = new Scavenges(heads);
     this.bugs = Set.copyOf(bugs);
@@ -140,7 +140,7 @@ public final class EventState {
    */
   private StreamState stateOf(String stream, StreamKey key) {
     if (StreamNames.isMetadata(stream)) {
-      StreamState described = heads.state(heads.key(StreamNames.described(stream)));
+      StreamState described = heads.state(heads.key(StreamNames.describedStream(stream)));
       if (described.kind() == StreamState.Kind.TOMBSTONED) {
         return described;
       }
@@ -194,14 +194,14 @@ public final class EventState {
       keys.add(heads.key(write.stream()));
     }
     DuplicateWrites duplicates = duplicates(append.writes(), keys, version);
-    if (duplicates.all()) {
+    if (duplicates.isRetry()) {
       return duplicates.result();
     }
     List<CommandResult.Violation> violations = new ArrayList<>(duplicates.violations());
     for (int i = 0; i < keys.size(); i++) {
       StreamAppend write = append.writes().get(i);
       StreamState actual = stateOf(write.stream(), keys.get(i));
-      if (!met(write, actual) && !duplicates.conflicts(i)) {
+      if (!isExpectationMet(write, actual) && !duplicates.conflicts(i)) {
         violations.add(violation(i, write, actual));
       }
     }
@@ -220,16 +220,16 @@ public final class EventState {
     return written;
   }
 
-  private boolean met(StreamAppend write, StreamState actual) {
+  private boolean isExpectationMet(StreamAppend write, StreamState actual) {
     if (write.events().isEmpty()) {
-      return ExpectedRevisions.guarded(write.expected(), actual);
+      return ExpectedRevisions.isGuardMet(write.expected(), actual);
     }
     boolean stale =
         bugs.contains(PlantedBug.CHECK_NOT_ATOMIC)
             && write.expected() instanceof ExpectedRevision.Exactly(long revision)
             && actual.kind() == StreamState.Kind.LIVE
             && revision < actual.revision();
-    return stale || ExpectedRevisions.met(write.expected(), actual);
+    return stale || ExpectedRevisions.isMet(write.expected(), actual);
   }
 
   /** Returns the scope within which event ids are compared for deduplication. */
@@ -249,30 +249,31 @@ public final class EventState {
       StreamAppend write = writes.get(i);
       StreamState actual = stateOf(write.stream(), keys.get(i));
       if (write.events().isEmpty()) {
-        duplicates.guard(write, actual);
+        duplicates.addGuard(write, actual);
       } else if (actual.kind() == StreamState.Kind.TOMBSTONED) {
-        duplicates.fresh();
+        duplicates.addNew();
       } else {
         int count = write.events().size();
-        int earlier = events.merge(keys.get(i), count, Integer::sum) - count;
-        var found = find(write, keys.get(i), version, earlier);
-        duplicates.found(found, violation(i, write, actual), count);
+        int precedingEvents = events.merge(keys.get(i), count, Integer::sum) - count;
+        var found = find(write, keys.get(i), version, precedingEvents);
+        duplicates.addFinding(found, violation(i, write, actual), count);
       }
     }
-    duplicates.end();
+    duplicates.finish();
     return duplicates;
   }
 
   /**
    * Looks up whether the events of a write were already recorded.
    *
-   * @param earlier the number of events that the same append writes to this stream before this
-   *     write
+   * @param precedingEvents the number of events that the same append writes to this stream before
+   *     this write
    */
-  private Deduplication.Finding find(StreamAppend write, StreamKey key, int version, int earlier) {
+  private Deduplication.Finding find(
+      StreamAppend write, StreamKey key, int version, int precedingEvents) {
     return write.expected() instanceof ExpectedRevision.Exactly(long revision)
             && version >= CommandVersion.IDS_BEHIND_EXPECTED
-        ? recent.find(idScope(key), write.events(), revision + 1 + earlier)
+        ? recent.find(idScope(key), write.events(), revision + 1 + precedingEvents)
         : recent.find(idScope(key), write.events());
   }
 
@@ -320,7 +321,7 @@ public final class EventState {
   private void applyMetadata(StreamAppend write, StreamKey key) {
     if (StreamNames.isMetadata(write.stream())) {
       heads.markAsMetadataStream(key);
-      StreamKey described = heads.key(StreamNames.described(write.stream()));
+      StreamKey described = heads.key(StreamNames.describedStream(write.stream()));
       heads.described(described, write.events().getLast().data());
     }
   }
@@ -331,7 +332,7 @@ public final class EventState {
     String stream = tombstone.stream();
     StreamKey key = heads.key(stream);
     StreamState actual = stateOf(stream, key);
-    if (!ExpectedRevisions.met(tombstone.expected(), actual)) {
+    if (!ExpectedRevisions.isMet(tombstone.expected(), actual)) {
       return new CommandResult.Refused(
           List.of(new CommandResult.Violation(0, stream, tombstone.expected(), actual)));
     }
@@ -354,8 +355,8 @@ public final class EventState {
   public Iterator<ByteBuffer> checkpoint() {
     StreamKey key = heads.key(PROBE);
     ByteBuffer head = head(key);
-    boolean forgetful = bugs.contains(PlantedBug.IDS_FORGOTTEN);
-    Deduplication ids = forgetful ? new Deduplication(1) : recent;
+    boolean omitIds = bugs.contains(PlantedBug.IDS_FORGOTTEN);
+    Deduplication ids = omitIds ? new Deduplication(1) : recent;
     List<Supplier<ByteBuffer>> first =
         List.of(() -> head, ids.checkpoint(), tagged.checkpoint(), scavenges.checkpoint());
     Iterator<ByteBuffer> rest = heads.checkpoint(bugs);

@@ -56,17 +56,17 @@ final class Scavenges {
   }
 
   Supplier<ByteBuffer> checkpoint() {
-    Scavenge now = latest;
+    Scavenge snapshot = latest;
     return () -> {
-      ScavengePoint point = now.point();
-      ByteBuffer gone = now.removed().encode();
-      return new Encoder(64 + gone.remaining())
-          .i64(point.id().max())
-          .i64(point.id().min())
+      ScavengePoint point = snapshot.point();
+      ByteBuffer encodedRemoved = snapshot.removed().encode();
+      return new Encoder(64 + encodedRemoved.remaining())
+          .i64(point.id().high())
+          .i64(point.id().low())
           .varint(point.revision() + 1)
           .varint(point.position() + 1)
           .u8(point.stopped() ? 1 : 0)
-          .bytes(gone)
+          .bytes(encodedRemoved)
           .toBuffer();
     };
   }

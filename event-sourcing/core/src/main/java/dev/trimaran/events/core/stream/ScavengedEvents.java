@@ -63,11 +63,11 @@ public final class ScavengedEvents {
   /** Returns whether an event is removed. Tombstone events are never removed. */
   public boolean isRemoved(String stream, long revision, long created) {
     StreamKey key = hash.hash(stream);
-    if (revision < first(key) || isAged(key, revision, created)) {
+    if (revision < first(key) || isExpired(key, revision, created)) {
       return true;
     }
     return StreamNames.isMetadata(stream)
-        && first(hash.hash(StreamNames.described(stream))) == TOMBSTONED;
+        && first(hash.hash(StreamNames.describedStream(stream))) == TOMBSTONED;
   }
 
   private long first(StreamKey key) {
@@ -75,7 +75,7 @@ public final class ScavengedEvents {
     return slot < 0 ? 0 : firstRetained.revision(slot);
   }
 
-  private boolean isAged(StreamKey key, long revision, long created) {
+  private boolean isExpired(StreamKey key, long revision, long created) {
     int slot = aged.find(key);
     if (slot < 0) {
       return false;
@@ -84,7 +84,7 @@ public final class ScavengedEvents {
       return true;
     }
     return stricter.getOrDefault(key, List.of()).stream()
-        .anyMatch(one -> created < one.created && revision < one.revision);
+        .anyMatch(limit -> created < limit.created && revision < limit.revision);
   }
 
   // ---- building
@@ -113,7 +113,7 @@ public final class ScavengedEvents {
     int slot = aged.find(key);
     if (slot >= 0 && aged.revision(slot) > created) {
       List<AgeLimit> earlier = stricter.computeIfAbsent(key, _ -> new ArrayList<>());
-      earlier.removeIf(one -> one.created <= aged.revision(slot));
+      earlier.removeIf(limit -> limit.created <= aged.revision(slot));
       earlier.add(new AgeLimit(aged.revision(slot), aged.state(slot)));
     }
     aged.set(key, created, revision);
@@ -129,7 +129,7 @@ public final class ScavengedEvents {
     out.varint(stricter.size());
     stricter.forEach((key, list) -> {
       out.i64(key.high()).i64(key.low()).varint(list.size());
-      list.forEach(one -> out.i64(one.created).varint(one.revision));
+      list.forEach(limit -> out.i64(limit.created).varint(limit.revision));
     });
     return out.toBuffer();
   }
@@ -146,14 +146,14 @@ public final class ScavengedEvents {
     var in = new Decoder(encoded);
     ScavengedEvents decoded = none(hash);
     for (HeadTable table : List.of(decoded.firstRetained, decoded.aged)) {
-      for (int left = in.count(25); left > 0; left--) {
+      for (int remaining = in.count(25); remaining > 0; remaining--) {
         table.set(new StreamKey(in.i64(), in.i64()), in.i64(), in.varint());
       }
     }
-    for (int left = in.count(17); left > 0; left--) {
+    for (int remaining = in.count(17); remaining > 0; remaining--) {
       var key = new StreamKey(in.i64(), in.i64());
       List<AgeLimit> list = new ArrayList<>();
-      for (int more = in.count(9); more > 0; more--) {
+      for (int remainingLimits = in.count(9); remainingLimits > 0; remainingLimits--) {
         list.add(new AgeLimit(in.i64(), in.varint()));
       }
       decoded.stricter.put(key, list);

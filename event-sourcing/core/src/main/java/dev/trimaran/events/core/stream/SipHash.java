@@ -20,21 +20,21 @@ public record SipHash(long key0, long key1) implements NameHash {
 
   StreamKey hash(byte[] data) {
     var words = new Words(key0, key1);
-    int whole = data.length & ~7;
-    for (int at = 0; at < whole; at += 8) {
-      words.absorb(word(data, at, 8));
+    int alignedLength = data.length & ~7;
+    for (int offset = 0; offset < alignedLength; offset += 8) {
+      words.absorb(word(data, offset, 8));
     }
-    words.absorb(word(data, whole, data.length - whole) | (long) data.length << 56);
+    words.absorb(word(data, alignedLength, data.length - alignedLength) | (long) data.length << 56);
     words.v2 ^= 0xee;
     long high = words.finish();
     words.v1 ^= 0xdd;
     return new StreamKey(high, words.finish());
   }
 
-  private static long word(byte[] data, int at, int length) {
+  private static long word(byte[] data, int offset, int length) {
     long word = 0;
     for (int i = length - 1; i >= 0; i--) {
-      word = word << 8 | data[at + i] & 0xff;
+      word = word << 8 | data[offset + i] & 0xff;
     }
     return word;
   }

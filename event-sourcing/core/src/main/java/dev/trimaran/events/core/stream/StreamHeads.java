@@ -24,10 +24,10 @@ import java.util.Set;
 public final class StreamHeads {
 
   private static final int PARTS = 256;
-  private static final long KIND = 3;
+  private static final long KIND_MASK = 3;
 
   /** The flag that marks a metadata stream. */
-  private static final long METADATA = 4;
+  private static final long METADATA_FLAG = 4;
 
   /**
    * The bit offset of the metadata number in a stream's state word. The number is a 1-based index
@@ -63,7 +63,7 @@ public final class StreamHeads {
     int slot = part.find(key);
     return slot < 0
         ? StreamState.ABSENT
-        : new StreamState(KINDS[(int) (part.state(slot) & KIND)], part.revision(slot));
+        : new StreamState(KINDS[(int) (part.state(slot) & KIND_MASK)], part.revision(slot));
   }
 
   /** Returns the limits in a stream's metadata. */
@@ -102,9 +102,10 @@ public final class StreamHeads {
     if (before.kind() == StreamState.Kind.TOMBSTONED) {
       return;
     }
-    StreamMetadata now = MetadataJson.read(json);
-    setMetadata(key, now);
-    boolean deleted = now.truncateBefore() == StreamMetadata.DELETED && before.revision() >= 0;
+    StreamMetadata newMetadata = MetadataJson.read(json);
+    setMetadata(key, newMetadata);
+    boolean deleted =
+        newMetadata.truncateBefore() == StreamMetadata.DELETED && before.revision() >= 0;
     StreamState.Kind kind =
         deleted
             ? StreamState.Kind.SOFT_DELETED
@@ -112,24 +113,27 @@ public final class StreamHeads {
     set(key, kind, before.revision());
   }
 
-  private void setMetadata(StreamKey key, StreamMetadata now) {
+  private void setMetadata(StreamKey key, StreamMetadata newMetadata) {
     HeadTable part = part(key);
     int slot = part.find(key);
     long state = slot < 0 ? StreamState.Kind.ABSENT.ordinal() : part.state(slot);
     long revision = slot < 0 ? -1 : part.revision(slot);
     long number = state >>> NUMBER_SHIFT;
     if (number > 0) {
-      metadata.set((int) number - 1, now);
+      metadata.set((int) number - 1, newMetadata);
       return;
     }
-    metadata.add(now);
-    part.set(key, revision, (long) metadata.size() << NUMBER_SHIFT | state & (KIND | METADATA));
+    metadata.add(newMetadata);
+    part.set(
+        key,
+        revision,
+        (long) metadata.size() << NUMBER_SHIFT | state & (KIND_MASK | METADATA_FLAG));
   }
 
   private void set(StreamKey key, StreamState.Kind kind, long revision) {
     HeadTable part = part(key);
     int slot = part.find(key);
-    long rest = slot < 0 ? 0 : part.state(slot) & ~KIND;
+    long rest = slot < 0 ? 0 : part.state(slot) & ~KIND_MASK;
     part.set(key, revision, rest | kind.ordinal());
   }
 
@@ -137,8 +141,8 @@ public final class StreamHeads {
   public void markAsMetadataStream(StreamKey key) {
     HeadTable part = part(key);
     int slot = part.find(key);
-    if (slot >= 0 && (part.state(slot) & METADATA) == 0) {
-      part.set(key, part.revision(slot), part.state(slot) | METADATA);
+    if (slot >= 0 && (part.state(slot) & METADATA_FLAG) == 0) {
+      part.set(key, part.revision(slot), part.state(slot) | METADATA_FLAG);
     }
   }
 
@@ -167,12 +171,12 @@ public final class StreamHeads {
       for (int slot = part.next(0); slot >= 0; slot = part.next(slot + HeadTable.WIDTH)) {
         long state = part.state(slot);
         long last = part.revision(slot);
-        switch (KINDS[(int) (state & KIND)]) {
+        switch (KINDS[(int) (state & KIND_MASK)]) {
           case ABSENT -> {}
           case TOMBSTONED -> removed.removeAll(part.key(slot));
           case SOFT_DELETED -> removed.removeBefore(part.key(slot), last + 1);
           case LIVE -> {
-            if ((state & METADATA) != 0) {
+            if ((state & METADATA_FLAG) != 0) {
               removed.removeBefore(part.key(slot), last);
             } else if (state >>> NUMBER_SHIFT != 0) {
               StreamMetadata limits = metadata.get((int) (state >>> NUMBER_SHIFT) - 1);
@@ -215,7 +219,7 @@ public final class StreamHeads {
 
   /** Captures a checkpoint with deliberate bugs, which the tests must detect. */
   public Iterator<ByteBuffer> checkpoint(Set<PlantedBug> bugs) {
-    long forgotten = bugs.contains(PlantedBug.DELETIONS_FORGOTTEN) ? KIND : 0;
+    long droppedBits = bugs.contains(PlantedBug.DELETIONS_FORGOTTEN) ? KIND_MASK : 0;
     List<StreamMetadata> described = List.copyOf(metadata);
     long[][] shared = new long[PARTS][];
     for (int i = 0; i < PARTS; i++) {
@@ -232,7 +236,7 @@ public final class StreamHeads {
       @Override
       public ByteBuffer next() {
         int part = next++;
-        return part < 0 ? encode(described) : encode(shared[part], forgotten);
+        return part < 0 ? encode(described) : encode(shared[part], droppedBits);
       }
     };
   }
@@ -240,13 +244,13 @@ public final class StreamHeads {
   private static ByteBuffer encode(List<StreamMetadata> described) {
     var out = new Encoder(16 + 12 * described.size());
     out.varint(described.size());
-    for (StreamMetadata one : described) {
-      out.varint(one.maxCount()).varint(one.maxAgeSeconds()).varint(one.truncateBefore());
+    for (StreamMetadata entry : described) {
+      out.varint(entry.maxCount()).varint(entry.maxAgeSeconds()).varint(entry.truncateBefore());
     }
     return out.toBuffer();
   }
 
-  private static ByteBuffer encode(long[] slots, long forgotten) {
+  private static ByteBuffer encode(long[] slots, long droppedBits) {
     int used = 0;
     for (int slot = 0; slot < slots.length; slot += HeadTable.WIDTH) {
       used += slots[slot] != 0 || slots[slot + 1] != 0 ? 1 : 0;
@@ -256,7 +260,7 @@ public final class StreamHeads {
     for (int slot = 0; slot < slots.length; slot += HeadTable.WIDTH) {
       if (slots[slot] != 0 || slots[slot + 1] != 0) {
         out.i64(slots[slot]).i64(slots[slot + 1]);
-        long kept = slots[slot + 3] & ~forgotten | forgotten & StreamState.Kind.LIVE.ordinal();
+        long kept = slots[slot + 3] & ~droppedBits | droppedBits & StreamState.Kind.LIVE.ordinal();
         out.varint(slots[slot + 2] + 1).varint(kept);
       }
     }
@@ -277,13 +281,13 @@ public final class StreamHeads {
     var in = new Decoder(encoded);
     if (piece == 0) {
       metadata.clear();
-      for (int left = in.count(3); left > 0; left--) {
+      for (int remaining = in.count(3); remaining > 0; remaining--) {
         metadata.add(new StreamMetadata(in.varint(), in.varint(), in.varint()));
       }
     } else {
       HeadTable part = parts[piece - 1];
       part.clear();
-      for (int left = in.count(18); left > 0; left--) {
+      for (int remaining = in.count(18); remaining > 0; remaining--) {
         var key = new StreamKey(in.i64(), in.i64());
         part.set(key, in.varint() - 1, in.varint());
       }

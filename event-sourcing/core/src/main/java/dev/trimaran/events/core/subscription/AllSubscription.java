@@ -22,7 +22,7 @@ public final class AllSubscription {
   public static final int MAX_LIVE_LAG = 4_096;
 
   /** The maximum number of events that {@link PlantedBug#HANDOVER_WITH_GAP} skips. */
-  private static final int SKIPPED = 10;
+  private static final int MAX_SKIPPED = 10;
 
   private final EventFilter filter;
   private final boolean filtered;
@@ -70,12 +70,12 @@ public final class AllSubscription {
    *
    * @param events the events in the page, in order, without scavenged events
    * @param end the end position of the page, exclusive
-   * @param log the position that the next event in the log will be assigned
+   * @param logEnd the position that the next event in the log will be assigned
    */
-  public void page(List<RecordedEvent> events, long end, long log, SubscriptionSink sink) {
+  public void page(List<RecordedEvent> events, long end, long logEnd, SubscriptionSink sink) {
     Checks.that(
-        end >= next && end <= log, "a page must start at the requested position", next, end);
-    if (live && log - next > MAX_LIVE_LAG) {
+        end >= next && end <= logEnd, "a page must start at the requested position", next, end);
+    if (live && logEnd - next > MAX_LIVE_LAG) {
       live = false;
       sink.fellBehind(next - 1);
     }
@@ -88,9 +88,10 @@ public final class AllSubscription {
       next = event.position() + 1;
     }
     checkpointBefore(end, sink);
-    boolean skips = bugs.contains(PlantedBug.HANDOVER_WITH_GAP) && !live && log - end < SKIPPED;
-    next = skips ? log : end;
-    if (next == log && !live) {
+    boolean skips =
+        bugs.contains(PlantedBug.HANDOVER_WITH_GAP) && !live && logEnd - end < MAX_SKIPPED;
+    next = skips ? logEnd : end;
+    if (next == logEnd && !live) {
       live = true;
       if (filtered && checkpoint < next - 1) {
         sendCheckpoint(next - 1, sink);

@@ -69,9 +69,9 @@ final class SegmentPropertyTest {
     }
     SegmentDirectory directory =
         SegmentDirectory.decode(
-            file.slice(footer.directoryAt(), footer.directoryBytes()), IDENTITY);
+            file.slice(footer.directoryOffset(), footer.directoryBytes()), IDENTITY);
     return new SealedSegment<>(
-        directory, block -> SegmentDirectory.verified(file.slice(block.at(), block.bytes())));
+        directory, block -> SegmentDirectory.verify(file.slice(block.offset(), block.bytes())));
   }
 
   private static void streams(

@@ -168,7 +168,7 @@ final class EventStatePropertyTest {
   private void note(List<StreamAppend> writes) {
     for (StreamAppend write : writes) {
       Model stream = of(write.stream());
-      write.events().forEach(event -> stream.ids.add(event.id().min()));
+      write.events().forEach(event -> stream.ids.add(event.id().low()));
       if (!write.events().isEmpty()) {
         stream.kind = StreamState.Kind.LIVE;
       }

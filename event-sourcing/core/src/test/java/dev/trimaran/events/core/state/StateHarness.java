@@ -95,7 +95,7 @@ final class StateHarness {
             if (position != log.size()) {
               throw new AssertionError("position " + position + " after " + log.size());
             }
-            log.add(stream + "@" + revision + "#" + event.id().min());
+            log.add(stream + "@" + revision + "#" + event.id().low());
           });
     } catch (DecodeException e) {
       throw new AssertionError(e);

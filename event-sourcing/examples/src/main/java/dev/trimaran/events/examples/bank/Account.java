@@ -41,16 +41,16 @@ public sealed interface Account {
     return switch (command) {
       case Open _ -> throw new IllegalStateException("the account is already open");
       case Deposit(long cents) -> new Deposited(cents);
-      case Withdraw(long cents) -> new Withdrawn(covered(cents, balance));
+      case Withdraw(long cents) -> new Withdrawn(requireFunds(cents, balance));
       case Transfer(String transfer, String from, String to, long cents) ->
-          new TransferSent(transfer, from, to, covered(cents, balance));
+          new TransferSent(transfer, from, to, requireFunds(cents, balance));
       case Receive(String transfer, _, long cents) -> new TransferReceived(transfer, cents);
       case TakeBack(String transfer, long cents, String reason) ->
           new TransferReturned(transfer, cents, reason);
     };
   }
 
-  private static long covered(long cents, long balance) {
+  private static long requireFunds(long cents, long balance) {
     if (cents > balance) {
       throw new IllegalStateException("insufficient funds: the balance is " + balance + " cents");
     }
@@ -60,15 +60,15 @@ public sealed interface Account {
   private static Account evolve(Account account, AccountEvent event) {
     return switch (event) {
       case Opened(String owner) -> new Active(owner, 0);
-      case Deposited(long cents) -> changed(account, cents);
-      case Withdrawn(long cents) -> changed(account, -cents);
-      case TransferSent(_, _, _, long cents) -> changed(account, -cents);
-      case TransferReceived(_, long cents) -> changed(account, cents);
-      case TransferReturned(_, long cents, _) -> changed(account, cents);
+      case Deposited(long cents) -> adjustBalance(account, cents);
+      case Withdrawn(long cents) -> adjustBalance(account, -cents);
+      case TransferSent(_, _, _, long cents) -> adjustBalance(account, -cents);
+      case TransferReceived(_, long cents) -> adjustBalance(account, cents);
+      case TransferReturned(_, long cents, _) -> adjustBalance(account, cents);
     };
   }
 
-  private static Account changed(Account account, long cents) {
+  private static Account adjustBalance(Account account, long cents) {
     return switch (account) {
       case Missing missing -> missing;
       case Active(String owner, long balance) -> new Active(owner, balance + cents);

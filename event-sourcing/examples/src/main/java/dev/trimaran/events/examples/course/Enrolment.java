@@ -30,9 +30,9 @@ public record Enrolment(String course, String student) {
 
   /** Executes this command against the store. */
   public void in(EventStore store) {
-    Query concerned =
+    Query query =
         Query.tagged(CourseEvent.course(course)).or(Query.tagged(CourseEvent.student(student)));
-    store.decide(concerned, decider(), this);
+    store.decide(query, decider(), this);
   }
 
   /** Returns the decider for this course and student. */
@@ -40,35 +40,38 @@ public record Enrolment(String course, String student) {
     return Decider.of(new Places(0, 0, 0, false), Enrolment::decide, this::evolve);
   }
 
-  private static List<CourseEvent> decide(Enrolment wish, Places places) {
+  private static List<CourseEvent> decide(Enrolment command, Places places) {
     if (places.enrolled()) {
       return List.of();
     }
     if (places.taken() >= places.seats()) {
-      throw new IllegalStateException(wish.course() + " has no seat left");
+      throw new IllegalStateException(command.course() + " has no seat left");
     }
     if (places.courses() >= MAX_COURSES) {
-      throw new IllegalStateException(wish.student() + " is in " + places.courses() + " courses");
+      throw new IllegalStateException(
+          command.student() + " is in " + places.courses() + " courses");
     }
-    return List.of(new Enrolled(wish.course(), wish.student()));
+    return List.of(new Enrolled(command.course(), command.student()));
   }
 
   private Places evolve(Places places, CourseEvent event) {
     return switch (event) {
       case Announced(_, int seats) ->
           new Places(seats, places.taken(), places.courses(), places.enrolled());
-      case Enrolled(String where, String who) -> changed(places, where, who, 1);
-      case Left(String where, String who) -> changed(places, where, who, -1);
+      case Enrolled(String eventCourse, String eventStudent) ->
+          adjust(places, eventCourse, eventStudent, 1);
+      case Left(String eventCourse, String eventStudent) ->
+          adjust(places, eventCourse, eventStudent, -1);
     };
   }
 
-  private Places changed(Places places, String where, String who, int by) {
-    boolean here = where.equals(course);
-    boolean mine = who.equals(student);
+  private Places adjust(Places places, String eventCourse, String eventStudent, int delta) {
+    boolean sameCourse = eventCourse.equals(course);
+    boolean sameStudent = eventStudent.equals(student);
     return new Places(
         places.seats(),
-        places.taken() + (here ? by : 0),
-        places.courses() + (mine ? by : 0),
-        (here && mine) ? by > 0 : places.enrolled());
+        places.taken() + (sameCourse ? delta : 0),
+        places.courses() + (sameStudent ? delta : 0),
+        (sameCourse && sameStudent) ? delta > 0 : places.enrolled());
   }
 }

@@ -20,7 +20,7 @@ public enum Order {
 
   /** The business rules for orders. */
   public static final Decider<OrderCommand, Order, OrderEvent> DECIDER =
-      Decider.of(NEW, Order::decide, (_, event) -> after(event));
+      Decider.of(NEW, Order::decide, (_, event) -> stateAfter(event));
 
   private static List<OrderEvent> decide(OrderCommand command, Order order) {
     return switch (command) {
@@ -34,7 +34,7 @@ public enum Order {
     };
   }
 
-  private static Order after(OrderEvent event) {
+  private static Order stateAfter(OrderEvent event) {
     return switch (event) {
       case Placed _, Reminded _ -> OPEN;
       case Paid _ -> PAID;

@@ -103,14 +103,16 @@ public final class Access {
    * services that use the caller's identity are intercepted.
    */
   public List<ServerServiceDefinition> guard(List<ServerServiceDefinition> services) {
-    AccessInterceptor guarding = interceptor;
+    AccessInterceptor current = interceptor;
     return services.stream()
         .map(service ->
-            guarding != null ? ServerInterceptors.intercept(service, guarding) : opened(service))
+            current != null
+                ? ServerInterceptors.intercept(service, current)
+                : withAdminIdentity(service))
         .toList();
   }
 
-  private static ServerServiceDefinition opened(ServerServiceDefinition service) {
+  private static ServerServiceDefinition withAdminIdentity(ServerServiceDefinition service) {
     return service.getServiceDescriptor().getName().equals(UsersGrpc.SERVICE_NAME)
         ? ServerInterceptors.intercept(service, new AdminInterceptor())
         : service;
@@ -143,7 +145,7 @@ public final class Access {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-      Context context = Identity.ANY_ADMIN.in(Context.current());
+      Context context = Identity.ANY_ADMIN.attachTo(Context.current());
       return Contexts.interceptCall(context, call, headers, next);
     }
   }

@@ -31,11 +31,11 @@ final class AccessInterceptor implements ServerInterceptor {
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
   /** Services that clients may call without authentication. */
-  private static final Set<String> OPEN =
+  private static final Set<String> PUBLIC_SERVICES =
       Set.of(
           "event_store.client.gossip.Gossip", "event_store.client.server_features.ServerFeatures");
 
-  private final StartupBarrier caughtUp;
+  private final StartupBarrier startupBarrier;
   private final Authenticator authenticator;
   private final AccessRules rules;
 
@@ -46,11 +46,11 @@ final class AccessInterceptor implements ServerInterceptor {
   private final @Nullable DefaultPassword defaultPassword;
 
   AccessInterceptor(
-      StartupBarrier caughtUp,
+      StartupBarrier startupBarrier,
       Authenticator authenticator,
       AccessRules rules,
       @Nullable DefaultPassword defaultPassword) {
-    this.caughtUp = caughtUp;
+    this.startupBarrier = startupBarrier;
     this.authenticator = authenticator;
     this.rules = rules;
     this.defaultPassword = defaultPassword;
@@ -65,8 +65,8 @@ final class AccessInterceptor implements ServerInterceptor {
       return false;
     }
     try {
-      caughtUp.await();
-      if (defaultPassword != null && defaultPassword.isIn(authorization)) {
+      startupBarrier.await();
+      if (defaultPassword != null && defaultPassword.isPresentedBy(authorization)) {
         return false;
       }
       return authenticator.identify(authorization).login() != null;
@@ -79,16 +79,16 @@ final class AccessInterceptor implements ServerInterceptor {
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     String service = String.valueOf(call.getMethodDescriptor().getServiceName());
-    if (OPEN.contains(service)) {
+    if (PUBLIC_SERVICES.contains(service)) {
       return next.startCall(call, headers);
     }
     Identity identity;
     try {
-      caughtUp.await();
+      startupBarrier.await();
       if (defaultPassword != null) {
-        SocketAddress from = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        SocketAddress to = call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR);
-        defaultPassword.check(from, to, headers.get(AUTHORIZATION));
+        SocketAddress remoteAddress = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        SocketAddress localAddress = call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR);
+        defaultPassword.check(remoteAddress, localAddress, headers.get(AUTHORIZATION));
       }
       identity = authenticator.identify(headers.get(AUTHORIZATION));
     } catch (StatusRuntimeException e) {
@@ -97,7 +97,7 @@ final class AccessInterceptor implements ServerInterceptor {
     }
     Context context =
         identity
-            .in(Context.current())
+            .attachTo(Context.current())
             .withValue(ReadPermission.KEY, stream -> rules.mayRead(identity, stream))
             .withValue(WritePermission.KEY, stream -> writeDenial(identity, stream));
     AbortableCall<Q, R> abortable = new AbortableCall<>(call);

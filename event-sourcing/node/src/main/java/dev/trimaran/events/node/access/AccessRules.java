@@ -45,21 +45,21 @@ public final class AccessRules {
    * The ACLs found in the last event of a metadata stream or of {@code $settings}. They are cached
    * together with that stream's state, which shows whether they are still current.
    *
-   * @param own the {@code $acl} from a stream's metadata
-   * @param ofUsers the default ACL for user streams, from the settings
-   * @param ofSystem the default ACL for system streams, from the settings
+   * @param streamAcl the {@code $acl} from a stream's metadata
+   * @param userDefault the default ACL for user streams, from the settings
+   * @param systemDefault the default ACL for system streams, from the settings
    */
   private record CachedAcls(
-      StreamState state, StreamAcl own, StreamAcl ofUsers, StreamAcl ofSystem) {
+      StreamState state, StreamAcl streamAcl, StreamAcl userDefault, StreamAcl systemDefault) {
 
-    static final CachedAcls NOTHING =
+    static final CachedAcls EMPTY =
         new CachedAcls(StreamState.ABSENT, StreamAcl.NONE, StreamAcl.NONE, StreamAcl.NONE);
 
     /**
      * ACLs that allow only administrators. They are used when the real ACL cannot be read, because
      * the real ACL might deny access.
      */
-    static final CachedAcls HIDDEN =
+    static final CachedAcls ADMIN_ONLY =
         new CachedAcls(
             StreamState.ABSENT,
             StreamAcl.all(Identity.ADMINS),
@@ -82,18 +82,18 @@ public final class AccessRules {
 
   public boolean mayRead(Identity identity, String stream) throws IOException {
     return StreamNames.isMetadata(stream)
-        ? may(identity, StreamNames.described(stream), Permission.READ_METADATA)
-        : may(identity, stream, Permission.READ);
+        ? isAllowed(identity, StreamNames.describedStream(stream), Permission.READ_METADATA)
+        : isAllowed(identity, stream, Permission.READ);
   }
 
   public boolean mayWrite(Identity identity, String stream) throws IOException {
     return StreamNames.isMetadata(stream)
-        ? may(identity, StreamNames.described(stream), Permission.WRITE_METADATA)
-        : may(identity, stream, Permission.WRITE);
+        ? isAllowed(identity, StreamNames.describedStream(stream), Permission.WRITE_METADATA)
+        : isAllowed(identity, stream, Permission.WRITE);
   }
 
   public boolean mayDelete(Identity identity, String stream) throws IOException {
-    return may(identity, stream, Permission.DELETE);
+    return isAllowed(identity, stream, Permission.DELETE);
   }
 
   /** Returns whether a caller may manage nodes and consumer groups. */
@@ -101,22 +101,23 @@ public final class AccessRules {
     return identity.isAdmin() || identity.roles().contains(Identity.OPS);
   }
 
-  private boolean may(Identity identity, String stream, Permission right) throws IOException {
+  private boolean isAllowed(Identity identity, String stream, Permission permission)
+      throws IOException {
     if (identity.isAdmin()) {
       return true;
     }
     if (identity.login() == null || StreamNames.isUserStream(stream)) {
       return false;
     }
-    StreamAcl own = acls(StreamNames.metadataOf(stream)).own();
-    return own.orElse(fallback(stream)).allows(identity, right);
+    StreamAcl streamAcl = acls(StreamNames.metadataOf(stream)).streamAcl();
+    return streamAcl.orElse(fallback(stream)).allows(identity, permission);
   }
 
   private StreamAcl fallback(String stream) throws IOException {
     CachedAcls settings = acls(SETTINGS);
     return StreamNames.isSystem(stream)
-        ? settings.ofSystem().orElse(StreamAcl.all(Identity.ADMINS))
-        : settings.ofUsers().orElse(StreamAcl.all(Identity.ALL));
+        ? settings.systemDefault().orElse(StreamAcl.all(Identity.ADMINS))
+        : settings.userDefault().orElse(StreamAcl.all(Identity.ALL));
   }
 
   private CachedAcls acls(String stream) throws IOException {
@@ -124,31 +125,31 @@ public final class AccessRules {
     boolean tombstoned =
         state.kind() == StreamState.Kind.TOMBSTONED && StreamNames.isMetadata(stream);
     if (state.kind() != StreamState.Kind.LIVE && !tombstoned) {
-      return CachedAcls.NOTHING;
+      return CachedAcls.EMPTY;
     }
     synchronized (cache) {
-      CachedAcls before = cache.get(stream);
-      if (before != null && before.state().equals(state)) {
-        return before;
+      CachedAcls cached = cache.get(stream);
+      if (cached != null && cached.state().equals(state)) {
+        return cached;
       }
     }
     EventReader.StreamPage last =
         tombstoned
-            ? reader.description(StreamNames.described(stream))
+            ? reader.readMetadataEvent(StreamNames.describedStream(stream))
             : reader.readStream(stream, Long.MAX_VALUE, Direction.BACKWARDS, 1, MAX_BYTES);
     if (last.state().kind() == StreamState.Kind.ABSENT) {
-      return CachedAcls.NOTHING;
+      return CachedAcls.EMPTY;
     }
     if (last.events().isEmpty()) {
-      return CachedAcls.HIDDEN;
+      return CachedAcls.ADMIN_ONLY;
     }
     RecordedEvent event = last.events().getFirst();
-    CachedAcls now =
+    CachedAcls loaded =
         CachedAcls.of(
             tombstoned ? state : new StreamState(StreamState.Kind.LIVE, event.revision()), event);
     synchronized (cache) {
-      cache.put(stream, now);
+      cache.put(stream, loaded);
     }
-    return now;
+    return loaded;
   }
 }

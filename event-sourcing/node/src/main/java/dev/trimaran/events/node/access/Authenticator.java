@@ -62,15 +62,15 @@ final class Authenticator {
     if (header == null) {
       return Identity.ANONYMOUS;
     }
-    String[] words = credentials(header);
+    String[] parts = credentials(header);
     try {
-      User user = users.find(words[0]).user();
-      if (user != null && !user.disabled() && verified(words[0], words[1], user)) {
+      User user = users.find(parts[0]).user();
+      if (user != null && !user.disabled() && verify(parts[0], parts[1], user)) {
         return Identity.of(user);
       }
       if (user == null) {
         // Hash anyway, so that the response time does not reveal which logins exist.
-        hash(words[1], PasswordHash.DUMMY);
+        hash(parts[1], PasswordHash.DUMMY);
       }
     } catch (IOException e) {
       throw Status.UNAVAILABLE
@@ -105,11 +105,11 @@ final class Authenticator {
         "the authorization header does not contain a base64-encoded login and password");
   }
 
-  private boolean verified(String login, String password, User user) {
+  private boolean verify(String login, String password, User user) {
     String fingerprint = fingerprint(login, password);
     synchronized (verifiedUsers) {
-      User before = verifiedUsers.get(fingerprint);
-      if (before != null && Objects.equals(before.password(), user.password())) {
+      User cached = verifiedUsers.get(fingerprint);
+      if (cached != null && Objects.equals(cached.password(), user.password())) {
         return true;
       }
     }
@@ -144,7 +144,7 @@ final class Authenticator {
     }
   }
 
-  private static StatusRuntimeException unauthenticated(String why) {
-    return Status.UNAUTHENTICATED.withDescription(why).asRuntimeException();
+  private static StatusRuntimeException unauthenticated(String reason) {
+    return Status.UNAUTHENTICATED.withDescription(reason).asRuntimeException();
   }
 }

@@ -35,18 +35,18 @@ final class DefaultPassword {
 
   /** Returns whether {@code admin} still has the default password. */
   boolean isUnchanged() throws IOException {
-    Users.Found found = users.find(Users.ADMIN);
+    Users.LookupResult found = users.find(Users.ADMIN);
     User admin = found.user();
     if (admin == null || found.state().kind() == StreamState.Kind.ABSENT) {
       return admin != null; // An admin without stored events has the default password.
     }
-    CheckedPassword before = cached;
-    if (before == null || !before.hash().equals(admin.password())) {
-      before =
+    CheckedPassword checked = cached;
+    if (checked == null || !checked.hash().equals(admin.password())) {
+      checked =
           new CheckedPassword(admin.password(), admin.password().matches(Users.DEFAULT_PASSWORD));
-      cached = before;
+      cached = checked;
     }
-    return before.isDefault();
+    return checked.isDefault();
   }
 
   /** Returns whether {@code admin} is enabled and has the default password. */
@@ -56,7 +56,7 @@ final class DefaultPassword {
   }
 
   /** Returns whether an {@code authorization} header contains the default password. */
-  boolean isIn(@Nullable String authorization) {
+  boolean isPresentedBy(@Nullable String authorization) {
     return authorization != null
         && authenticator.password(authorization).equals(Users.DEFAULT_PASSWORD);
   }
@@ -64,13 +64,15 @@ final class DefaultPassword {
   /**
    * Checks whether a call is allowed from its source address.
    *
-   * @param from the caller's address, or null if unknown
-   * @param to the local address that was called, or null if unknown
+   * @param remoteAddress the caller's address, or null if unknown
+   * @param localAddress the local address that was called, or null if unknown
    * @throws StatusRuntimeException if the call is remote and must be rejected
    */
   void check(
-      @Nullable SocketAddress from, @Nullable SocketAddress to, @Nullable String authorization) {
-    if (isThisMachine(from, to)) {
+      @Nullable SocketAddress remoteAddress,
+      @Nullable SocketAddress localAddress,
+      @Nullable String authorization) {
+    if (isThisMachine(remoteAddress, localAddress)) {
       return;
     }
     try {
@@ -85,7 +87,7 @@ final class DefaultPassword {
           .withDescription("cannot read the user accounts: " + e.getMessage())
           .asRuntimeException();
     }
-    if (isIn(authorization)) {
+    if (isPresentedBy(authorization)) {
       throw unauthenticated(
           "remote clients cannot log in with the default password; change the password first");
     }
@@ -96,13 +98,15 @@ final class DefaultPassword {
    * address or equals the destination address. When a machine connects to one of its own addresses,
    * it uses that address as the source.
    */
-  private static boolean isThisMachine(@Nullable SocketAddress from, @Nullable SocketAddress to) {
-    return from instanceof InetSocketAddress caller
+  private static boolean isThisMachine(
+      @Nullable SocketAddress remoteAddress, @Nullable SocketAddress localAddress) {
+    return remoteAddress instanceof InetSocketAddress caller
         && (caller.getAddress().isLoopbackAddress()
-            || to instanceof InetSocketAddress own && caller.getAddress().equals(own.getAddress()));
+            || localAddress instanceof InetSocketAddress local
+                && caller.getAddress().equals(local.getAddress()));
   }
 
-  private static StatusRuntimeException unauthenticated(String why) {
-    return Status.UNAUTHENTICATED.withDescription(why).asRuntimeException();
+  private static StatusRuntimeException unauthenticated(String reason) {
+    return Status.UNAUTHENTICATED.withDescription(reason).asRuntimeException();
   }
 }

@@ -47,7 +47,7 @@ public record Identity(@Nullable String login, Set<String> roles) {
     return KEY.get();
   }
 
-  Context in(Context context) {
+  Context attachTo(Context context) {
     return context.withValue(KEY, this).withValue(Caller.NAME, login == null ? "" : login);
   }
 

@@ -45,15 +45,15 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
 
   @Override
   public void startScavenge(StartScavengeReq request, StreamObserver<ScavengeResp> observer) {
-    Scavenging here = scavenging;
-    if (here == null) {
+    Scavenging control = scavenging;
+    if (control == null) {
       unimplemented(observer, "this node does not support scavenging");
       return;
     }
     Thread.ofVirtual()
         .start(() -> {
           try {
-            Scavenging.Run run = here.start();
+            Scavenging.Run run = control.start();
             observer.onNext(
                 ScavengeResp.newBuilder()
                     .setScavengeId(run.id())
@@ -94,7 +94,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
   /** Responds first and then shuts down, because the node cannot respond after the shutdown. */
   @Override
   public void shutdown(Empty request, StreamObserver<Empty> observer) {
-    done(observer);
+    respondEmpty(observer);
     raft.shutdown();
   }
 
@@ -108,8 +108,8 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
             .max(Comparator.comparingInt(ClusterView.Member::priority))
             .map(ClusterView.Member::id)
             .orElse(null);
-    if (!cluster.leads()) {
-      done(observer);
+    if (!cluster.isLeader()) {
+      respondEmpty(observer);
     } else if (target == null) {
       observer.onError(
           Status.FAILED_PRECONDITION
@@ -120,7 +120,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
           raft.transferLeadership(target)
               .whenComplete((_, failure) -> {
                 if (failure == null) {
-                  done(observer);
+                  respondEmpty(observer);
                 } else {
                   observer.onError(Failures.of(failure));
                 }
@@ -134,14 +134,14 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
    */
   @Override
   public void setNodePriority(SetNodePriorityReq request, StreamObserver<Empty> observer) {
-    cluster.prioritize(request.getPriority());
-    done(observer);
+    cluster.setPriority(request.getPriority());
+    respondEmpty(observer);
   }
 
   /** Does nothing: the index has no files that need merging. */
   @Override
   public void mergeIndexes(Empty request, StreamObserver<Empty> observer) {
-    done(observer);
+    respondEmpty(observer);
   }
 
   @Override
@@ -150,7 +150,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
         .start(() -> {
           try {
             groups.restart();
-            done(observer);
+            respondEmpty(observer);
           } catch (GroupException e) {
             observer.onError(Failures.of(e, cluster.leader()));
           } catch (RuntimeException e) {
@@ -159,7 +159,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
         });
   }
 
-  private static void done(StreamObserver<Empty> observer) {
+  private static void respondEmpty(StreamObserver<Empty> observer) {
     observer.onNext(Empty.getDefaultInstance());
     observer.onCompleted();
   }

@@ -42,21 +42,21 @@ final class StartupBarrier {
       passed = true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw behind("the node is stopping");
+      throw notCaughtUp("the node is stopping");
     } catch (TimeoutException e) {
-      throw behind("there is no leader, or the node is far behind");
+      throw notCaughtUp("there is no leader, or the node is far behind");
     } catch (ExecutionException e) {
-      throw behind(
+      throw notCaughtUp(
           String.valueOf(
               Failures.of(e.getCause() == null ? e : e.getCause()).getStatus().getDescription()));
     }
   }
 
-  private static StatusRuntimeException behind(String why) {
+  private static StatusRuntimeException notCaughtUp(String reason) {
     return Status.UNAVAILABLE
         .withDescription(
             "this node has just started and cannot authenticate clients until it has caught up ("
-                + why
+                + reason
                 + "); try again later or use another node")
         .asRuntimeException();
   }

@@ -80,9 +80,9 @@ record StreamAcl(Map<Permission, Set<String>> roles) {
       if (entry.isString()) {
         roles.put(permission, Set.of(entry.asString()));
       } else if (entry.isArray()) {
-        Set<String> several = new HashSet<>();
-        entry.forEach(role -> several.add(role.asString()));
-        roles.put(permission, several);
+        Set<String> names = new HashSet<>();
+        entry.forEach(role -> names.add(role.asString()));
+        roles.put(permission, names);
       }
     }
     return new StreamAcl(roles);

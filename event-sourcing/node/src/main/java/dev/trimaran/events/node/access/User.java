@@ -24,12 +24,12 @@ record User(
     groups = List.copyOf(groups);
   }
 
-  User withDisabled(boolean now) {
-    return new User(login, fullName, groups, now, password, updated);
+  User withDisabled(boolean newValue) {
+    return new User(login, fullName, groups, newValue, password, updated);
   }
 
-  User withPassword(PasswordHash now) {
-    return new User(login, fullName, groups, disabled, now, updated);
+  User withPassword(PasswordHash newValue) {
+    return new User(login, fullName, groups, disabled, newValue, updated);
   }
 
   User with(String newFullName, List<String> newGroups) {

@@ -40,9 +40,9 @@ final class Users {
   /** The default password of the users of a new store. */
   static final String DEFAULT_PASSWORD = "changeit";
 
-  private static final String STREAM = "$user-";
-  private static final String NAMES = "$users";
-  private static final int PAGE = 256;
+  private static final String STREAM_PREFIX = "$user-";
+  private static final String USERS_STREAM = "$users";
+  private static final int PAGE_EVENTS = 256;
   private static final int PAGE_BYTES = 1 << 20;
 
   private final EventReader reader;
@@ -60,7 +60,7 @@ final class Users {
    *
    * @param state the state of the user's stream
    */
-  record Found(StreamState state, @Nullable User user) {}
+  record LookupResult(StreamState state, @Nullable User user) {}
 
   Users(EventReader reader, EventWriter writer, Clock clock, Randomness randomness) {
     this.reader = reader;
@@ -91,26 +91,26 @@ final class Users {
   }
 
   /** Looks up a user. The user's stream is read again only if it has changed. */
-  Found find(String login) throws IOException {
-    StreamState state = reader.state(STREAM + login);
+  LookupResult find(String login) throws IOException {
+    StreamState state = reader.state(STREAM_PREFIX + login);
     if (state.kind() == StreamState.Kind.ABSENT) {
-      return new Found(state, first(login));
+      return new LookupResult(state, first(login));
     }
     if (state.kind() != StreamState.Kind.LIVE) {
-      return new Found(state, null);
+      return new LookupResult(state, null);
     }
-    CachedUser before = cache.get(login);
-    if (before == null || !before.state().equals(state)) {
-      before = new CachedUser(state, read(login));
-      cache.put(login, before);
+    CachedUser cached = cache.get(login);
+    if (cached == null || !cached.state().equals(state)) {
+      cached = new CachedUser(state, read(login));
+      cache.put(login, cached);
     }
-    return new Found(state, before.user());
+    return new LookupResult(state, cached.user());
   }
 
   private @Nullable User read(String login) throws IOException {
     List<RecordedEvent> last =
         reader
-            .readStream(STREAM + login, Long.MAX_VALUE, Direction.BACKWARDS, 1, PAGE_BYTES)
+            .readStream(STREAM_PREFIX + login, Long.MAX_VALUE, Direction.BACKWARDS, 1, PAGE_BYTES)
             .events();
     return last.isEmpty()
         ? null
@@ -124,7 +124,7 @@ final class Users {
     boolean end = false;
     while (!end) {
       EventReader.StreamPage page =
-          reader.readStream(NAMES, from, Direction.FORWARDS, PAGE, PAGE_BYTES);
+          reader.readStream(USERS_STREAM, from, Direction.FORWARDS, PAGE_EVENTS, PAGE_BYTES);
       for (RecordedEvent event : page.events()) {
         String login = new String(event.event().data(), UTF_8);
         if (!logins.contains(login)) {
@@ -146,7 +146,7 @@ final class Users {
 
   /** Creates a user. Fails with a conflict if the user already exists. */
   void create(User user) throws IOException {
-    Found found = find(user.login());
+    LookupResult found = find(user.login());
     if (found.user() != null) {
       throw Failures.userConflict(user.login());
     }
@@ -154,7 +154,7 @@ final class Users {
     writes.add(append(user, "$UserCreated", expected(found.state())));
     writes.add(
         new StreamAppend(
-            NAMES,
+            USERS_STREAM,
             ExpectedRevision.ANY,
             List.of(event("$User", ContentType.BINARY, user.login().getBytes(UTF_8)))));
     write(user.login(), writes);
@@ -162,7 +162,7 @@ final class Users {
 
   /** Modifies a user. Fails with a conflict if another call modifies the user concurrently. */
   void change(String login, String type, UnaryOperator<User> change) throws IOException {
-    Found found = find(login);
+    LookupResult found = find(login);
     if (found.user() == null) {
       throw Failures.userNotFound(login);
     }
@@ -172,7 +172,7 @@ final class Users {
 
   /** Deletes a user. The login can be reused later. */
   void delete(String login) throws IOException {
-    Found found = find(login);
+    LookupResult found = find(login);
     if (found.user() == null) {
       throw Failures.userNotFound(login);
     }
@@ -181,12 +181,12 @@ final class Users {
       // A default user has no stream yet. Create the stream, so that it can be marked as deleted.
       writes.add(append(found.user(), "$UserCreated", ExpectedRevision.NO_STREAM));
     } else {
-      writes.add(new StreamAppend(STREAM + login, expected(found.state()), List.of()));
+      writes.add(new StreamAppend(STREAM_PREFIX + login, expected(found.state()), List.of()));
     }
     byte[] deleted = ("{\"$tb\":" + StreamMetadata.DELETED + "}").getBytes(UTF_8);
     writes.add(
         new StreamAppend(
-            StreamNames.metadataOf(STREAM + login),
+            StreamNames.metadataOf(STREAM_PREFIX + login),
             ExpectedRevision.ANY,
             List.of(event(StreamMetadata.EVENT_TYPE, ContentType.JSON, deleted))));
     write(login, writes);
@@ -206,7 +206,7 @@ final class Users {
 
   private StreamAppend append(User user, String type, ExpectedRevision expected) {
     return new StreamAppend(
-        STREAM + user.login(),
+        STREAM_PREFIX + user.login(),
         expected,
         List.of(event(type, ContentType.JSON, UserDocument.write(user))));
   }

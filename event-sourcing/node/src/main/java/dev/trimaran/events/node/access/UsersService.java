@@ -191,7 +191,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
             if (!identity.isAdmin() && !login.equals(identity.login())) {
               throw Failures.accessDenied(identity.name() + " may not view other users");
             }
-            for (User user : login.isEmpty() ? users.all() : List.of(one(login))) {
+            for (User user : login.isEmpty() ? users.all() : List.of(requireUser(login))) {
               observer.onNext(details(user));
             }
             observer.onCompleted();
@@ -201,7 +201,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
         });
   }
 
-  private User one(String login) throws IOException {
+  private User requireUser(String login) throws IOException {
     User user = users.find(login).user();
     if (user == null) {
       throw Failures.userNotFound(login);

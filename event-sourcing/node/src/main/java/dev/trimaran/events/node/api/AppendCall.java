@@ -24,14 +24,14 @@ final class AppendCall implements StreamObserver<AppendReq> {
   private final EventServices services;
   private final StreamObserver<AppendResp> observer;
   private final EventBatch batch;
-  private final MemoryBudget.Reservation held;
+  private final MemoryBudget.Reservation reservation;
   private @Nullable String stream;
   private ExpectedRevision expected = ExpectedRevision.ANY;
   private boolean closed;
 
   AppendCall(EventServices services, MemoryBudget appends, StreamObserver<AppendResp> observer) {
     this.services = services;
-    this.held = appends.share();
+    this.reservation = appends.newReservation();
     this.observer = observer;
     this.batch = new EventBatch(services.limits());
   }
@@ -75,7 +75,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
             message.getData(),
             services.limits());
     batch.add(event);
-    if (!held.tryReserve(EventBatch.bytes(event))) {
+    if (!reservation.tryReserve(EventBatch.bytes(event))) {
       throw Failures.busy("pending appends");
     }
   }
@@ -97,7 +97,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
       Replies.send(
           services
               .write(command)
-              .whenComplete((_, _) -> held.releaseAll())
+              .whenComplete((_, _) -> reservation.releaseAll())
               .thenApply(result -> response(write, result)),
           observer);
     } catch (IllegalArgumentException e) {
@@ -108,7 +108,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
   private static AppendResp response(StreamAppend write, CommandResult result) {
     return switch (result) {
       case CommandResult.Written written -> success(write, written);
-      case CommandResult.Refused rejected -> wrong(rejected.violations().getFirst());
+      case CommandResult.Refused rejected -> wrongVersion(rejected.violations().getFirst());
       case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("this call does not support append conditions");
     };
@@ -133,40 +133,40 @@ final class AppendCall implements StreamObserver<AppendReq> {
     return AppendResp.newBuilder().setSuccess(success).build();
   }
 
-  private static AppendResp wrong(CommandResult.Violation violation) {
+  private static AppendResp wrongVersion(CommandResult.Violation violation) {
     if (Revisions.isDeleted(violation.expected(), violation.actual())) {
       throw Failures.streamDeleted(violation.stream());
     }
-    var wrong = AppendResp.WrongExpectedVersion.newBuilder();
+    var wrongVersion = AppendResp.WrongExpectedVersion.newBuilder();
     long actual = violation.actual().revision();
     if (actual < 0) {
-      wrong.setCurrentNoStream(EMPTY).setNoStream2060(EMPTY);
+      wrongVersion.setCurrentNoStream(EMPTY).setNoStream2060(EMPTY);
     } else {
-      wrong.setCurrentRevision(actual).setCurrentRevision2060(actual);
+      wrongVersion.setCurrentRevision(actual).setCurrentRevision2060(actual);
     }
     switch (violation.expected()) {
-      case ExpectedRevision.Any _ -> wrong.setExpectedAny(EMPTY).setAny2060(EMPTY);
-      case ExpectedRevision.NoStream _ -> wrong.setExpectedNoStream(EMPTY);
+      case ExpectedRevision.Any _ -> wrongVersion.setExpectedAny(EMPTY).setAny2060(EMPTY);
+      case ExpectedRevision.NoStream _ -> wrongVersion.setExpectedNoStream(EMPTY);
       case ExpectedRevision.StreamExists _ ->
-          wrong.setExpectedStreamExists(EMPTY).setStreamExists2060(EMPTY);
+          wrongVersion.setExpectedStreamExists(EMPTY).setStreamExists2060(EMPTY);
       case ExpectedRevision.SoftDeleted _, ExpectedRevision.Tombstoned _ ->
           throw Failures.invalid("an append cannot expect a deleted stream");
       case ExpectedRevision.Exactly(long revision) ->
-          wrong.setExpectedRevision(revision).setExpectedRevision2060(revision);
+          wrongVersion.setExpectedRevision(revision).setExpectedRevision2060(revision);
     }
-    return AppendResp.newBuilder().setWrongExpectedVersion(wrong).build();
+    return AppendResp.newBuilder().setWrongExpectedVersion(wrongVersion).build();
   }
 
   private void fail(StatusRuntimeException failure) {
     closed = true;
     batch.clear();
-    held.releaseAll();
+    reservation.releaseAll();
     observer.onError(failure);
   }
 
   @Override
   public void onError(Throwable cancelled) {
     closed = true;
-    held.releaseAll();
+    reservation.releaseAll();
   }
 }

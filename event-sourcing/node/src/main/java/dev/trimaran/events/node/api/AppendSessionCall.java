@@ -26,7 +26,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
   private final EventServices services;
   private final StreamObserver<AppendSessionResponse> observer;
   private final RecordBatch batch;
-  private final MemoryBudget.Reservation held;
+  private final MemoryBudget.Reservation reservation;
   private final List<StreamAppend> writes = new ArrayList<>();
 
   /**
@@ -42,7 +42,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
       MemoryBudget appends,
       StreamObserver<AppendSessionResponse> observer) {
     this.services = services;
-    this.held = appends.share();
+    this.reservation = appends.newReservation();
     this.observer = observer;
     this.batch = new RecordBatch(services);
   }
@@ -53,7 +53,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
       return;
     }
     try {
-      if (!held.tryReserve(request.getSerializedSize())) {
+      if (!reservation.tryReserve(request.getSerializedSize())) {
         throw Failures.busy("pending appends");
       }
       writes.add(write(request));
@@ -65,7 +65,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
   private StreamAppend write(AppendRequest request) {
     String stream = ProposedRecords.stream(request.getStream(), services.limits());
     if (!streams.add(stream.toLowerCase(Locale.ROOT))) {
-      throw RecordFailures.streamTwice(stream);
+      throw RecordFailures.duplicateStream(stream);
     }
     if (request.getRecordsCount() == 0) {
       throw Failures.invalid(
@@ -97,7 +97,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
       Replies.send(
           services
               .write(command)
-              .whenComplete((_, _) -> held.releaseAll())
+              .whenComplete((_, _) -> reservation.releaseAll())
               .thenApply(AppendSessionCall::response),
           observer);
     } catch (IllegalArgumentException e) {
@@ -129,13 +129,13 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
   private void fail(StatusRuntimeException failure) {
     closed = true;
     writes.clear();
-    held.releaseAll();
+    reservation.releaseAll();
     observer.onError(failure);
   }
 
   @Override
   public void onError(Throwable cancelled) {
     closed = true;
-    held.releaseAll();
+    reservation.releaseAll();
   }
 }

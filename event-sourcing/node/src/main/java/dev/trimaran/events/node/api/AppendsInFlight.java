@@ -21,14 +21,14 @@ final class AppendsInFlight {
   private final Set<OpenAppend> appends = new HashSet<>();
   private long bytes;
   private CompletableFuture<@Nullable Void> timer = CompletableFuture.completedFuture(null);
-  private boolean watched;
-  private long watchedNanos;
+  private boolean timerSet;
+  private long timerDeadlineNanos;
 
   /**
    * Creates an empty set.
    *
    * @param onDeadline called when the timer fires, with the timer's deadline as the argument. The
-   *     call's lock is not held. The callback should take the lock and call {@link #late}
+   *     call's lock is not held. The callback should take the lock and call {@link #expired}
    */
   AppendsInFlight(Clock clock, LongConsumer onDeadline) {
     this.clock = clock;
@@ -38,16 +38,16 @@ final class AppendsInFlight {
   void add(OpenAppend append) {
     appends.add(append);
     bytes += append.bytes();
-    watch(append);
+    scheduleTimer(append);
   }
 
   /** Removes an append, and returns whether it was still in flight. */
   boolean remove(OpenAppend append) {
-    boolean was = appends.remove(append);
-    if (was) {
+    boolean removed = appends.remove(append);
+    if (removed) {
       bytes -= append.bytes();
     }
-    return was;
+    return removed;
   }
 
   int count() {
@@ -58,14 +58,14 @@ final class AppendsInFlight {
     return bytes;
   }
 
-  private void watch(OpenAppend append) {
+  private void scheduleTimer(OpenAppend append) {
     long deadline = append.deadlineNanos();
-    if (watched && deadline - watchedNanos >= 0) {
+    if (timerSet && deadline - timerDeadlineNanos >= 0) {
       return;
     }
-    unwatch();
-    watched = true;
-    watchedNanos = deadline;
+    cancelTimer();
+    timerSet = true;
+    timerDeadlineNanos = deadline;
     timer =
         new CompletableFuture<@Nullable Void>()
             .completeOnTimeout(null, deadline - clock.nanoTime(), TimeUnit.NANOSECONDS);
@@ -73,8 +73,8 @@ final class AppendsInFlight {
   }
 
   /** Cancels the timer. A pending timer would keep the call in memory until the deadline. */
-  void unwatch() {
-    watched = false;
+  void cancelTimer() {
+    timerSet = false;
     timer.cancel(false);
   }
 
@@ -84,19 +84,19 @@ final class AppendsInFlight {
    * @param nanos the deadline of the timer that fired. If that timer has been replaced by a timer
    *     with an earlier deadline, the result is empty
    */
-  List<OpenAppend> late(long nanos) {
-    if (!watched || nanos != watchedNanos) {
+  List<OpenAppend> expired(long nanos) {
+    if (!timerSet || nanos != timerDeadlineNanos) {
       return List.of();
     }
-    watched = false;
-    List<OpenAppend> late = new ArrayList<>();
+    timerSet = false;
+    List<OpenAppend> expired = new ArrayList<>();
     for (OpenAppend append : appends) {
-      if (append.millisLeft() == 0) {
-        late.add(append);
+      if (append.remainingMillis() == 0) {
+        expired.add(append);
       } else {
-        watch(append);
+        scheduleTimer(append);
       }
     }
-    return late;
+    return expired;
   }
 }

@@ -112,20 +112,20 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
   private void send(BackupResumePoint from, FlowControlledSender<ReadLogResp> out)
       throws IOException, InterruptedException {
     BackupResumePoint resumePoint = from;
-    long scavenges;
+    long scavengeRevision;
     do {
       // Read this before sending, so that the entries sent next include every scavenge counted
       // here.
-      scavenges = scavenges();
+      scavengeRevision = scavengeRevision();
       resumePoint = sendAvailableEntries(resumePoint, out);
-    } while (scavenges != scavenges());
+    } while (scavengeRevision != scavengeRevision());
   }
 
   /**
    * Returns the revision of the event that started the latest scavenge. The value changes before
    * that scavenge removes anything.
    */
-  private long scavenges() {
+  private long scavengeRevision() {
     return heads.head(ScavengePoint.STREAM).state().revision();
   }
 

@@ -31,10 +31,10 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   static final int MAX_OPEN = 1_000;
 
   /** The number of messages that the call requests in advance. */
-  private static final int AHEAD = 16;
+  private static final int PREFETCH = 16;
 
   private final EventServices services;
-  private final MemoryBudget.Reservation held;
+  private final MemoryBudget.Reservation reservation;
   private final ServerCallStreamObserver<BatchAppendResp> responses;
   private final boolean leaderOnly;
 
@@ -51,7 +51,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
   private final AppendsInFlight writing;
   private int requested;
-  private boolean complete;
+  private boolean inputComplete;
   private boolean closed;
 
   /** Creates the handler. Must be called before the service method returns. */
@@ -61,7 +61,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       ServerCallStreamObserver<BatchAppendResp> responses,
       boolean leaderOnly) {
     this.services = services;
-    this.held = appends.share();
+    this.reservation = appends.newReservation();
     this.responses = responses;
     this.leaderOnly = leaderOnly;
     this.writing = new AppendsInFlight(services.clock(), this::expire);
@@ -72,18 +72,18 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
   /** Requests more messages from the client, unless backpressure applies. */
   void requestMore() {
-    int more;
+    int additional;
     synchronized (lock) {
-      boolean room =
+      boolean hasCapacity =
           writing.count() < MAX_IN_FLIGHT && writing.bytes() < services.limits().appendBytes();
       boolean shouldRequest =
-          room && !closed && !complete && responses.isReady() && requested < AHEAD;
-      more = shouldRequest ? AHEAD - requested : 0;
-      requested += more;
+          hasCapacity && !closed && !inputComplete && responses.isReady() && requested < PREFETCH;
+      additional = shouldRequest ? PREFETCH - requested : 0;
+      requested += additional;
     }
-    if (more > 0) {
+    if (additional > 0) {
       // On the socket's thread, this call delivers waiting messages synchronously.
-      responses.request(more);
+      responses.request(additional);
     }
   }
 
@@ -98,20 +98,20 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       }
     }
     try {
-      if (leaderOnly && !services.cluster().leads()) {
+      if (leaderOnly && !services.cluster().isLeader()) {
         throw Failures.notLeader(services.cluster().leader());
       }
-      part(request);
+      onPart(request);
     } catch (StatusRuntimeException e) {
-      end(e);
+      fail(e);
     }
     requestMore();
   }
 
-  private void part(BatchAppendReq request) {
+  private void onPart(BatchAppendReq request) {
     EventId id = Ids.read(request.getCorrelationId());
     OpenAppend append = open.get(id);
-    long before = append == null ? 0 : append.bytes();
+    long previousBytes = append == null ? 0 : append.bytes();
     if (append == null) {
       if (!request.hasOptions()) {
         throw Failures.invalid("the first part of an append must contain options");
@@ -129,12 +129,12 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     } else if (request.hasOptions()) {
       append.reject(Failures.invalid("only the first part of an append may contain options"));
     }
-    openBytes -= before;
+    openBytes -= previousBytes;
     append.add(request);
     if (openBytes + append.bytes() > services.limits().appendBytes()) {
       append.reject(Failures.appendTooLarge(services.limits().appendBytes()));
     }
-    hold(append, before);
+    reserve(append, previousBytes);
     openBytes += append.bytes();
     if (request.getIsFinal()) {
       open.remove(id);
@@ -144,12 +144,12 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   }
 
   /** Reserves memory for the newly received part of an append. */
-  private void hold(OpenAppend append, long before) {
-    long more = append.bytes() - before;
-    if (more <= 0) {
-      held.release(-more);
-    } else if (!held.tryReserve(more)) {
-      held.release(before);
+  private void reserve(OpenAppend append, long previousBytes) {
+    long additional = append.bytes() - previousBytes;
+    if (additional <= 0) {
+      reservation.release(-additional);
+    } else if (!reservation.tryReserve(additional)) {
+      reservation.release(previousBytes);
       append.reject(Failures.busy("pending appends"));
     }
   }
@@ -157,7 +157,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   @Override
   public void onCompleted() {
     synchronized (lock) {
-      complete = true;
+      inputComplete = true;
       finish();
     }
   }
@@ -177,7 +177,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
   private void write(OpenAppend append) {
     StatusRuntimeException failure = append.failure();
-    if (failure == null && append.millisLeft() == 0) {
+    if (failure == null && append.remainingMillis() == 0) {
       failure = Status.DEADLINE_EXCEEDED.asRuntimeException();
     }
     synchronized (lock) {
@@ -199,11 +199,11 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
   /** Sends a timeout response for each append whose deadline has passed. */
   private void expire(long nanos) {
-    List<OpenAppend> late;
+    List<OpenAppend> expired;
     synchronized (lock) {
-      late = writing.late(nanos);
+      expired = writing.expired(nanos);
     }
-    late.forEach(append -> respond(append, null, new TimeoutException()));
+    expired.forEach(append -> respond(append, null, new TimeoutException()));
   }
 
   private void respond(
@@ -213,9 +213,9 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       if (!writing.remove(append)) {
         return; // a timeout response has already been sent
       }
-      held.release(append.bytes());
+      reservation.release(append.bytes());
       if (fatalError != null) {
-        end(fatalError);
+        fail(fatalError);
       } else if (!closed) {
         responses.onNext(
             result != null
@@ -245,13 +245,13 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
   /** Completes the call once the client has finished sending and every append has a response. */
   private void finish() {
-    if (complete && writing.count() == 0 && !closed) {
+    if (inputComplete && writing.count() == 0 && !closed) {
       close();
       responses.onCompleted();
     }
   }
 
-  private void end(StatusRuntimeException failure) {
+  private void fail(StatusRuntimeException failure) {
     synchronized (lock) {
       if (!closed) {
         close();
@@ -263,7 +263,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   /** Marks the call as closed and releases its resources. No more responses are sent. */
   private void close() {
     closed = true;
-    writing.unwatch();
-    held.releaseAll();
+    writing.cancelTimer();
+    reservation.releaseAll();
   }
 }

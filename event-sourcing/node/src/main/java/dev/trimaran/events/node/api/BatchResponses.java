@@ -85,26 +85,27 @@ final class BatchResponses {
           "Event stream '" + violation.stream() + "' is deleted.",
           StreamDeleted.newBuilder().setStreamIdentifier(options.getStreamIdentifier()).build());
     }
-    var wrong = WrongExpectedVersion.newBuilder();
+    var wrongVersion = WrongExpectedVersion.newBuilder();
     long actual = violation.actual().revision();
     if (actual < 0) {
-      wrong.setCurrentNoStream(EMPTY);
+      wrongVersion.setCurrentNoStream(EMPTY);
     } else {
-      wrong.setCurrentStreamRevision(actual);
+      wrongVersion.setCurrentStreamRevision(actual);
     }
     switch (violation.expected()) {
-      case ExpectedRevision.Any _ -> wrong.setExpectedAny(EMPTY);
-      case ExpectedRevision.StreamExists _ -> wrong.setExpectedStreamExists(EMPTY);
-      case ExpectedRevision.Exactly(long revision) -> wrong.setExpectedStreamPosition(revision);
+      case ExpectedRevision.Any _ -> wrongVersion.setExpectedAny(EMPTY);
+      case ExpectedRevision.StreamExists _ -> wrongVersion.setExpectedStreamExists(EMPTY);
+      case ExpectedRevision.Exactly(long revision) ->
+          wrongVersion.setExpectedStreamPosition(revision);
       case ExpectedRevision.NoStream _,
           ExpectedRevision.SoftDeleted _,
           ExpectedRevision.Tombstoned _ ->
-          wrong.setExpectedNoStream(EMPTY);
+          wrongVersion.setExpectedNoStream(EMPTY);
     }
     return status(
         Code.ALREADY_EXISTS,
         "the stream " + violation.stream() + " is not at the expected revision",
-        wrong.build());
+        wrongVersion.build());
   }
 
   /**

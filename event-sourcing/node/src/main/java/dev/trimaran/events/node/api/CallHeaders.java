@@ -22,10 +22,10 @@ final class CallHeaders implements ServerInterceptor {
       Context.keyWithDefault("headers", new RawHeaders("", "", ""));
 
   /** The unparsed headers. They are parsed on demand, because few calls need them. */
-  private record RawHeaders(Object from, String connection, String requiresLeader) {}
+  private record RawHeaders(Object remoteAddress, String connection, String requiresLeader) {}
 
   /** Returns whether the current call must be served by the leader. */
-  static boolean requireLeader() {
+  static boolean isLeaderRequired() {
     return "true".equalsIgnoreCase(KEY.get().requiresLeader());
   }
 
@@ -35,8 +35,8 @@ final class CallHeaders implements ServerInterceptor {
   }
 
   /** Returns the client's address. */
-  static String from() {
-    return KEY.get().from().toString();
+  static String remoteAddress() {
+    return KEY.get().remoteAddress().toString();
   }
 
   @Override

@@ -68,7 +68,7 @@ final class Deletes {
         : Failures.wrongRevision(stream, expected, actual);
   }
 
-  <R> void soft(
+  <R> void softDelete(
       String stream,
       ExpectedRevision expected,
       StreamObserver<R> observer,
@@ -76,7 +76,7 @@ final class Deletes {
     Thread.ofVirtual()
         .start(() -> {
           try {
-            long position = soft(stream, expected);
+            long position = softDelete(stream, expected);
             observer.onNext(response.apply(position));
             observer.onCompleted();
           } catch (IOException | RuntimeException e) {
@@ -85,10 +85,10 @@ final class Deletes {
         });
   }
 
-  private long soft(String stream, ExpectedRevision expected) throws IOException {
-    boolean met =
+  private long softDelete(String stream, ExpectedRevision expected) throws IOException {
+    boolean allowsAbsent =
         expected.equals(ExpectedRevision.ANY) || expected.equals(ExpectedRevision.NO_STREAM);
-    if (met && neverExisted(stream)) {
+    if (allowsAbsent && neverExisted(stream)) {
       throw Failures.nothingToDelete(stream, expected);
     }
     var guard = new StreamAppend(stream, expected, List.of());

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventEncoder {
 
-  private static final int NUMBER = 0;
-  private static final int BYTES = 2;
+  private static final int WIRE_VARINT = 0;
+  private static final int WIRE_BYTES = 2;
   private static final int ID_TEXT = 36;
 
   private final boolean structured;
@@ -60,59 +60,59 @@ final class EventEncoder {
     int eventBytes = event == null ? 0 : size(event);
     int linkBytes = link == null ? 0 : size(link);
     int inner = 1 + varintBytes(position);
-    inner += event == null ? 0 : counted(eventBytes);
-    inner += link == null ? 0 : counted(linkBytes);
-    out.begin(counted(inner));
-    out.tag(1, BYTES);
+    inner += event == null ? 0 : fieldSize(eventBytes);
+    inner += link == null ? 0 : fieldSize(linkBytes);
+    out.begin(fieldSize(inner));
+    out.tag(1, WIRE_BYTES);
     out.varint(inner);
     if (event != null) {
-      out.tag(1, BYTES);
+      out.tag(1, WIRE_BYTES);
       out.varint(eventBytes);
-      recorded(event, out);
+      writeRecorded(event, out);
     }
     if (link != null) {
-      out.tag(2, BYTES);
+      out.tag(2, WIRE_BYTES);
       out.varint(linkBytes);
-      recorded(link, out);
+      writeRecorded(link, out);
     }
-    out.tag(3, NUMBER);
+    out.tag(3, WIRE_VARINT);
     out.varint(position);
   }
 
   /** Returns the size of a length-delimited field, including its tag and length prefix. */
-  private static int counted(int bytes) {
+  private static int fieldSize(int bytes) {
     return 1 + varintBytes(bytes) + bytes;
   }
 
   private int size(RecordedEvent event) {
     prepare(event);
-    return counted(idBytes(event.event().id()))
+    return fieldSize(idBytes(event.event().id()))
         + streamField.length
         + 1
         + varintBytes(event.revision())
         + 2 * (1 + varintBytes(Positions.toClient(event.position())))
         + kindFields.length
         + createdField.length
-        + counted(event.event().metadata().length)
-        + counted(event.event().data().length);
+        + fieldSize(event.event().metadata().length)
+        + fieldSize(event.event().data().length);
   }
 
-  private void recorded(RecordedEvent event, ReplyBuffer out) {
+  private void writeRecorded(RecordedEvent event, ReplyBuffer out) {
     prepare(event);
     id(event.event().id(), out);
     out.raw(streamField);
-    out.tag(3, NUMBER);
+    out.tag(3, WIRE_VARINT);
     out.varint(event.revision());
-    out.tag(4, NUMBER);
+    out.tag(4, WIRE_VARINT);
     out.varint(Positions.toClient(event.position()));
-    out.tag(5, NUMBER);
+    out.tag(5, WIRE_VARINT);
     out.varint(Positions.toClient(event.position()));
     out.raw(kindFields);
     out.raw(createdField);
-    out.tag(7, BYTES);
+    out.tag(7, WIRE_BYTES);
     out.varint(event.event().metadata().length);
     out.raw(event.event().metadata());
-    out.tag(8, BYTES);
+    out.tag(8, WIRE_BYTES);
     out.varint(event.event().data().length);
     out.raw(event.event().data());
   }
@@ -120,25 +120,25 @@ final class EventEncoder {
   // ---- ids: UUID { structured 1 { high bits 1, low bits 2 } or string 2 }
 
   private int idBytes(EventId id) {
-    return counted(structured ? structuredBytes(id) : ID_TEXT);
+    return fieldSize(structured ? structuredBytes(id) : ID_TEXT);
   }
 
   private static int structuredBytes(EventId id) {
-    return 2 + varintBytes(id.max()) + varintBytes(id.min());
+    return 2 + varintBytes(id.high()) + varintBytes(id.low());
   }
 
   private void id(EventId id, ReplyBuffer out) {
-    out.tag(1, BYTES);
+    out.tag(1, WIRE_BYTES);
     out.varint(idBytes(id));
     if (structured) {
-      out.tag(1, BYTES);
+      out.tag(1, WIRE_BYTES);
       out.varint(structuredBytes(id));
-      out.tag(1, NUMBER);
-      out.varint(id.max());
-      out.tag(2, NUMBER);
-      out.varint(id.min());
+      out.tag(1, WIRE_VARINT);
+      out.varint(id.high());
+      out.tag(2, WIRE_VARINT);
+      out.varint(id.low());
     } else {
-      out.tag(2, BYTES);
+      out.tag(2, WIRE_BYTES);
       out.varint(ID_TEXT);
       out.raw(Ids.text(id).getBytes(UTF_8));
     }
@@ -173,7 +173,7 @@ final class EventEncoder {
   }
 
   private static int tagOf(int field) {
-    return field << 3 | BYTES;
+    return field << 3 | WIRE_BYTES;
   }
 
   private static byte[] concat(byte[] first, byte[] second) {

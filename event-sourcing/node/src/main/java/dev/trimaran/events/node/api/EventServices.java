@@ -78,15 +78,15 @@ public record EventServices(
   }
 
   /**
-   * Returns the gRPC service definitions for this package's services and for {@code others}. Each
-   * service is wrapped in an interceptor that copies the request headers into the call's gRPC
+   * Returns the gRPC service definitions for this package's services and for {@code extraServices}.
+   * Each service is wrapped in an interceptor that copies the request headers into the call's gRPC
    * context.
    *
-   * @param others additional services to include. The {@code ServerFeatures} service advertises
-   *     their methods to clients, along with the methods of this package's services
+   * @param extraServices additional services to include. The {@code ServerFeatures} service
+   *     advertises their methods to clients, along with the methods of this package's services
    */
-  public List<ServerServiceDefinition> definitions(List<BindableService> others) {
-    return definitions(others, Map::of);
+  public List<ServerServiceDefinition> definitions(List<BindableService> extraServices) {
+    return definitions(extraServices, Map::of);
   }
 
   /**
@@ -96,13 +96,13 @@ public record EventServices(
    *     addition to the event store's own statistics
    */
   public List<ServerServiceDefinition> definitions(
-      List<BindableService> others, Supplier<Map<String, String>> statistics) {
+      List<BindableService> extraServices, Supplier<Map<String, String>> statistics) {
     List<BindableService> all = new ArrayList<>();
     var appends = new MemoryBudget(config.heldBytes());
     all.add(new RecordsService(this, appends));
     all.add(new GossipService(this));
     all.add(new MonitoringService(this, statistics));
-    all.addAll(others);
+    all.addAll(extraServices);
     List<ServerServiceDefinition> definitions = new ArrayList<>();
     definitions.add(new StreamsService(this, appends).definition());
     all.forEach(service -> definitions.add(service.bindService()));

@@ -71,8 +71,8 @@ public final class Failures {
   }
 
   /** Returns the error for a call that this node cannot serve at present. A retry may succeed. */
-  static StatusRuntimeException notReady(String why) {
-    return Status.UNAVAILABLE.withDescription(NOT_READY + ": " + why).asRuntimeException();
+  static StatusRuntimeException notReady(String reason) {
+    return Status.UNAVAILABLE.withDescription(NOT_READY + ": " + reason).asRuntimeException();
   }
 
   /**
@@ -82,9 +82,9 @@ public final class Failures {
    * error, the Java client follows the leader address in the trailers, and the other clients
    * rediscover the leader.
    */
-  static StatusRuntimeException groupsUnknown(String why, ClusterView.@Nullable Member leader) {
+  static StatusRuntimeException groupsUnknown(String reason, ClusterView.@Nullable Member leader) {
     var trailers = new Metadata();
-    trailers.put(key("reason"), ascii(why));
+    trailers.put(key("reason"), ascii(reason));
     if (leader != null) {
       trailers.put(key("leader-endpoint-host"), ascii(leader.host()));
       trailers.put(key("leader-endpoint-port"), Integer.toString(leader.port()));
@@ -258,7 +258,7 @@ public final class Failures {
           failure(
               Status.INTERNAL,
               "persistent-subscription-failed",
-              "Subscription " + named(rejection.key()) + " failed: '" + text + "'",
+              "Subscription " + describe(rejection.key()) + " failed: '" + text + "'",
               "stream-name",
               rejection.key().stream(),
               "group-name",
@@ -276,7 +276,7 @@ public final class Failures {
     return failure(
         Status.FAILED_PRECONDITION,
         "maximum-subscribers-reached",
-        "Maximum subscriptions reached for subscription " + named(key) + ".",
+        "Maximum subscriptions reached for subscription " + describe(key) + ".",
         "stream-name",
         key.stream(),
         "group-name",
@@ -285,20 +285,20 @@ public final class Failures {
 
   private static StatusRuntimeException group(
       Status status, String kind, String predicate, GroupKey key) {
-    String text = "Subscription " + named(key) + " " + predicate;
+    String text = "Subscription " + describe(key) + " " + predicate;
     return failure(status, kind, text, "stream-name", key.stream(), "group-name", key.name());
   }
 
-  private static String named(GroupKey key) {
+  private static String describe(GroupKey key) {
     return "group " + key.name() + " on stream " + key.stream();
   }
 
   /** Returns the error for an exhausted memory budget, which slow clients can cause. */
-  static StatusRuntimeException busy(String held) {
+  static StatusRuntimeException busy(String purpose) {
     return Status.UNAVAILABLE
         .withDescription(
             "Server Is Too Busy: this node is too busy because its memory for "
-                + held
+                + purpose
                 + " is used up; try again in a moment or use another node")
         .asRuntimeException();
   }

@@ -19,7 +19,7 @@ public final class FlowControlledSender<T> {
   private final ServerCallStreamObserver<T> observer;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
-  private final MemoryBudget held;
+  private final MemoryBudget budget;
   private final MemoryBudget.Reservation reservation;
 
   /** Creates a sender. Must be called before the service method returns. */
@@ -30,24 +30,24 @@ public final class FlowControlledSender<T> {
   /**
    * Creates a sender with a memory budget.
    *
-   * @param held the budget for events that have been read but not yet consumed by the client
+   * @param budget the budget for events that have been read but not yet consumed by the client
    */
-  FlowControlledSender(ServerCallStreamObserver<T> observer, MemoryBudget held) {
+  FlowControlledSender(ServerCallStreamObserver<T> observer, MemoryBudget budget) {
     this.observer = observer;
-    this.held = held;
-    this.reservation = held.share();
+    this.budget = budget;
+    this.reservation = budget.newReservation();
     observer.setOnReadyHandler(this::signal);
     observer.setOnCancelHandler(this::signal);
     observer.setOnCloseHandler(reservation::releaseAll);
   }
 
   /** Waits until the client can accept more data, and returns the number of bytes to read next. */
-  int nextPage(int usual) throws InterruptedException {
+  int awaitNextPageSize(int defaultBytes) throws InterruptedException {
     // Yield explicitly. Virtual threads are not preempted, and a read whose filter matches few
     // events can run for a long time without blocking.
     Thread.yield();
     awaitConsumed();
-    return held.page(usual);
+    return budget.pageSize(defaultBytes);
   }
 
   /** Waits until the client has consumed the pending messages, and releases their memory. */
@@ -123,9 +123,9 @@ public final class FlowControlledSender<T> {
   void pause(Duration time) throws InterruptedException {
     lock.lock();
     try {
-      long left = TimeUnit.NANOSECONDS.convert(time);
-      while (left > 0 && !observer.isCancelled()) {
-        left = changed.awaitNanos(left);
+      long remaining = TimeUnit.NANOSECONDS.convert(time);
+      while (remaining > 0 && !observer.isCancelled()) {
+        remaining = changed.awaitNanos(remaining);
       }
     } finally {
       lock.unlock();

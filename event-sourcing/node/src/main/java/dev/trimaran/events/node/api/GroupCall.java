@@ -71,7 +71,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     try {
       switch (request.getContentCase()) {
         case OPTIONS -> options(request.getOptions());
-        case ACK -> connected().ack(ids(request.getAck().getIdsList()), this::more);
+        case ACK -> connected().ack(ids(request.getAck().getIdsList()), this::requestNext);
         case NACK -> nack(request.getNack());
         case CONTENT_NOT_SET -> throw Failures.invalid("the message is empty");
       }
@@ -145,7 +145,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     if (reason.length() > MAX_REASON_LENGTH) {
       reason = reason.substring(0, MAX_REASON_LENGTH);
     }
-    connected().nack(ids(nack.getIdsList()), action, reason, this::more);
+    connected().nack(ids(nack.getIdsList()), action, reason, this::requestNext);
   }
 
   private GroupConnection connected() {
@@ -160,7 +160,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     return ids.stream().map(Ids::read).toList();
   }
 
-  private void more() {
+  private void requestNext() {
     out.request(1);
   }
 
@@ -215,8 +215,8 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
       return;
     }
     try {
-      GroupEvent shown = readable(event) ? event : event.unresolved();
-      send(GroupMessages.event(shown, retries, structured));
+      GroupEvent visible = isReadable(event) ? event : event.unresolved();
+      send(GroupMessages.event(visible, retries, structured));
     } catch (IOException e) {
       fail(Failures.of(e));
       disconnected(); // otherwise the group would keep holding messages for this consumer
@@ -227,7 +227,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
    * Returns whether this consumer may read the target of a link. A consumer of {@code $all} may
    * read any target except streams that contain user passwords.
    */
-  private boolean readable(GroupEvent event) throws IOException {
+  private boolean isReadable(GroupEvent event) throws IOException {
     RecordedEvent target = event.event();
     return target == null
         || event.link() == null
@@ -245,7 +245,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   }
 
   @Override
-  public void ended(End end) {
+  public void ended(CloseReason end) {
     fail(
         switch (end) {
           case REJECTED -> Failures.tooManyConsumers(key);

@@ -89,13 +89,14 @@ final class GroupMessages {
             .setOutstandingMessagesCount(statistics.inFlight())
             .setParkedMessageCount(statistics.parked());
     settings(info, settings);
-    for (GroupStatistics.OfConsumer one : statistics.consumers()) {
-      GroupConsumer.Identity identity = group.consumers().getOrDefault(one.consumer(), UNKNOWN);
+    for (GroupStatistics.ConsumerStatistics consumer : statistics.consumers()) {
+      GroupConsumer.Identity identity =
+          group.consumers().getOrDefault(consumer.consumer(), UNKNOWN);
       info.addConnections(
-          connection(one, identity, settings.extraStatistics(), statistics.oldestMs()));
-      info.setAveragePerSecond(info.getAveragePerSecond() + one.perSecond());
-      info.setTotalItems(info.getTotalItems() + one.total());
-      info.setCountSinceLastMeasurement(info.getCountSinceLastMeasurement() + one.recent());
+          connection(consumer, identity, settings.extraStatistics(), statistics.oldestMs()));
+      info.setAveragePerSecond(info.getAveragePerSecond() + consumer.perSecond());
+      info.setTotalItems(info.getTotalItems() + consumer.total());
+      info.setCountSinceLastMeasurement(info.getCountSinceLastMeasurement() + consumer.recent());
     }
     return info.build();
   }
@@ -125,7 +126,7 @@ final class GroupMessages {
   }
 
   private static SubscriptionInfo.ConnectionInfo connection(
-      GroupStatistics.OfConsumer statistics,
+      GroupStatistics.ConsumerStatistics statistics,
       GroupConsumer.Identity identity,
       boolean extra,
       long oldestMs) {

@@ -181,13 +181,13 @@ final class GroupOptions {
       throw Failures.indexNotFound(index);
     }
     if (name.kind() == IndexedName.Kind.TYPE) {
-      String literal = name.of().replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0");
+      String literal = name.argument().replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0");
       Expressions.check(literal);
       return new GroupFilter.Regex(EventFilter.Subject.TYPE, "\\A" + literal + "\\z");
     }
-    String prefix = name.of() + "-";
+    String prefix = name.argument() + "-";
     if (name.kind() == IndexedName.Kind.CATEGORY
-        && StreamNames.category(prefix).equals(name.of())) {
+        && StreamNames.category(prefix).equals(name.argument())) {
       return new GroupFilter.Prefix(EventFilter.Subject.STREAM, List.of(prefix));
     }
     throw Failures.invalid(

@@ -114,12 +114,12 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   private GroupDefinition definition(CreateReq.Options options) throws GroupException {
     groups.awaitReady(); // Until it is ready, this node may not know the true end of the log.
     GroupDefinition definition = GroupOptions.definition(options, services.limits(), this::end);
-    var views = new ReadableStreams(services);
+    var streams = new ReadableStreams(services);
     long start = definition.settings().start();
     if (definition.key().all()) {
-      views.checkPosition(start, 1);
+      streams.checkPosition(start, 1);
     } else {
-      views.checkSubscribable(definition.key().stream(), start - 1);
+      streams.checkSubscribable(definition.key().stream(), start - 1);
     }
     return definition;
   }
@@ -130,16 +130,16 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
         observer,
         () -> {
           try {
-            if (services.cluster().leads()) {
+            if (services.cluster().isLeader()) {
               // A deposed leader would not know about groups that its successor created.
               wait(services.barrier().reached());
             }
             return work.run();
           } catch (GroupException e) {
-            String why = String.valueOf(e.getMessage());
+            String reason = String.valueOf(e.getMessage());
             throw switch (e.reason()) {
-              case NOT_LEADER -> Failures.groupsUnknown(why, services.cluster().leader());
-              case NOT_READY -> Failures.groupsUnknown(why, null);
+              case NOT_LEADER -> Failures.groupsUnknown(reason, services.cluster().leader());
+              case NOT_READY -> Failures.groupsUnknown(reason, null);
               case DOES_NOT_EXIST, EXISTS, FAILED -> Failures.of(e, null);
             };
           } catch (ExecutionException | TimeoutException e) {
@@ -183,7 +183,8 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   @Override
   public StreamObserver<ReadReq> read(StreamObserver<ReadResp> observer) {
     var identity =
-        new GroupConsumer.Identity(CallHeaders.from(), Caller.NAME.get(), CallHeaders.connection());
+        new GroupConsumer.Identity(
+            CallHeaders.remoteAddress(), Caller.NAME.get(), CallHeaders.connection());
     return new GroupCall(services, groups, (ServerCallStreamObserver<ReadResp>) observer, identity);
   }
 
@@ -259,10 +260,10 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
     if (!options.hasListForStream()) {
       return null;
     }
-    ListReq.StreamOption one = options.getListForStream();
-    return one.hasAll()
+    ListReq.StreamOption option = options.getListForStream();
+    return option.hasAll()
         ? StreamNames.ALL
-        : ProposedMessages.name(one.getStream(), services.limits());
+        : ProposedMessages.name(option.getStream(), services.limits());
   }
 
   @Override

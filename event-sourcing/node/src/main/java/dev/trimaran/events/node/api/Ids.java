@@ -48,12 +48,12 @@ final class Ids {
     return UUID.newBuilder()
         .setStructured(
             UUID.Structured.newBuilder()
-                .setMostSignificantBits(id.max())
-                .setLeastSignificantBits(id.min()))
+                .setMostSignificantBits(id.high())
+                .setLeastSignificantBits(id.low()))
         .build();
   }
 
   static String text(EventId id) {
-    return new java.util.UUID(id.max(), id.min()).toString();
+    return new java.util.UUID(id.high(), id.low()).toString();
   }
 }

@@ -23,12 +23,13 @@ final class MemoryBudget {
 
   /** Reserves bytes. Returns false and reserves nothing if the budget is exhausted. */
   private boolean tryReserve(long bytes) {
-    long room = (bytes <= SMALL_BYTES ? 2 * max : max) - bytes;
-    return held.getAndUpdate(now -> now <= room ? now + bytes : now) <= room;
+    long threshold = (bytes <= SMALL_BYTES ? 2 * max : max) - bytes;
+    return held.getAndUpdate(current -> current <= threshold ? current + bytes : current)
+        <= threshold;
   }
 
   /** Creates an empty reservation, which tracks the memory that one call uses. */
-  Reservation share() {
+  Reservation newReservation() {
     return new Reservation();
   }
 
@@ -48,7 +49,7 @@ final class MemoryBudget {
 
     /** Releases the given number of bytes, up to the reserved amount. */
     void release(long bytes) {
-      long before = reserved.getAndUpdate(now -> Math.max(0, now - bytes));
+      long before = reserved.getAndUpdate(current -> Math.max(0, current - bytes));
       held.addAndGet(-Math.min(before, bytes));
     }
 
@@ -58,7 +59,7 @@ final class MemoryBudget {
   }
 
   /** Returns the size of the next page in bytes, which is reduced when memory is scarce. */
-  int page(int usual) {
-    return held.get() > max / 2 ? Math.min(usual, SMALL_BYTES) : usual;
+  int pageSize(int defaultBytes) {
+    return held.get() > max / 2 ? Math.min(defaultBytes, SMALL_BYTES) : defaultBytes;
   }
 }

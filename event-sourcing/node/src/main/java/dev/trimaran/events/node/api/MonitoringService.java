@@ -15,11 +15,11 @@ final class MonitoringService extends MonitoringGrpc.MonitoringImplBase {
   private static final Duration MIN_PERIOD = Duration.ofMillis(100);
 
   private final EventServices services;
-  private final Supplier<Map<String, String>> others;
+  private final Supplier<Map<String, String>> extraStatistics;
 
-  MonitoringService(EventServices services, Supplier<Map<String, String>> others) {
+  MonitoringService(EventServices services, Supplier<Map<String, String>> extraStatistics) {
     this.services = services;
-    this.others = others;
+    this.extraStatistics = extraStatistics;
   }
 
   @Override
@@ -54,7 +54,7 @@ final class MonitoringService extends MonitoringGrpc.MonitoringImplBase {
         .putStats("proc-heap-used", Long.toString(runtime.totalMemory() - runtime.freeMemory()))
         .putStats("proc-heap-max", Long.toString(runtime.maxMemory()))
         .putStats("sys-processors", Integer.toString(runtime.availableProcessors()))
-        .putAllStats(others.get())
+        .putAllStats(extraStatistics.get())
         .build();
   }
 }

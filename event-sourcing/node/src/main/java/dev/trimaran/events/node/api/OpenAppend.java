@@ -66,7 +66,7 @@ final class OpenAppend {
   /** Returns the client's timeout, capped at the node's write timeout. */
   private static Duration timeout(EventServices services, BatchAppendReq.Options options) {
     Duration max = services.config().writeTimeout();
-    Duration wanted =
+    Duration requested =
         switch (options.getDeadlineOptionCase()) {
           case DEADLINE ->
               Duration.ofSeconds(
@@ -78,7 +78,7 @@ final class OpenAppend {
           }
           case DEADLINEOPTION_NOT_SET -> max;
         };
-    return wanted.compareTo(max) < 0 ? wanted : max;
+    return requested.compareTo(max) < 0 ? requested : max;
   }
 
   /**
@@ -110,8 +110,8 @@ final class OpenAppend {
   }
 
   /** Rejects the append and discards its events. */
-  void reject(StatusRuntimeException why) {
-    failure = why;
+  void reject(StatusRuntimeException reason) {
+    failure = reason;
     batch.clear();
   }
 
@@ -131,7 +131,7 @@ final class OpenAppend {
   }
 
   /** Returns the milliseconds left until the deadline, or 0 if it has passed. */
-  long millisLeft() {
+  long remainingMillis() {
     return Math.max(0, (deadlineNanos - services.clock().nanoTime()) / NANOS_PER_MILLI);
   }
 

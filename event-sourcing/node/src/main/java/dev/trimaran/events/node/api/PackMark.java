@@ -10,7 +10,7 @@ public record PackMark(long first, long second) {
   /** Disables packing, for transports that do not support it. Messages are sent individually. */
   public static final PackMark NONE = new PackMark(0, 0);
 
-  boolean isKnown() {
+  boolean isEnabled() {
     return !equals(NONE);
   }
 }

@@ -20,7 +20,7 @@ import java.io.OutputStream;
 record PackedMessages(byte[] bytes, int from, int to) {
 
   /** The length of each message's gRPC frame prefix: a compression flag (u8) and a length (u32). */
-  static final int PREFIX = 5;
+  static final int FRAME_PREFIX_BYTES = 5;
 
   static final MethodDescriptor.Marshaller<PackedMessages> MARSHALLER = new Marshaller();
 

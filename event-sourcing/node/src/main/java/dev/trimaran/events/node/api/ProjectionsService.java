@@ -85,7 +85,7 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
     return Status.UNIMPLEMENTED.withDescription(text).asRuntimeException();
   }
 
-  private static StatusRuntimeException none() {
+  private static StatusRuntimeException projectionsUnsupported() {
     return unimplemented(
         "this server does not run projections; the streams $ce-CATEGORY and $et-TYPE are always"
             + " available, and you can build other streams with a subscriber");
@@ -130,18 +130,18 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
 
   @Override
   public void create(CreateReq request, StreamObserver<CreateResp> observer) {
-    observer.onError(none());
+    observer.onError(projectionsUnsupported());
   }
 
   @Override
   public void update(UpdateReq request, StreamObserver<UpdateResp> observer) {
     UpdateReq.Options options = request.getOptions();
     String query = options.getQuery();
-    boolean same =
+    boolean unchanged =
         options.getName().equals(BY_CATEGORY)
             ? query.strip().lines().toList().equals(CATEGORY_RULE)
             : query.isBlank();
-    if (same && (!options.hasEmitEnabled() || options.getEmitEnabled())) {
+    if (unchanged && (!options.hasEmitEnabled() || options.getEmitEnabled())) {
       succeed(options.getName(), UpdateResp.getDefaultInstance(), observer);
     } else {
       reject(options.getName(), "changed", observer);
@@ -219,6 +219,6 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
 
   @Override
   public void restartSubsystem(Empty request, StreamObserver<Empty> observer) {
-    observer.onError(none());
+    observer.onError(projectionsUnsupported());
   }
 }

@@ -21,7 +21,7 @@ final class PropertyDocument {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   /** The magnitude up to which a double represents every integer exactly. */
-  private static final double EXACT = 0x1p53;
+  private static final double MAX_EXACT_INTEGER = 0x1p53;
 
   private PropertyDocument() {}
 
@@ -59,7 +59,7 @@ final class PropertyDocument {
     if (!Double.isFinite(number)) {
       throw Failures.invalid("a numeric property must be finite, but got " + number);
     }
-    return number == Math.rint(number) && Math.abs(number) <= EXACT
+    return number == Math.rint(number) && Math.abs(number) <= MAX_EXACT_INTEGER
         ? NODES.numberNode((long) number)
         : NODES.numberNode(number);
   }

@@ -59,11 +59,11 @@ final class ProposedRecords {
       throw Failures.invalid(
           "a write cannot expect a deleted stream; only a consistency check can");
     }
-    return checked(number);
+    return expectedForCheck(number);
   }
 
   /** Decodes the expected state of a consistency check. */
-  static ExpectedRevision checked(long number) {
+  static ExpectedRevision expectedForCheck(long number) {
     if (number >= 0) {
       return ExpectedRevision.exactly(number);
     }
@@ -121,14 +121,14 @@ final class ProposedRecords {
     }
     SchemaInfo schema = record.getSchema();
     properties.put(SCHEMA_NAME, text(schema.getName()));
-    properties.put(FORMAT, text(word(schema.getFormat())));
+    properties.put(FORMAT, text(formatName(schema.getFormat())));
     if (schema.hasId()) {
       properties.put(SCHEMA_ID, text(schema.getId()));
     }
     return properties;
   }
 
-  private static String word(SchemaFormat format) {
+  private static String formatName(SchemaFormat format) {
     return switch (format) {
       case SCHEMA_FORMAT_JSON -> "Json";
       case SCHEMA_FORMAT_PROTOBUF -> "Protobuf";

@@ -29,28 +29,28 @@ final class ReadCall implements ReadThreads.ReadTask {
   private final EventServices services;
   private final ReadOptions options;
   private final FlowControlledSender<PackedMessages> out;
-  private final ReadableStreams views;
-  private final boolean barrier;
+  private final ReadableStreams streams;
+  private final boolean linearizable;
 
   /**
    * Creates the handler. Must be called in the gRPC context of the call.
    *
-   * @param barrier whether the read must see all committed events
+   * @param linearizable whether the read must see all committed events
    */
   ReadCall(
       EventServices services,
       ReadOptions options,
       FlowControlledSender<PackedMessages> out,
-      boolean barrier) {
+      boolean linearizable) {
     this.services = services;
     this.options = options;
     this.out = out;
-    this.views = new ReadableStreams(services);
-    this.barrier = barrier;
+    this.streams = new ReadableStreams(services);
+    this.linearizable = linearizable;
   }
 
   /** A step in serving a call. */
-  private interface Part {
+  private interface Step {
 
     /** Runs the step and returns whether the call is finished. */
     boolean serve() throws IOException, InterruptedException, ExecutionException, TimeoutException;
@@ -59,7 +59,7 @@ final class ReadCall implements ReadThreads.ReadTask {
   @Override
   public void run() {
     serve(() -> {
-      if (barrier && !services.barrier().isReached()) {
+      if (linearizable && !services.barrier().isReached()) {
         services
             .barrier()
             .reached()
@@ -77,18 +77,18 @@ final class ReadCall implements ReadThreads.ReadTask {
   @Override
   public boolean tryInline() {
     boolean small =
-        (!barrier || services.barrier().isReached())
+        (!linearizable || services.barrier().isReached())
             && !options.all()
             && !options.resolveLinks()
             && !services.links().isLinkStream(options.stream())
             && services.reader().isReady()
             && options.count() <= MAX_INLINE_EVENTS
-            && services.config().packMark().isKnown()
+            && services.config().packMark().isEnabled()
             && out.isReady();
     return small
         && serve(() -> {
           var replies = new ReadReplies(services, options, out, Integer.MAX_VALUE);
-          var stream = new StreamRead(views, options, replies);
+          var stream = new StreamRead(streams, options, replies);
           StreamPage page = stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES);
           if (!stream.isLast(page)) {
             return false;
@@ -101,9 +101,9 @@ final class ReadCall implements ReadThreads.ReadTask {
   }
 
   /** Runs a step and returns whether the call is finished. A failure closes the call. */
-  private boolean serve(Part part) {
+  private boolean serve(Step step) {
     try {
-      return part.serve();
+      return step.serve();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       out.fail(Status.UNAVAILABLE.withDescription("the node is stopping").asRuntimeException());
@@ -132,7 +132,7 @@ final class ReadCall implements ReadThreads.ReadTask {
     if (options.all()) {
       readAll(replies);
     } else {
-      readStream(new StreamRead(views, options, replies), replies);
+      readStream(new StreamRead(streams, options, replies), replies);
     }
     replies.send();
     out.complete();
@@ -144,7 +144,7 @@ final class ReadCall implements ReadThreads.ReadTask {
     ApiConfig config = services.config();
     boolean last;
     do {
-      StreamPage page = stream.read(config.pageEvents(), out.nextPage(config.pageBytes()));
+      StreamPage page = stream.read(config.pageEvents(), out.awaitNextPageSize(config.pageBytes()));
       out.reserve(page.events());
       last = stream.isLast(page);
       stream.send(page);
@@ -155,20 +155,21 @@ final class ReadCall implements ReadThreads.ReadTask {
   private void readAll(ReadReplies replies) throws IOException, InterruptedException {
     boolean forwards = options.direction() == Direction.FORWARDS;
     if (forwards) {
-      views.checkPosition(options.from(), 1); // a reader may resume one past the last position
+      streams.checkPosition(options.from(), 1); // a reader may resume one past the last position
     }
-    long from = forwards ? Math.max(0, options.from()) : below(options.from());
-    long left = options.count();
-    EventFilter filter = views.rest(options.filter());
+    long from = forwards ? Math.max(0, options.from()) : backwardStart(options.from());
+    long remaining = options.count();
+    EventFilter filter = streams.residualFilter(options.filter());
     boolean end = forwards ? from == Long.MAX_VALUE : from < 0;
-    while (!end && left > 0) {
-      int max = (int) Math.min(left, services.config().pageEvents());
-      int bytes = out.nextPage(services.config().pageBytes());
-      EventReader.AllPage page = views.all(options.filter(), from, options.direction(), max, bytes);
+    while (!end && remaining > 0) {
+      int max = (int) Math.min(remaining, services.config().pageEvents());
+      int bytes = out.awaitNextPageSize(services.config().pageBytes());
+      EventReader.AllPage page =
+          streams.all(options.filter(), from, options.direction(), max, bytes);
       out.reserve(page.events());
       for (RecordedEvent event : page.events()) {
-        if (left > 0 && filter.matches(event) && replies.event(event)) {
-          left--;
+        if (remaining > 0 && filter.matches(event) && replies.event(event)) {
+          remaining--;
         }
       }
       replies.send();
@@ -189,7 +190,7 @@ final class ReadCall implements ReadThreads.ReadTask {
    * Returns the first position that a backward read returns. As in KurrentDB, the read excludes the
    * position that the client gave.
    */
-  private static long below(long position) {
+  private static long backwardStart(long position) {
     return position == Long.MAX_VALUE ? position : position - 1;
   }
 

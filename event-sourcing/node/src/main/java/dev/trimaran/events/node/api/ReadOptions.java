@@ -33,10 +33,10 @@ record ReadOptions(
     boolean structured,
     int compatibility) {
 
-  private static final long WINDOW = 32;
+  private static final long DEFAULT_WINDOW = 32;
 
   /** The prefix of the names of indexes. */
-  private static final String INDEX = "$idx-";
+  private static final String INDEX_PREFIX = "$idx-";
 
   boolean all() {
     return stream.isEmpty();
@@ -119,7 +119,7 @@ record ReadOptions(
 
   private static long interval(ReadReq.Options options) {
     if (!options.hasFilter()) {
-      return WINDOW;
+      return DEFAULT_WINDOW;
     }
     ReadReq.Options.FilterOptions filter = options.getFilter();
     long multiplier = Integer.toUnsignedLong(filter.getCheckpointIntervalMultiplier());
@@ -130,7 +130,7 @@ record ReadOptions(
     long window =
         switch (filter.getWindowCase()) {
           case MAX -> Math.max(1, Integer.toUnsignedLong(filter.getMax()));
-          case COUNT -> WINDOW;
+          case COUNT -> DEFAULT_WINDOW;
           case WINDOW_NOT_SET -> throw Failures.invalid("a filter must specify a window");
         };
     return Math.max(1, multiplier) * window;
@@ -178,6 +178,6 @@ record ReadOptions(
   static boolean namesIndex(EventFilter.Subject subject, List<String> prefixes) {
     return subject == EventFilter.Subject.STREAM
         && prefixes.size() == 1
-        && prefixes.getFirst().startsWith(INDEX);
+        && prefixes.getFirst().startsWith(INDEX_PREFIX);
   }
 }

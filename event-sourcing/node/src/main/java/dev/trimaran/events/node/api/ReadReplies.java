@@ -59,7 +59,7 @@ final class ReadReplies {
   }
 
   /** Reserves buffer space for the given events, to avoid repeated resizing. */
-  void expect(List<RecordedEvent> events) {
+  void reserveFor(List<RecordedEvent> events) {
     long bytes = 0;
     for (RecordedEvent event : events) {
       bytes += OVERHEAD_BYTES + event.event().data().length + event.event().metadata().length;

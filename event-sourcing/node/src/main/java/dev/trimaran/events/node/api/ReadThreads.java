@@ -37,7 +37,7 @@ final class ReadThreads {
 
   private final CallThreads callers;
   private final Clock clock;
-  private final AtomicInteger served = new AtomicInteger();
+  private final AtomicInteger activeReads = new AtomicInteger();
   private volatile long pausedUntil;
 
   /**
@@ -53,25 +53,25 @@ final class ReadThreads {
   }
 
   /** Starts a subscription, in the current context. */
-  void follow(ReadTask read) {
+  void subscribe(ReadTask read) {
     Thread.ofVirtual().start(Context.current().wrap(read::run));
   }
 
   /** Serves a finite read in the current context, either inline or on its own thread. */
   void serve(ReadTask read) {
     Context context = Context.current();
-    boolean only = served.getAndIncrement() == 0;
-    Executor caller = only && clock.nanoTime() - pausedUntil >= 0 ? callers.current() : null;
+    boolean isOnlyRead = activeReads.getAndIncrement() == 0;
+    Executor caller = isOnlyRead && clock.nanoTime() - pausedUntil >= 0 ? callers.current() : null;
     if (caller == null) {
       start(context, read);
     } else {
-      caller.execute(() -> tryHere(context, read));
+      caller.execute(() -> runInlineOrStart(context, read));
     }
   }
 
-  private void tryHere(Context context, ReadTask read) {
-    if (served.get() == 1 && tryInline(context, read)) {
-      served.decrementAndGet();
+  private void runInlineOrStart(Context context, ReadTask read) {
+    if (activeReads.get() == 1 && tryInline(context, read)) {
+      activeReads.decrementAndGet();
     } else {
       start(context, read);
     }
@@ -79,11 +79,11 @@ final class ReadThreads {
 
   private boolean tryInline(Context context, ReadTask read) {
     long startNanos = clock.nanoTime();
-    Context before = context.attach();
+    Context previous = context.attach();
     try {
       return read.tryInline();
     } finally {
-      context.detach(before);
+      context.detach(previous);
       recordDuration(clock.nanoTime() - startNanos);
     }
   }
@@ -103,7 +103,7 @@ final class ReadThreads {
               try {
                 read.run();
               } finally {
-                served.decrementAndGet();
+                activeReads.decrementAndGet();
               }
             }));
   }

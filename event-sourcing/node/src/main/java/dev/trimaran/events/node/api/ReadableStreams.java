@@ -129,7 +129,7 @@ final class ReadableStreams {
    * Returns the filter that must still be applied to the result of {@link #all}. If an index
    * selected the events, the returned filter matches everything.
    */
-  EventFilter rest(EventFilter filter) {
+  EventFilter residualFilter(EventFilter filter) {
     return index(filter).isEmpty()
         ? filter
         : new EventFilter.Matching(EventFilter.Subject.STREAM, _ -> true);

@@ -51,10 +51,10 @@ final class RecordFailures {
    * versions, because some clients understand only the older version.
    */
   static StatusRuntimeException notLeader(ClusterView.@Nullable Member leader) {
-    StatusRuntimeException old = Failures.notLeader(leader);
-    Metadata trailers = old.getTrailers();
+    StatusRuntimeException legacy = Failures.notLeader(leader);
+    Metadata trailers = legacy.getTrailers();
     if (leader == null || trailers == null) {
-      return old;
+      return legacy;
     }
     var node =
         NotLeaderNodeErrorDetails.NodeInfo.newBuilder()
@@ -63,7 +63,7 @@ final class RecordFailures {
             .setNodeId(leader.id().toString());
     return failure(
         Code.FAILED_PRECONDITION,
-        String.valueOf(old.getStatus().getDescription()),
+        String.valueOf(legacy.getStatus().getDescription()),
         NotLeaderNodeErrorDetails.newBuilder().setCurrentLeader(node).build(),
         trailers);
   }
@@ -94,7 +94,7 @@ final class RecordFailures {
             .build());
   }
 
-  static StatusRuntimeException streamTwice(String stream) {
+  static StatusRuntimeException duplicateStream(String stream) {
     return failure(
         Code.ABORTED,
         "the stream "

@@ -68,7 +68,7 @@ record RecordsAppend(EventCommand.Append command, int checks) {
         String stream =
             ProposedRecords.checkName(check.getStreamState().getStream(), services.limits());
         ExpectedRevision expected =
-            ProposedRecords.checked(check.getStreamState().getExpectedState());
+            ProposedRecords.expectedForCheck(check.getStreamState().getExpectedState());
         yield new StreamAppend(stream, expected, List.of());
       }
       case TYPE_NOT_SET -> throw Failures.invalid("a check has no type");

@@ -23,7 +23,7 @@ final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
   }
 
   private boolean rejectIfNotLeader(StreamObserver<?> observer) {
-    if (services.cluster().leads()) {
+    if (services.cluster().isLeader()) {
       return false;
     }
     observer.onError(RecordFailures.notLeader(services.cluster().leader()));

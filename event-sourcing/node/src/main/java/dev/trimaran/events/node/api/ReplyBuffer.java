@@ -53,11 +53,11 @@ final class ReplyBuffer {
    * @param from the offset at which to start, initially 0
    */
   PackedMessages pack(int from) {
-    if (mark.isKnown()) {
+    if (mark.isEnabled()) {
       return new PackedMessages(bytes, from, size);
     }
     int length = ByteBuffer.wrap(bytes).getInt(from + 1);
-    int message = from + PackedMessages.PREFIX;
+    int message = from + PackedMessages.FRAME_PREFIX_BYTES;
     return new PackedMessages(bytes, message, message + length);
   }
 
@@ -71,7 +71,7 @@ final class ReplyBuffer {
   }
 
   private void begin() {
-    if (mark.isKnown()) {
+    if (mark.isEnabled()) {
       ByteBuffer.wrap(bytes).putLong(mark.first()).putLong(mark.second());
       size = 2 * Long.BYTES;
     } else {
@@ -96,10 +96,10 @@ final class ReplyBuffer {
   /** Starts a message. The caller must write exactly {@code length} bytes next. */
   void begin(int length) {
     Checks.that(length >= 0, "the message length must not overflow");
-    reserve(Math.addExact(length, PackedMessages.PREFIX));
+    reserve(Math.addExact(length, PackedMessages.FRAME_PREFIX_BYTES));
     bytes[size] = 0;
     ByteBuffer.wrap(bytes).putInt(size + 1, length);
-    size += PackedMessages.PREFIX;
+    size += PackedMessages.FRAME_PREFIX_BYTES;
   }
 
   /** Ensures capacity for {@code length} more bytes, which must include frame prefixes. */

@@ -14,15 +14,15 @@ import java.io.IOException;
  */
 final class StreamRead {
 
-  private final ReadableStreams views;
+  private final ReadableStreams streams;
   private final ReadOptions options;
   private final ReadReplies replies;
   private long from;
   private long remaining;
   private boolean first = true;
 
-  StreamRead(ReadableStreams views, ReadOptions options, ReadReplies replies) {
-    this.views = views;
+  StreamRead(ReadableStreams streams, ReadOptions options, ReadReplies replies) {
+    this.streams = streams;
     this.options = options;
     this.replies = replies;
     this.from = Math.max(0, options.from());
@@ -32,7 +32,7 @@ final class StreamRead {
   /** Reads the next page. */
   StreamPage read(int pageEvents, int pageBytes) throws IOException {
     int max = (int) Math.clamp(remaining, 1, pageEvents);
-    return views.stream(options.stream(), from, options.direction(), max, pageBytes);
+    return streams.stream(options.stream(), from, options.direction(), max, pageBytes);
   }
 
   /** Returns whether a page is the last page of this read. */
@@ -45,19 +45,19 @@ final class StreamRead {
     if (first && !exists(page.state())) {
       return;
     }
-    boolean marks = options.compatibility() > 0;
-    if (first && page.events().isEmpty() && marks && page.first() > from) {
+    boolean sendsPositions = options.compatibility() > 0;
+    if (first && page.events().isEmpty() && sendsPositions && page.first() > from) {
       replies.message(ReadResp.newBuilder().setFirstStreamPosition(page.first()).build());
     }
     boolean last = isLast(page);
-    replies.expect(page.events());
+    replies.reserveFor(page.events());
     for (RecordedEvent event : page.events()) {
       if (remaining > 0) {
         replies.event(event);
         remaining--;
       }
     }
-    if (last && marks) {
+    if (last && sendsPositions) {
       long revision = Math.max(0, page.state().revision());
       replies.message(ReadResp.newBuilder().setLastStreamPosition(revision).build());
     }

@@ -53,7 +53,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
    * @return true if the call was rejected
    */
   private boolean rejectIfNotLeader(StreamObserver<?> observer) {
-    if (!CallHeaders.requireLeader() || services.cluster().leads()) {
+    if (!CallHeaders.isLeaderRequired() || services.cluster().isLeader()) {
       return false;
     }
     observer.onError(Failures.notLeader(services.cluster().leader()));
@@ -77,7 +77,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
             services,
             appends,
             (ServerCallStreamObserver<BatchAppendResp>) observer,
-            CallHeaders.requireLeader());
+            CallHeaders.isLeaderRequired());
     call.requestMore();
     return call;
   }
@@ -88,9 +88,9 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
    */
   ServerServiceDefinition definition() {
     ServerServiceDefinition generated = bindService();
-    MethodDescriptor<ReadReq, ?> described = StreamsGrpc.getReadMethod();
+    MethodDescriptor<ReadReq, ?> original = StreamsGrpc.getReadMethod();
     MethodDescriptor<ReadReq, PackedMessages> packing =
-        described.toBuilder(described.getRequestMarshaller(), PackedMessages.MARSHALLER).build();
+        original.toBuilder(original.getRequestMarshaller(), PackedMessages.MARSHALLER).build();
     List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
     for (ServerMethodDefinition<?, ?> method : generated.getMethods()) {
       boolean reads =
@@ -110,7 +110,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
   }
 
   private void readPacked(ReadReq request, StreamObserver<PackedMessages> observer) {
-    if (CallHeaders.requireLeader() && !services.cluster().leads()) {
+    if (CallHeaders.isLeaderRequired() && !services.cluster().isLeader()) {
       observer.onError(
           request.getOptions().hasSubscription()
               ? ReadCall.leaderChanged()
@@ -119,13 +119,13 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
     }
     var out =
         new FlowControlledSender<>((ServerCallStreamObserver<PackedMessages>) observer, pages);
-    boolean barrier = CallHeaders.requireLeader();
+    boolean linearizable = CallHeaders.isLeaderRequired();
     try {
       ReadOptions options = ReadOptions.of(request, services.limits());
       // The wrapped task sees the headers and permissions in the call's context.
-      var call = new ReadCall(services, options, out, barrier);
+      var call = new ReadCall(services, options, out, linearizable);
       if (options.subscription()) {
-        reads.follow(call);
+        reads.subscribe(call);
       } else {
         reads.serve(call);
       }
@@ -145,7 +145,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
       ExpectedRevision expected =
           Revisions.expected(
               options.getExpectedStreamRevisionCase().getNumber(), options.getRevision());
-      deletes.soft(
+      deletes.softDelete(
           stream,
           expected,
           observer,

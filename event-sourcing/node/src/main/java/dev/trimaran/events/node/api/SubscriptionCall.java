@@ -31,8 +31,8 @@ final class SubscriptionCall implements SubscriptionSink {
   private final ReadOptions options;
   private final FlowControlledSender<PackedMessages> out;
   private final ReadReplies replies;
-  private final ReadableStreams views;
-  private final boolean leaderOnly = CallHeaders.requireLeader();
+  private final ReadableStreams streams;
+  private final boolean leaderOnly = CallHeaders.isLeaderRequired();
 
   SubscriptionCall(
       EventServices services,
@@ -43,7 +43,7 @@ final class SubscriptionCall implements SubscriptionSink {
     this.options = options;
     this.out = out;
     this.replies = replies;
-    this.views = new ReadableStreams(services);
+    this.streams = new ReadableStreams(services);
   }
 
   void run() throws IOException, InterruptedException {
@@ -68,28 +68,29 @@ final class SubscriptionCall implements SubscriptionSink {
   private long after() throws IOException {
     boolean fromEnd = options.from() == Long.MAX_VALUE;
     if (options.all()) {
-      views.checkPosition(options.from(), 0);
+      streams.checkPosition(options.from(), 0);
       return fromEnd ? services.reader().nextPosition() - 1 : options.from();
     }
-    views.checkSubscribable(options.stream(), options.from());
-    return fromEnd ? views.state(options.stream()).revision() : options.from();
+    streams.checkSubscribable(options.stream(), options.from());
+    return fromEnd ? streams.state(options.stream()).revision() : options.from();
   }
 
   private void followAll(long after) throws IOException, InterruptedException {
     EventReader reader = services.reader();
-    var subscription = new AllSubscription(after, views.rest(options.filter()), options.interval());
+    var subscription =
+        new AllSubscription(after, streams.residualFilter(options.filter()), options.interval());
     while (isRunning()) {
-      int bytes = out.nextPage(services.config().pageBytes());
+      int bytes = out.awaitNextPageSize(services.config().pageBytes());
       EventReader.AllPage page =
-          views.all(
+          streams.all(
               options.filter(),
               subscription.next(),
               Direction.FORWARDS,
               services.config().pageEvents(),
               bytes);
       out.reserve(page.events());
-      long log = Math.max(page.next(), page.end() ? page.next() : reader.nextPosition());
-      subscription.page(page.events(), page.next(), log, this);
+      long logEnd = Math.max(page.next(), page.end() ? page.next() : reader.nextPosition());
+      subscription.page(page.events(), page.next(), logEnd, this);
       replies.send();
       if (page.end()) {
         out.awaitConsumed();
@@ -100,15 +101,15 @@ final class SubscriptionCall implements SubscriptionSink {
 
   private void followStream(long after) throws IOException, InterruptedException {
     EventReader reader = services.reader();
-    if (views.state(options.stream()).kind() == StreamState.Kind.TOMBSTONED) {
+    if (streams.state(options.stream()).kind() == StreamState.Kind.TOMBSTONED) {
       throw Failures.streamDeleted(options.stream());
     }
     var subscription = new StreamSubscription(after);
     while (isRunning()) {
-      long log = reader.nextPosition();
-      int bytes = out.nextPage(services.config().pageBytes());
+      long logEnd = reader.nextPosition();
+      int bytes = out.awaitNextPageSize(services.config().pageBytes());
       EventReader.StreamPage page =
-          views.stream(
+          streams.stream(
               options.stream(),
               subscription.next(),
               Direction.FORWARDS,
@@ -124,16 +125,16 @@ final class SubscriptionCall implements SubscriptionSink {
                 page.events(), page.next(), page.end(), page.state().revision(), this);
       }
       replies.send();
-      boolean waits = page.end() || page.state().kind() != StreamState.Kind.LIVE;
-      if (waits && views.state(options.stream()).revision() <= page.state().revision()) {
+      boolean atEnd = page.end() || page.state().kind() != StreamState.Kind.LIVE;
+      if (atEnd && streams.state(options.stream()).revision() <= page.state().revision()) {
         out.awaitConsumed();
-        reader.awaitBeyond(log, POLL_INTERVAL);
+        reader.awaitBeyond(logEnd, POLL_INTERVAL);
       }
     }
   }
 
   private boolean isRunning() {
-    if (leaderOnly && !services.cluster().leads()) {
+    if (leaderOnly && !services.cluster().isLeader()) {
       throw ReadCall.leaderChanged();
     }
     if (out.isCancelled()) {

@@ -27,25 +27,25 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   private final RaftNode raft;
-  private volatile NodeAddress own;
+  private volatile NodeAddress localAddress;
   private final List<NodeId> nodes;
-  private final Map<NodeId, NodeAddress> known = new ConcurrentHashMap<>();
-  private final Map<NodeId, Long> lastAnswers = new ConcurrentHashMap<>();
+  private final Map<NodeId, NodeAddress> addresses = new ConcurrentHashMap<>();
+  private final Map<NodeId, Long> lastResponseNanos = new ConcurrentHashMap<>();
   private final Thread poller;
 
   /**
    * Starts polling.
    *
-   * @param own the address at which this node serves clients
+   * @param localAddress the address at which this node serves clients
    * @param nodes all nodes, including this one
    */
-  public MemberDiscovery(RaftNode raft, NodeAddress own, List<NodeId> nodes) {
+  public MemberDiscovery(RaftNode raft, NodeAddress localAddress, List<NodeId> nodes) {
     this.raft = raft;
-    this.own = own;
+    this.localAddress = localAddress;
     this.nodes = List.copyOf(nodes);
     raft.onAsk(
-        VersionNegotiation.answering(
-            (_, _) -> CompletableFuture.completedFuture(this.own.encode())));
+        VersionNegotiation.versionHandler(
+            (_, _) -> CompletableFuture.completedFuture(this.localAddress.encode())));
     this.poller = Thread.ofVirtual().name("event store members").start(this::run);
   }
 
@@ -53,14 +53,16 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
    * Sets this node's priority for taking over from a resigning leader. The setting is lost when the
    * node stops.
    */
-  public void prioritize(int priority) {
-    own = new NodeAddress(own.host(), own.port(), priority);
+  public void setPriority(int priority) {
+    localAddress = new NodeAddress(localAddress.host(), localAddress.port(), priority);
   }
 
   private void run() {
     try {
       while (!raft.stopped().isDone()) {
-        nodes.stream().filter(node -> !node.equals(raft.view().self())).forEach(this::ask);
+        nodes.stream()
+            .filter(node -> !node.equals(raft.view().self()))
+            .forEach(this::requestAddress);
         TimeUnit.NANOSECONDS.sleep(PERIOD.toNanos());
       }
     } catch (InterruptedException e) {
@@ -68,20 +70,20 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
     }
   }
 
-  private void ask(NodeId node) {
+  private void requestAddress(NodeId node) {
     raft.ask(node, ADDRESS_REQUEST, PERIOD)
-        .whenComplete((answer, failure) -> {
+        .whenComplete((response, failure) -> {
           // A node that does not respond is treated as down, whatever the reason.
           if (failure == null) {
-            onResponse(node, answer);
+            onResponse(node, response);
           }
         });
   }
 
-  private void onResponse(NodeId node, byte[] answer) {
+  private void onResponse(NodeId node, byte[] response) {
     try {
-      known.put(node, NodeAddress.decode(answer));
-      lastAnswers.put(node, System.nanoTime());
+      addresses.put(node, NodeAddress.decode(response));
+      lastResponseNanos.put(node, System.nanoTime());
     } catch (DecodeException e) {
       LOG.warn("{} sent a malformed address: {}", node, e.getMessage());
     }
@@ -93,7 +95,8 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
     List<Member> members = new ArrayList<>(nodes.size());
     for (NodeId node : nodes) {
       boolean self = node.equals(view.self());
-      NodeAddress address = self ? own : known.getOrDefault(node, new NodeAddress("", 0));
+      NodeAddress address =
+          self ? localAddress : addresses.getOrDefault(node, new NodeAddress("", 0));
       members.add(
           new Member(
               node, address.host(), address.port(), role(view, node, self), address.priority()));
@@ -105,13 +108,13 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
     if (node.equals(view.leader())) {
       return ClusterView.Role.LEADER;
     }
-    Long last = lastAnswers.get(node);
+    Long last = lastResponseNanos.get(node);
     boolean alive = self || last != null && System.nanoTime() - last < 3 * PERIOD.toNanos();
     return alive ? ClusterView.Role.FOLLOWER : ClusterView.Role.UNKNOWN;
   }
 
   @Override
-  public long leadingTerm() {
+  public long leaderTerm() {
     View view = raft.view();
     return view.self().equals(view.leader()) ? view.term() : 0;
   }

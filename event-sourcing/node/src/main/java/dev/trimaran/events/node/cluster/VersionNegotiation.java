@@ -47,24 +47,24 @@ public final class VersionNegotiation implements Poller {
 
   private final RaftNode raft;
   private final Clock clock;
-  private final IntSupplier written;
+  private final IntSupplier logVersion;
   private final Map<NodeId, Response> responses = new ConcurrentHashMap<>();
 
-  private VersionNegotiation(RaftNode raft, Clock clock, IntSupplier written) {
+  private VersionNegotiation(RaftNode raft, Clock clock, IntSupplier logVersion) {
     this.raft = raft;
     this.clock = clock;
-    this.written = written;
+    this.logVersion = logVersion;
   }
 
   /**
    * Starts polling the members. Polling ends when the node stops.
    *
-   * @param written supplies the highest version in the log
+   * @param logVersion supplies the highest version in the log
    */
-  public static VersionNegotiation start(RaftNode raft, World world, IntSupplier written) {
-    var versions = new VersionNegotiation(raft, world.clock(), written);
+  public static VersionNegotiation start(RaftNode raft, World world, IntSupplier logVersion) {
+    var versions = new VersionNegotiation(raft, world.clock(), logVersion);
     raft.onAsk(
-        answering((_, _) ->
+        versionHandler((_, _) ->
             CompletableFuture.failedFuture(
                 new IllegalStateException("this node does not support the request"))));
     Loops.Loop loop = world.loops().start("command versions", versions, raft::fail);
@@ -73,7 +73,7 @@ public final class VersionNegotiation implements Poller {
   }
 
   /** Returns a handler that responds to version requests and delegates all other requests. */
-  static RaftNode.AskHandler answering(RaftNode.AskHandler others) {
+  static RaftNode.AskHandler versionHandler(RaftNode.AskHandler others) {
     return (from, request) ->
         request.length == 1 && request[0] == REQUEST[0]
             ? CompletableFuture.completedFuture(new byte[] {RESPONSE, CommandVersion.LATEST})
@@ -82,11 +82,11 @@ public final class VersionNegotiation implements Poller {
 
   /** Returns the version in which commands should currently be written. Thread-safe. */
   public int version() {
-    int version = written.getAsInt();
-    return version == CommandVersion.LATEST ? version : Math.max(version, readByAll());
+    int version = logVersion.getAsInt();
+    return version == CommandVersion.LATEST ? version : Math.max(version, highestCommonVersion());
   }
 
-  private int readByAll() {
+  private int highestCommonVersion() {
     int min = CommandVersion.LATEST;
     for (NodeId member : others()) {
       Response response = responses.get(member);
@@ -107,7 +107,7 @@ public final class VersionNegotiation implements Poller {
 
   @Override
   public long poll(long nowNanos) {
-    if (written.getAsInt() == CommandVersion.LATEST) {
+    if (logVersion.getAsInt() == CommandVersion.LATEST) {
       if (!responses.isEmpty()) {
         LOG.info(
             "the event log now contains commands of version {}; a node that is downgraded to an"

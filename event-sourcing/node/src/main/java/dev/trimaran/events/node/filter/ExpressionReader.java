@@ -38,7 +38,7 @@ final class ExpressionReader {
   private static final Pattern HEX = Pattern.compile("\\\\u(\\p{XDigit}{4})");
 
   private final String text;
-  private int at;
+  private int offset;
   private int depth;
 
   ExpressionReader(String text) {
@@ -60,7 +60,7 @@ final class ExpressionReader {
   /** The state of the reader within one group. */
   private static final class GroupState {
     /** Whether the current point in the expression can match only at the start of the input. */
-    boolean first;
+    boolean anchored;
 
     /** The flags in effect, in RE2 syntax. */
     String flags;
@@ -68,10 +68,10 @@ final class ExpressionReader {
     boolean multiline;
 
     /**
-     * The value that {@link #first} had before the most recent item. A quantifier applies to that
-     * item.
+     * The value that {@link #anchored} had before the most recent item. A quantifier applies to
+     * that item.
      */
-    boolean firstBefore;
+    boolean anchoredBefore;
 
     /** Whether the most recent item is a flag group or a comment, and so cannot be quantified. */
     boolean notRepeatable;
@@ -80,15 +80,15 @@ final class ExpressionReader {
     int conditionsBefore;
     long stepsBefore;
 
-    GroupState(boolean first, String flags, boolean multiline) {
-      this.first = first;
+    GroupState(boolean anchored, String flags, boolean multiline) {
+      this.anchored = anchored;
       this.flags = flags;
       this.multiline = multiline;
     }
 
     void item(Output out) {
       notRepeatable = false;
-      firstBefore = first;
+      anchoredBefore = anchored;
       textBefore = out.text.length();
       conditionsBefore = out.conditions.size();
       stepsBefore = out.steps;
@@ -98,7 +98,7 @@ final class ExpressionReader {
   NameExpression read() {
     var out = new Output();
     alternatives(out, new GroupState(false, "", false));
-    if (at < text.length()) {
+    if (offset < text.length()) {
       throw new IllegalArgumentException("it has a ) without a matching (");
     }
     checkSteps(out);
@@ -119,15 +119,15 @@ final class ExpressionReader {
    * anchored at the start of the input.
    */
   private boolean alternatives(Output out, GroupState state) {
-    boolean begin = state.first;
+    boolean begin = state.anchored;
     boolean all = true;
-    while (at < text.length() && text.charAt(at) != ')') {
-      char c = text.charAt(at);
+    while (offset < text.length() && text.charAt(offset) != ')') {
+      char c = text.charAt(offset);
       if (c == '|') {
         out.text.append(c);
-        at++;
-        all &= state.first;
-        state.first = begin;
+        offset++;
+        all &= state.anchored;
+        state.anchored = begin;
         state.item(out);
       } else if (c == '*' || c == '+' || c == '?' || c == '{' && next(TIMES).lookingAt()) {
         repetition(out, state);
@@ -136,12 +136,12 @@ final class ExpressionReader {
         item(out, state, c);
       }
     }
-    return all && state.first;
+    return all && state.anchored;
   }
 
   /** Returns a matcher that starts at the current offset. */
   private Matcher next(Pattern pattern) {
-    return pattern.matcher(text).region(at, text.length());
+    return pattern.matcher(text).region(offset, text.length());
   }
 
   private void item(Output out, GroupState state, char c) {
@@ -149,31 +149,31 @@ final class ExpressionReader {
       case '(' -> group(out, state);
       case '[' -> {
         characters(out);
-        state.first = false;
+        state.anchored = false;
       }
       case '\\' -> escape(out, state);
       case '^' -> {
         copy(out, 1);
-        state.first |= !state.multiline;
+        state.anchored |= !state.multiline;
       }
       case '$' -> copy(out, 1);
       default -> {
         copy(out, 1);
-        state.first = false;
+        state.anchored = false;
       }
     }
   }
 
   private void copy(Output out, int length) {
-    int to = Math.min(text.length(), at + length);
-    out.add(text.substring(at, to));
-    at = to;
+    int to = Math.min(text.length(), offset + length);
+    out.add(text.substring(offset, to));
+    offset = to;
   }
 
   /** Copies up to and including a delimiter, or to the end if the delimiter is missing. */
   private void copyThrough(Output out, String mark) {
-    int end = text.indexOf(mark, at);
-    copy(out, end < 0 ? text.length() - at : end + mark.length() - at);
+    int end = text.indexOf(mark, offset);
+    copy(out, end < 0 ? text.length() - offset : end + mark.length() - offset);
   }
 
   // ---- repetitions
@@ -184,24 +184,24 @@ final class ExpressionReader {
     }
     long times = 1;
     Matcher counted = next(TIMES);
-    char c = text.charAt(at);
+    char c = text.charAt(offset);
     if (c == '{' && counted.lookingAt()) {
       String max = counted.group(3);
       times = Long.parseLong(max == null || max.isEmpty() ? counted.group(1) : max);
-      copy(out, counted.end() - at);
+      copy(out, counted.end() - offset);
     } else {
       copy(out, 1);
     }
     if (c != '?' && out.conditions.size() > state.conditionsBefore) {
       repeatedCondition(out, state, c);
     }
-    if (at < text.length() && text.charAt(at) == '?') {
+    if (offset < text.length() && text.charAt(offset) == '?') {
       out.text.append('?'); // a lazy quantifier
-      at++;
+      offset++;
     }
     out.steps += Math.max(0, times - 1) * (out.steps - state.stepsBefore);
     checkSteps(out);
-    state.first &= state.firstBefore;
+    state.anchored &= state.anchoredBefore;
   }
 
   /**
@@ -215,9 +215,9 @@ final class ExpressionReader {
         (repetition == '*' || repetition == '+')
             && (repeated.equals("(.)") || repeated.equals("(?:.)"))
             && out.conditions.size() == state.conditionsBefore + 1
-            && state.firstBefore
+            && state.anchoredBefore
             && last.kind() == Kind.BEGINS
-            && !last.wanted()
+            && !last.positive()
             && !last.of().hasConditions()
             && !state.multiline
             && next(END).lookingAt();
@@ -225,7 +225,7 @@ final class ExpressionReader {
       throw misplacedLookAround("a repeated group");
     }
     out.conditions.removeLast();
-    out.conditions.add(new Condition(last.at(), Kind.CONTAINS, false, last.of()));
+    out.conditions.add(new Condition(last.offset(), Kind.CONTAINS, false, last.of()));
   }
 
   private static IllegalArgumentException misplacedLookAround(String where) {
@@ -239,32 +239,32 @@ final class ExpressionReader {
   // ---- groups
 
   private void group(Output out, GroupState state) {
-    at++;
+    offset++;
     if (++depth > MAX_DEPTH) {
       throw new IllegalArgumentException(
           "its groups are nested more than " + MAX_DEPTH + " levels deep");
     }
     Matcher name = next(NAME);
     if (name.lookingAt()) {
-      at = name.end();
+      offset = name.end();
       enclosed(out, state, "(", state.flags, state.multiline);
-    } else if (text.startsWith("?=", at) || text.startsWith("?!", at)) {
-      if (!state.first) {
+    } else if (text.startsWith("?=", offset) || text.startsWith("?!", offset)) {
+      if (!state.anchored) {
         throw misplacedLookAround("the middle");
       }
       condition(out, state, Kind.BEGINS, 2);
-    } else if (text.startsWith("?<=", at) || text.startsWith("?<!", at)) {
+    } else if (text.startsWith("?<=", offset) || text.startsWith("?<!", offset)) {
       condition(out, state, Kind.ENDS, 3);
       if (state.multiline || !next(END).lookingAt()) {
         throw misplacedLookAround("the middle");
       }
-    } else if (text.startsWith("?#", at)) {
+    } else if (text.startsWith("?#", offset)) {
       state.notRepeatable = true;
-      at = text.indexOf(')', at) < 0 ? text.length() : text.indexOf(')', at) + 1;
-    } else if (text.startsWith("?>", at) || text.startsWith("?(", at)) {
+      offset = text.indexOf(')', offset) < 0 ? text.length() : text.indexOf(')', offset) + 1;
+    } else if (text.startsWith("?>", offset) || text.startsWith("?(", offset)) {
       throw new IllegalArgumentException(
-          "it has a group (" + text.substring(at, at + 2) + ", which is not supported");
-    } else if (text.startsWith("?", at)) {
+          "it has a group (" + text.substring(offset, offset + 2) + ", which is not supported");
+    } else if (text.startsWith("?", offset)) {
       flags(out, state);
     } else {
       enclosed(out, state, "(", state.flags, state.multiline);
@@ -275,21 +275,21 @@ final class ExpressionReader {
   private void enclosed(
       Output out, GroupState state, String open, String flags, boolean multiline) {
     out.add(open);
-    state.first = alternatives(out, new GroupState(state.first, flags, multiline));
+    state.anchored = alternatives(out, new GroupState(state.anchored, flags, multiline));
     close();
     out.add(")");
   }
 
   private void close() {
-    if (at == text.length()) {
+    if (offset == text.length()) {
       throw new IllegalArgumentException("it has a ( without a matching )");
     }
-    at++;
+    offset++;
   }
 
   private void condition(Output out, GroupState state, Kind kind, int mark) {
-    boolean wanted = text.charAt(at + mark - 1) == '=';
-    at += mark;
+    boolean positive = text.charAt(offset + mark - 1) == '=';
+    offset += mark;
     var inner = new Output();
     inner.text.append(state.flags).append("(?:");
     alternatives(inner, new GroupState(kind == Kind.BEGINS, state.flags, state.multiline));
@@ -302,7 +302,7 @@ final class ExpressionReader {
           "it has more than " + NameExpression.MAX_CONDITIONS + " look-arounds");
     }
     var of = new NameExpression(inner.text.toString(), inner.conditions);
-    out.conditions.add(new Condition(out.text.length(), kind, wanted, of));
+    out.conditions.add(new Condition(out.text.length(), kind, positive, of));
   }
 
   private void flags(Output out, GroupState state) {
@@ -310,60 +310,60 @@ final class ExpressionReader {
     if (!flags.lookingAt() || flags.group(1).contains("x")) {
       throw new IllegalArgumentException(
           "it has an unknown group construct ("
-              + text.substring(at, Math.min(text.length(), at + 3)));
+              + text.substring(offset, Math.min(text.length(), offset + 3)));
     }
-    at = flags.end();
-    String on = known(flags.group(1));
-    String off = known(flags.group(2) == null ? "" : flags.group(2));
-    String both = on + (off.isEmpty() ? "" : "-" + off);
+    offset = flags.end();
+    String on = relevantFlags(flags.group(1));
+    String off = relevantFlags(flags.group(2) == null ? "" : flags.group(2));
+    String combined = on + (off.isEmpty() ? "" : "-" + off);
     boolean multiline = (state.multiline || on.contains("m")) && !off.contains("m");
-    String now = both.isEmpty() ? state.flags : state.flags + "(?" + both + ")";
+    String newFlags = combined.isEmpty() ? state.flags : state.flags + "(?" + combined + ")";
     if (flags.group(3).equals(":")) {
-      enclosed(out, state, "(?" + both + ":", now, multiline);
+      enclosed(out, state, "(?" + combined + ":", newFlags, multiline);
     } else {
       state.notRepeatable = true;
-      state.flags = now;
+      state.flags = newFlags;
       state.multiline = multiline;
-      out.text.append(both.isEmpty() ? "" : "(?" + both + ")");
+      out.text.append(combined.isEmpty() ? "" : "(?" + combined + ")");
     }
   }
 
   /** Removes the flags that do not affect whether an input matches. */
-  private static String known(String flags) {
+  private static String relevantFlags(String flags) {
     return flags.replaceAll("[nUx]", "");
   }
 
   // ---- characters
 
   private void escape(Output out, GroupState state) {
-    char c = at + 1 < text.length() ? text.charAt(at + 1) : ' ';
+    char c = offset + 1 < text.length() ? text.charAt(offset + 1) : ' ';
     switch (c) {
       case 'A' -> {
         copy(out, 2);
-        state.first = true;
+        state.anchored = true;
       }
       case 'b', 'B', 'z' -> copy(out, 2);
       case 'Z' -> {
         out.add("\\z");
-        at += 2;
+        offset += 2;
       }
       case 'Q' -> {
         copyThrough(out, "\\E");
-        state.first = false;
+        state.anchored = false;
       }
       case 'k', '1', '2', '3', '4', '5', '6', '7', '8', '9' ->
           throw new IllegalArgumentException(
               "it has the backreference \\" + c + ", which is not supported");
       default -> {
         character(out, false);
-        state.first = false;
+        state.anchored = false;
       }
     }
   }
 
   /** Translates an escaped character or a shorthand class, inside or outside brackets. */
   private void character(Output out, boolean bracketed) {
-    char c = at + 1 < text.length() ? text.charAt(at + 1) : ' ';
+    char c = offset + 1 < text.length() ? text.charAt(offset + 1) : ' ';
     Matcher hex = next(HEX);
     String translated =
         switch (c) {
@@ -378,8 +378,8 @@ final class ExpressionReader {
         };
     if (!translated.isEmpty()) {
       out.add(translated);
-      at = c == 'u' && hex.lookingAt() ? hex.end() : at + 2;
-    } else if (text.startsWith("{", at + 2) && "pPx".indexOf(c) >= 0) {
+      offset = c == 'u' && hex.lookingAt() ? hex.end() : offset + 2;
+    } else if (text.startsWith("{", offset + 2) && "pPx".indexOf(c) >= 0) {
       copyThrough(out, "}");
     } else {
       copy(out, 2);
@@ -388,14 +388,14 @@ final class ExpressionReader {
 
   private void characters(Output out) {
     long steps = out.steps;
-    copy(out, text.startsWith("[^", at) ? 2 : 1);
-    int begin = at;
-    while (at < text.length() && (text.charAt(at) != ']' || at == begin)) {
-      if (text.charAt(at) == '\\') {
+    copy(out, text.startsWith("[^", offset) ? 2 : 1);
+    int begin = offset;
+    while (offset < text.length() && (text.charAt(offset) != ']' || offset == begin)) {
+      if (text.charAt(offset) == '\\') {
         character(out, true);
-      } else if (text.startsWith("[:", at) && text.indexOf(":]", at) > 0) {
+      } else if (text.startsWith("[:", offset) && text.indexOf(":]", offset) > 0) {
         copyThrough(out, ":]");
-      } else if (text.startsWith("-[", at)) {
+      } else if (text.startsWith("-[", offset)) {
         throw new IllegalArgumentException(
             "it uses character class subtraction with -[, which is not supported");
       } else {

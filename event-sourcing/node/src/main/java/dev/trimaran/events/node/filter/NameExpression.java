@@ -48,13 +48,13 @@ public final class NameExpression implements Predicate<String> {
   /**
    * A look-ahead or look-behind that is evaluated as a condition on the whole input.
    *
-   * @param at the offset of the look-around in the translated expression
-   * @param wanted true for a positive look-around, false for a negative look-around
+   * @param offset the offset of the look-around in the translated expression
+   * @param positive true for a positive look-around, false for a negative look-around
    */
-  record Condition(int at, Kind kind, boolean wanted, NameExpression of) {
+  record Condition(int offset, Kind kind, boolean positive, NameExpression of) {
 
     boolean isMet(String text) {
-      return wanted
+      return positive
           == switch (kind) {
             case BEGINS -> of.pattern(text).matcher(text).lookingAt();
             case ENDS -> of.pattern(text).matcher(text).find();
@@ -111,9 +111,9 @@ public final class NameExpression implements Predicate<String> {
       var filled = new StringBuilder();
       int from = 0;
       for (int i = 0; i < conditions.size(); i++) {
-        int at = conditions.get(i).at();
-        filled.append(translated, from, at).append((results >> i & 1) == 1 ? MET : NOT_MET);
-        from = at;
+        int offset = conditions.get(i).offset();
+        filled.append(translated, from, offset).append((results >> i & 1) == 1 ? MET : NOT_MET);
+        from = offset;
       }
       pattern = Pattern.compile(filled.append(translated, from, translated.length()).toString());
       compiled.set(results, pattern);

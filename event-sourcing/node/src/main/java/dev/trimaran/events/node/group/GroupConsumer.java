@@ -18,10 +18,10 @@ public interface GroupConsumer {
   void event(GroupEvent event, int retries);
 
   /** Called when the consumer is rejected or removed from the group. */
-  void ended(End end);
+  void ended(CloseReason end);
 
   /** The reason why a consumer's call is closed. */
-  enum End {
+  enum CloseReason {
     /** The group has reached its maximum number of consumers. */
     REJECTED,
     /** The group was deleted or updated, or the consumer asked to stop. */

@@ -170,23 +170,23 @@ final class GroupDocuments {
    * Serializes the retry counts of the messages beyond a checkpoint. If the counts do not all fit,
    * the highest are kept, because a high count identifies a message that no consumer can handle.
    *
-   * @param room the maximum size of the document in bytes
+   * @param maxBytes the maximum size of the document in bytes
    */
-  static byte[] retries(Map<Long, Integer> retries, int room) {
+  static byte[] retries(Map<Long, Integer> retries, int maxBytes) {
     ObjectNode document = JSON.createObjectNode();
     ObjectNode counts = document.putObject("retries");
     List<Map.Entry<Long, Integer>> highest = new ArrayList<>(retries.entrySet());
     highest.sort(
         Map.Entry.<Long, Integer>comparingByValue(Comparator.reverseOrder())
             .thenComparing(Map.Entry.comparingByKey()));
-    int left = room - DOCUMENT_OVERHEAD;
-    for (Map.Entry<Long, Integer> one : highest) {
-      String place = Long.toString(one.getKey());
-      left -= place.length() + ENTRY_OVERHEAD;
-      if (left < 0) {
+    int remaining = maxBytes - DOCUMENT_OVERHEAD;
+    for (Map.Entry<Long, Integer> item : highest) {
+      String place = Long.toString(item.getKey());
+      remaining -= place.length() + ENTRY_OVERHEAD;
+      if (remaining < 0) {
         break;
       }
-      counts.put(place, one.getValue());
+      counts.put(place, item.getValue());
     }
     return bytes(document);
   }
@@ -202,7 +202,7 @@ final class GroupDocuments {
         JSON.readTree(event.event().metadata())
             .path("retries")
             .properties()
-            .forEach(one -> retries.put(Long.valueOf(one.getKey()), one.getValue().asInt()));
+            .forEach(item -> retries.put(Long.valueOf(item.getKey()), item.getValue().asInt()));
       }
       return Optional.of(new GroupCheckpoint(place, retries));
     } catch (JacksonException | NumberFormatException | IndexOutOfBoundsException e) {

@@ -13,7 +13,7 @@ public record GroupKey(String stream, String name) {
   private static final String PREFIX = "$persistentsubscription-";
 
   /** Returns whether a stream is one of the system streams that store a group's state. */
-  static boolean isOfGroup(String stream) {
+  static boolean isGroupStream(String stream) {
     return stream.startsWith(PREFIX);
   }
 
@@ -26,11 +26,11 @@ public record GroupKey(String stream, String name) {
     return stream + "::" + name;
   }
 
-  String checkpoints() {
+  String checkpointStream() {
     return PREFIX + id() + "-checkpoint";
   }
 
-  String parked() {
+  String parkedStream() {
     return PREFIX + id() + "-parked";
   }
 }

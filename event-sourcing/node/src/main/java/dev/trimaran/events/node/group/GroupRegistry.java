@@ -29,7 +29,7 @@ final class GroupRegistry {
   private static final String TYPE = "$PersistentConfig";
 
   /** How many checkpoints of a group are kept. */
-  private static final int CHECKPOINTS = 2;
+  private static final int RETAINED_CHECKPOINTS = 2;
 
   private final GroupContext context;
   private final Map<String, GroupDefinition> definitions = new TreeMap<>();
@@ -42,8 +42,8 @@ final class GroupRegistry {
     this.expectedRevision = context.expected(STREAM);
     Optional<RecordedEvent> last = StoredGroup.last(STREAM, context.reader());
     if (last.isPresent()) {
-      for (GroupDefinition one : GroupDocuments.definitions(last.get().event().data())) {
-        definitions.put(one.key().id(), one);
+      for (GroupDefinition stored : GroupDocuments.definitions(last.get().event().data())) {
+        definitions.put(stored.key().id(), stored);
       }
     }
   }
@@ -90,15 +90,16 @@ final class GroupRegistry {
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.put(key.id(), definition);
     // Hide any events that a deleted group with the same name left in these streams.
-    long checkpoints = context.reader().state(key.checkpoints()).revision() + 1;
-    long parked = context.reader().state(key.parked()).revision() + 1;
+    long checkpoints = context.reader().state(key.checkpointStream()).revision() + 1;
+    long parked = context.reader().state(key.parkedStream()).revision() + 1;
     write(
         key,
         changed,
         GroupDocuments.minVersion(definition),
         List.of(
-            metadata(key.checkpoints(), GroupDocuments.latest(CHECKPOINTS, checkpoints)),
-            metadata(key.parked(), GroupDocuments.truncatedBefore(parked))));
+            metadata(
+                key.checkpointStream(), GroupDocuments.latest(RETAINED_CHECKPOINTS, checkpoints)),
+            metadata(key.parkedStream(), GroupDocuments.truncatedBefore(parked))));
   }
 
   /** Replaces a group's settings. */
@@ -112,12 +113,14 @@ final class GroupRegistry {
   void delete(GroupKey key) throws GroupException {
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.remove(key.id());
-    byte[] gone = GroupDocuments.truncatedBefore(StreamMetadata.DELETED);
+    byte[] deletedMetadata = GroupDocuments.truncatedBefore(StreamMetadata.DELETED);
     write(
         key,
         changed,
         CommandVersion.FIRST,
-        List.of(metadata(key.checkpoints(), gone), metadata(key.parked(), gone)));
+        List.of(
+            metadata(key.checkpointStream(), deletedMetadata),
+            metadata(key.parkedStream(), deletedMetadata)));
   }
 
   private StreamAppend metadata(String stream, byte[] document) {
@@ -154,12 +157,12 @@ final class GroupRegistry {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       inDoubt = cause instanceof RaftException raft && !raft.definite();
       // A leader change or a full disk is unrelated to the group, so the client may retry.
-      boolean transitory =
+      boolean retryable =
           cause instanceof RaftException raft
               && raft.definite()
               && raft.reason() != RaftException.Reason.TOO_LARGE;
       throw new GroupException(
-          transitory ? GroupException.Reason.NOT_READY : GroupException.Reason.FAILED,
+          retryable ? GroupException.Reason.NOT_READY : GroupException.Reason.FAILED,
           key,
           String.valueOf(cause.getMessage()));
     }

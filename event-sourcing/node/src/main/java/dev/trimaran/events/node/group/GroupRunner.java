@@ -60,7 +60,7 @@ final class GroupRunner {
 
   private final Thread stepping;
   private final Thread reading;
-  private volatile GroupConsumer.@Nullable End stopReason;
+  private volatile GroupConsumer.@Nullable CloseReason stopReason;
 
   /** Set when the group accepts no more consumers. */
   private volatile boolean closed;
@@ -76,7 +76,7 @@ final class GroupRunner {
   // The cached end of the source stream, and the length of the log when that end was determined.
   // Accessed only by the stepping thread.
   private long last = -1;
-  private long logAtLast = -1;
+  private long logEndAtLastCheck = -1;
   private long delivered;
 
   GroupRunner(GroupDefinition definition, GroupContext context) throws IOException {
@@ -133,8 +133,8 @@ final class GroupRunner {
   }
 
   /** Requests that the group stop. If this is called more than once, the first reason applies. */
-  void requestStop(GroupConsumer.End why) {
-    inbox.add(() -> stopReason = stopReason == null ? why : stopReason);
+  void requestStop(GroupConsumer.CloseReason reason) {
+    inbox.add(() -> stopReason = stopReason == null ? reason : stopReason);
   }
 
   // ---- requests, from any thread
@@ -143,7 +143,7 @@ final class GroupRunner {
     consumers.put(number, consumer);
     inbox.add(() -> step(new GroupInput.Connect(number, buffer)));
     if (closed) {
-      leave(number, GroupConsumer.End.LEADERSHIP_LOST);
+      closeConsumer(number, GroupConsumer.CloseReason.LEADERSHIP_LOST);
     }
   }
 
@@ -154,9 +154,9 @@ final class GroupRunner {
    */
   void disconnect(long number, Runnable done) {
     inbox.add(() -> {
-      boolean was = consumers.remove(number) != null;
+      boolean removed = consumers.remove(number) != null;
       step(new GroupInput.Disconnect(number));
-      if (was) {
+      if (removed) {
         done.run();
       }
     });
@@ -236,18 +236,18 @@ final class GroupRunner {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      broken(e);
+      failNode(e);
     } finally {
       finish();
     }
   }
 
   private void measure() {
-    long log = context.reader().nextPosition();
+    long logEnd = context.reader().nextPosition();
     try {
-      if (log != logAtLast) {
+      if (logEnd != logEndAtLastCheck) {
         last = source.last();
-        logAtLast = log;
+        logEndAtLastCheck = logEnd;
       }
     } catch (IOException e) {
       LOG.debug("cannot determine the end of the source of group {}", definition.key().id(), e);
@@ -269,30 +269,31 @@ final class GroupRunner {
   }
 
   private void finish() {
-    GroupConsumer.End why = stopReason == null ? GroupConsumer.End.LEADERSHIP_LOST : stopReason;
-    stopReason = why;
+    GroupConsumer.CloseReason reason =
+        stopReason == null ? GroupConsumer.CloseReason.LEADERSHIP_LOST : stopReason;
+    stopReason = reason;
     closed = true;
     reading.interrupt();
-    consumers.keySet().forEach(number -> leave(number, why));
+    consumers.keySet().forEach(number -> closeConsumer(number, reason));
     writes.awaitCheckpoint();
     stopped = true;
   }
 
-  private void leave(long number, GroupConsumer.End why) {
+  private void closeConsumer(long number, GroupConsumer.CloseReason reason) {
     GroupConsumer consumer = consumers.remove(number);
     if (consumer != null) {
-      consumer.ended(why);
+      consumer.ended(reason);
     }
   }
 
-  private void fault(String what, Throwable why) {
+  private void restartAfterFailure(String description, Throwable reason) {
     if (isRunning()) {
-      LOG.warn("restarting group {}: {}", definition.key().id(), what, why);
-      requestStop(GroupConsumer.End.LEADERSHIP_LOST);
+      LOG.warn("restarting group {}: {}", definition.key().id(), description, reason);
+      requestStop(GroupConsumer.CloseReason.LEADERSHIP_LOST);
     }
   }
 
-  private void broken(RuntimeException bug) {
+  private void failNode(RuntimeException bug) {
     LOG.error(
         "group {} failed with an internal error; stopping the node", definition.key().id(), bug);
     context.stop().accept(bug);
@@ -306,15 +307,17 @@ final class GroupRunner {
 
   private void perform(GroupEffect effect) {
     switch (effect) {
-      case GroupEffect.Accept(long number) -> with(number, GroupConsumer::accepted);
-      case GroupEffect.Reject(long number) -> leave(number, GroupConsumer.End.REJECTED);
-      case GroupEffect.Drop(long number) -> leave(number, GroupConsumer.End.DROPPED);
+      case GroupEffect.Accept(long number) -> withConsumer(number, GroupConsumer::accepted);
+      case GroupEffect.Reject(long number) ->
+          closeConsumer(number, GroupConsumer.CloseReason.REJECTED);
+      case GroupEffect.Drop(long number) ->
+          closeConsumer(number, GroupConsumer.CloseReason.DROPPED);
       case GroupEffect.Deliver(long number, GroupEvent event, int retries) -> {
         delivered++;
-        with(number, consumer -> consumer.event(event, retries));
+        withConsumer(number, consumer -> consumer.event(event, retries));
       }
       case GroupEffect.Park(GroupEvent event, String reason) ->
-          after(
+          afterWrite(
               "a message could not be parked",
               writes.park(event, reason),
               place ->
@@ -323,21 +326,21 @@ final class GroupRunner {
                           ? new GroupInput.Parked(event.id(), place.get())
                           : new GroupInput.ParkFailed(event.id())));
       case GroupEffect.WriteCheckpoint(var checkpoint) ->
-          after(
+          afterWrite(
               "a checkpoint could not be written",
               writes.checkpoint(checkpoint),
               this::checkpointDone);
       case GroupEffect.Read read -> reads.add(read);
       case GroupEffect.ReadParked(long from, int max) -> inbox.add(() -> readParked(from, max));
       case GroupEffect.TruncateParked(long before) ->
-          after(
+          afterWrite(
               "parked messages could not be removed",
               writes.truncateParked(before),
               this::truncateDone);
     }
   }
 
-  private void with(long number, Consumer<GroupConsumer> action) {
+  private void withConsumer(long number, Consumer<GroupConsumer> action) {
     GroupConsumer consumer = consumers.get(number);
     if (consumer != null) {
       action.accept(consumer);
@@ -348,12 +351,13 @@ final class GroupRunner {
    * Passes the result of a write to a callback on the stepping thread. If the write fails, stops
    * the group so that it can be restarted.
    */
-  private <T> void after(String what, CompletableFuture<T> write, Consumer<T> then) {
+  private <T> void afterWrite(
+      String description, CompletableFuture<T> write, Consumer<T> callback) {
     write.whenComplete((result, failure) -> {
       if (failure == null) {
-        inbox.add(() -> then.accept(result));
+        inbox.add(() -> callback.accept(result));
       } else {
-        fault(what, failure);
+        restartAfterFailure(description, failure);
       }
     });
   }
@@ -361,7 +365,8 @@ final class GroupRunner {
   private void checkpointDone(boolean written) {
     step(new GroupInput.CheckpointDone(written));
     if (!written) {
-      fault("another node wrote a checkpoint", new IllegalStateException("checkpoint conflict"));
+      restartAfterFailure(
+          "another node wrote a checkpoint", new IllegalStateException("checkpoint conflict"));
     }
   }
 
@@ -379,7 +384,7 @@ final class GroupRunner {
     try {
       step(source.parked(from, max));
     } catch (IOException e) {
-      fault("its parked messages cannot be read", e);
+      restartAfterFailure("its parked messages cannot be read", e);
     }
   }
 
@@ -397,9 +402,9 @@ final class GroupRunner {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      fault("its stream cannot be read", e);
+      restartAfterFailure("its stream cannot be read", e);
     } catch (RuntimeException e) {
-      broken(e);
+      failNode(e);
     }
   }
 }

@@ -29,7 +29,7 @@ final class GroupSource {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int PAGE_BYTES = 1 << 20;
-  private static final int SCANNED = 512;
+  private static final int SCAN_EVENTS = 512;
 
   private final GroupDefinition definition;
   private final EventFilter filter;
@@ -65,7 +65,7 @@ final class GroupSource {
   GroupInput.@Nullable Page read(long from, int max, BooleanSupplier isRunning)
       throws IOException, InterruptedException {
     while (isRunning.getAsBoolean()) {
-      long log = reader.nextPosition();
+      long logEnd = reader.nextPosition();
       GroupInput.Page page =
           definition.key().all()
               ? all(from, max)
@@ -75,18 +75,18 @@ final class GroupSource {
       if (page.next() > from) {
         return page;
       }
-      reader.awaitBeyond(log, POLL_INTERVAL);
+      reader.awaitBeyond(logEnd, POLL_INTERVAL);
     }
     return null;
   }
 
   private GroupInput.Page all(long from, int max) throws IOException {
     // Scan more events than requested, because a selective filter drops most of them.
-    EventReader.AllPage page = reader.readAll(from, Direction.FORWARDS, SCANNED, PAGE_BYTES);
+    EventReader.AllPage page = reader.readAll(from, Direction.FORWARDS, SCAN_EVENTS, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>();
     for (RecordedEvent event : page.events()) {
       boolean excluded =
-          GroupKey.isOfGroup(event.stream()) || StreamNames.isUserStream(event.stream());
+          GroupKey.isGroupStream(event.stream()) || StreamNames.isUserStream(event.stream());
       if (!excluded && filter.matches(event)) {
         events.add(resolved(event, event.position()));
         if (events.size() == max) {
@@ -143,7 +143,8 @@ final class GroupSource {
    */
   GroupInput.ParkedPage parked(long from, int max) throws IOException {
     EventReader.StreamPage page =
-        reader.readStream(definition.key().parked(), from, Direction.FORWARDS, max, PAGE_BYTES);
+        reader.readStream(
+            definition.key().parkedStream(), from, Direction.FORWARDS, max, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>(page.events().size());
     for (RecordedEvent parked : page.events()) {
       RecordedEvent target = target(parked);

@@ -46,7 +46,8 @@ final class GroupWrites {
   private final GroupKey key;
   private final GroupContext context;
   private final BooleanSupplier isRunning;
-  private final Executor later = CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
+  private final Executor delayedExecutor =
+      CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
 
   /**
    * Distinguishes this group from deleted groups with the same name, so that their parked messages
@@ -64,8 +65,9 @@ final class GroupWrites {
     this.context = context;
     this.isRunning = isRunning;
     // This metadata changes only when a group is created or deleted.
-    this.incarnation = context.reader().state(StreamNames.metadataOf(key.checkpoints())).revision();
-    this.expectedRevision = context.expected(key.checkpoints());
+    this.incarnation =
+        context.reader().state(StreamNames.metadataOf(key.checkpointStream())).revision();
+    this.expectedRevision = context.expected(key.checkpointStream());
   }
 
   /**
@@ -82,7 +84,7 @@ final class GroupWrites {
             GroupDocuments.checkpoint(key, checkpoint.place()),
             GroupDocuments.retries(checkpoint.retries(), context.eventBytes() / 2));
     CompletableFuture<Boolean> done =
-        write(new StreamAppend(key.checkpoints(), expectedRevision, List.of(event)))
+        write(new StreamAppend(key.checkpointStream(), expectedRevision, List.of(event)))
             .thenApply(written -> {
               written.ifPresent(last -> expectedRevision = ExpectedRevision.exactly(last));
               return written.isPresent();
@@ -108,25 +110,25 @@ final class GroupWrites {
    * an empty result if parking failed.
    */
   CompletableFuture<Optional<Long>> park(GroupEvent message, String reason) {
-    RecordedEvent at = message.event() == null ? message.link() : message.event();
-    if (at == null) {
+    RecordedEvent targetEvent = message.event() == null ? message.link() : message.event();
+    if (targetEvent == null) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     EventId id = message.id();
-    byte[] target = (at.revision() + "@" + at.stream()).getBytes(UTF_8);
+    byte[] target = (targetEvent.revision() + "@" + targetEvent.stream()).getBytes(UTF_8);
     byte[] metadata =
         GroupDocuments.parked(reason, context.clock().currentTimeMillis(), message.place());
     var link =
         new ProposedEvent(
             EventId.ofBits(
-                id.max() ^ PARKED ^ message.place(),
-                Long.rotateLeft(id.min(), 7) ^ incarnation << INCARNATION_SHIFT),
+                id.high() ^ PARKED ^ message.place(),
+                Long.rotateLeft(id.low(), 7) ^ incarnation << INCARNATION_SHIFT),
             LinkReader.Link.TYPE,
             ContentType.BINARY,
             target,
             metadata,
             List.of());
-    return write(new StreamAppend(key.parked(), ExpectedRevision.ANY, List.of(link)));
+    return write(new StreamAppend(key.parkedStream(), ExpectedRevision.ANY, List.of(link)));
   }
 
   /** Removes parked messages. */
@@ -134,7 +136,7 @@ final class GroupWrites {
     ProposedEvent event =
         context.json(
             StreamMetadata.EVENT_TYPE, GroupDocuments.truncatedBefore(before), new byte[0]);
-    String stream = StreamNames.metadataOf(key.parked());
+    String stream = StreamNames.metadataOf(key.parkedStream());
     return write(new StreamAppend(stream, ExpectedRevision.ANY, List.of(event)))
         .thenApply(Optional::isPresent);
   }
@@ -145,7 +147,7 @@ final class GroupWrites {
   }
 
   private CompletableFuture<Optional<Long>> write(EventCommand.Append command) {
-    return proposed(command)
+    return propose(command)
         .handle((result, failure) -> {
           if (failure == null) {
             return CompletableFuture.completedFuture(revision(result));
@@ -157,15 +159,15 @@ final class GroupWrites {
           if (cause instanceof RaftException raft
               && raft.reason() != RaftException.Reason.STOPPED
               && isRunning.getAsBoolean()) {
-            return CompletableFuture.supplyAsync(() -> write(command), later)
-                .thenCompose(again -> again);
+            return CompletableFuture.supplyAsync(() -> write(command), delayedExecutor)
+                .thenCompose(retry -> retry);
           }
           return CompletableFuture.<Optional<Long>>failedFuture(cause);
         })
         .thenCompose(outcome -> outcome);
   }
 
-  private CompletableFuture<CommandResult> proposed(EventCommand.Append command) {
+  private CompletableFuture<CommandResult> propose(EventCommand.Append command) {
     try {
       return context.writer().write(command);
     } catch (IllegalArgumentException e) {

@@ -45,7 +45,7 @@ public final class PersistentGroups implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final AtomicLong consumers = new AtomicLong();
-  private final Thread watching;
+  private final Thread watcher;
 
   // The lock guards the following fields. The map of runners is also read without the lock.
   private final Map<String, GroupRunner> runners = new ConcurrentHashMap<>();
@@ -62,13 +62,13 @@ public final class PersistentGroups implements AutoCloseable {
 
   private PersistentGroups(GroupContext context) {
     this.context = context;
-    this.watching = Thread.ofVirtual().name("groups").unstarted(this::watch);
+    this.watcher = Thread.ofVirtual().name("groups").unstarted(this::watch);
   }
 
   /** Creates the manager and starts monitoring this node's leadership. */
   public static PersistentGroups start(GroupContext context) {
     PersistentGroups groups = new PersistentGroups(context);
-    groups.watching.start();
+    groups.watcher.start();
     return groups;
   }
 
@@ -77,7 +77,7 @@ public final class PersistentGroups implements AutoCloseable {
   private void watch() {
     try {
       while (true) {
-        checkLeadership(context.cluster().leadingTerm());
+        checkLeadership(context.cluster().leaderTerm());
         lock.lock();
         try {
           if (closed || changed.await(POLL_MS, TimeUnit.MILLISECONDS) && closed) {
@@ -92,19 +92,19 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  private void checkLeadership(long leading) throws InterruptedException {
+  private void checkLeadership(long leaderTerm) throws InterruptedException {
     lock.lock();
     try {
-      GroupRegistry loaded = current(leading);
-      if (leading > 0 && loaded != null) {
+      GroupRegistry loaded = current(leaderTerm);
+      if (leaderTerm > 0 && loaded != null) {
         loaded.all().forEach(this::startGroup);
         return;
       }
       if (registry != null) {
-        unload(GroupConsumer.End.LEADERSHIP_LOST);
+        unload(GroupConsumer.CloseReason.LEADERSHIP_LOST);
       }
-      if (leading > 0 && !closed) {
-        load(leading);
+      if (leaderTerm > 0 && !closed) {
+        load(leaderTerm);
       }
     } finally {
       lock.unlock();
@@ -112,34 +112,36 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /** Returns the loaded registry, or null if it is outdated or was loaded in another term. */
-  private @Nullable GroupRegistry current(long leading) {
+  private @Nullable GroupRegistry current(long leaderTerm) {
     GroupRegistry loaded = registry;
-    return loaded != null && term == leading && loaded.isCurrent() ? loaded : null;
+    return loaded != null && term == leaderTerm && loaded.isCurrent() ? loaded : null;
   }
 
   /**
    * Loads the registry and starts all groups.
    *
-   * @param leading the current Raft term. The caller must obtain the term before this method reads
-   *     the log, so that the read includes everything that other leaders wrote in earlier terms
+   * @param leaderTerm the current Raft term. The caller must obtain the term before this method
+   *     reads the log, so that the read includes everything that other leaders wrote in earlier
+   *     terms
    */
-  private void load(long leading) throws InterruptedException {
+  private void load(long leaderTerm) throws InterruptedException {
     try {
       // Wait for the old runners to stop. Otherwise, a group could restart before its old runner
       // has written the final checkpoint, and would then conflict with that checkpoint.
       stopping.forEach(GroupRunner::awaitStopped);
       stopping.clear();
       context.barrier().reached().get(BARRIER_MS, TimeUnit.MILLISECONDS);
-      GroupRegistry read = new GroupRegistry(context);
-      read.all().forEach(this::startGroup);
-      registry = read;
-      term = leading;
+      GroupRegistry newRegistry = new GroupRegistry(context);
+      newRegistry.all().forEach(this::startGroup);
+      registry = newRegistry;
+      term = leaderTerm;
       changed.signalAll();
       LOG.info("this node is the leader and started {} persistent subscriptions", runners.size());
     } catch (IOException | ExecutionException | TimeoutException | IllegalArgumentException e) {
       LOG.warn(
           "the persistent subscriptions could not be read: {}; trying again soon", e.toString());
-      unload(GroupConsumer.End.LEADERSHIP_LOST); // stop any groups that were already started
+      unload(
+          GroupConsumer.CloseReason.LEADERSHIP_LOST); // stop any groups that were already started
     }
   }
 
@@ -148,8 +150,8 @@ public final class PersistentGroups implements AutoCloseable {
    * group remains defined, and the start is retried at the next leadership check.
    */
   private void startGroup(GroupDefinition definition) {
-    GroupRunner before = runners.get(definition.key().id());
-    if (before != null && !before.stopped()) {
+    GroupRunner previous = runners.get(definition.key().id());
+    if (previous != null && !previous.stopped()) {
       return;
     }
     try {
@@ -162,11 +164,11 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  private void unload(GroupConsumer.End why) {
+  private void unload(GroupConsumer.CloseReason reason) {
     lock.lock();
     try {
       registry = null;
-      runners.values().forEach(runner -> runner.requestStop(why));
+      runners.values().forEach(runner -> runner.requestStop(reason));
       stopping.addAll(runners.values());
       runners.clear();
     } finally {
@@ -176,19 +178,19 @@ public final class PersistentGroups implements AutoCloseable {
 
   /** Returns the registry, waiting for it to load if necessary. The caller must hold the lock. */
   private GroupRegistry registry(GroupKey key) throws GroupException {
-    long left = TimeUnit.MILLISECONDS.toNanos(READY_MS);
-    long leading = context.cluster().leadingTerm();
-    while (leading > 0 && current(leading) == null && left > 0 && !closed) {
+    long remaining = TimeUnit.MILLISECONDS.toNanos(READY_MS);
+    long leaderTerm = context.cluster().leaderTerm();
+    while (leaderTerm > 0 && current(leaderTerm) == null && remaining > 0 && !closed) {
       try {
-        left = Math.min(left, changed.awaitNanos(left));
+        remaining = Math.min(remaining, changed.awaitNanos(remaining));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         break;
       }
-      leading = context.cluster().leadingTerm();
+      leaderTerm = context.cluster().leaderTerm();
     }
-    GroupRegistry loaded = current(leading);
-    if (leading == 0 || closed) {
+    GroupRegistry loaded = current(leaderTerm);
+    if (leaderTerm == 0 || closed) {
       throw new GroupException(
           GroupException.Reason.NOT_LEADER, key, "this node is not the leader");
     }
@@ -236,7 +238,7 @@ public final class PersistentGroups implements AutoCloseable {
       change.write();
     } finally {
       if (loaded.isInDoubt()) {
-        unload(GroupConsumer.End.LEADERSHIP_LOST);
+        unload(GroupConsumer.CloseReason.LEADERSHIP_LOST);
       }
     }
   }
@@ -299,17 +301,17 @@ public final class PersistentGroups implements AutoCloseable {
     lock.lock();
     try {
       GroupRegistry loaded = registry(key);
-      GroupDefinition before = loaded.get(key);
+      GroupDefinition previous = loaded.get(key);
       // If the requested start is unchanged, keep the position that it was originally resolved to.
       // Resolving "the end" again would make a group without a checkpoint skip messages.
       GroupSettings settings =
-          definition.startFrom().equals(before.startFrom())
-              ? definition.settings().withStart(before.settings().start())
+          definition.startFrom().equals(previous.startFrom())
+              ? definition.settings().withStart(previous.settings().start())
               : definition.settings();
-      var now = new GroupDefinition(key, settings, definition.startFrom(), before.filter());
-      change(loaded, () -> loaded.update(now));
+      var updated = new GroupDefinition(key, settings, definition.startFrom(), previous.filter());
+      change(loaded, () -> loaded.update(updated));
       drop(key);
-      startGroup(now);
+      startGroup(updated);
     } finally {
       lock.unlock();
     }
@@ -329,12 +331,12 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   private void drop(GroupKey key) {
-    GroupRunner before = runners.remove(key.id());
-    if (before != null) {
-      before.requestStop(GroupConsumer.End.DROPPED);
+    GroupRunner previous = runners.remove(key.id());
+    if (previous != null) {
+      previous.requestStop(GroupConsumer.CloseReason.DROPPED);
       // Wait for the group to stop. Otherwise, a new group with the same name could inherit this
       // group's final checkpoint.
-      before.awaitStopped();
+      previous.awaitStopped();
     }
   }
 
@@ -405,9 +407,9 @@ public final class PersistentGroups implements AutoCloseable {
    *     stops first
    */
   public CompletableFuture<Void> replayParked(GroupKey key, long stop) throws GroupException {
-    var begun = new CompletableFuture<Void>();
-    runner(key).submit(new GroupInput.Replay(stop), () -> begun.complete(null));
-    return begun;
+    var started = new CompletableFuture<Void>();
+    runner(key).submit(new GroupInput.Replay(stop), () -> started.complete(null));
+    return started;
   }
 
   /**
@@ -426,7 +428,7 @@ public final class PersistentGroups implements AutoCloseable {
     lock.lock();
     try {
       registry(new GroupKey("", ""));
-      unload(GroupConsumer.End.DROPPED);
+      unload(GroupConsumer.CloseReason.DROPPED);
     } finally {
       lock.unlock();
     }
@@ -437,7 +439,7 @@ public final class PersistentGroups implements AutoCloseable {
     lock.lock();
     try {
       closed = true;
-      unload(GroupConsumer.End.LEADERSHIP_LOST);
+      unload(GroupConsumer.CloseReason.LEADERSHIP_LOST);
       changed.signalAll();
     } finally {
       lock.unlock();

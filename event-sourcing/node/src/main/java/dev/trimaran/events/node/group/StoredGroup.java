@@ -18,10 +18,10 @@ final class StoredGroup {
 
   static GroupStart start(GroupDefinition definition, EventReader reader) throws IOException {
     GroupCheckpoint checkpoint =
-        last(definition.key().checkpoints(), reader)
+        last(definition.key().checkpointStream(), reader)
             .flatMap(GroupDocuments::checkpoint)
             .orElse(GroupCheckpoint.before(definition.settings().start()));
-    String parked = definition.key().parked();
+    String parked = definition.key().parkedStream();
     StreamState state = reader.state(parked);
     long end = state.revision() == Long.MAX_VALUE ? 0 : state.revision() + 1;
     long first = end;
@@ -37,8 +37,8 @@ final class StoredGroup {
    * name.
    */
   static boolean hasCheckpoint(GroupKey key, EventReader reader) {
-    return reader.state(key.checkpoints()).revision()
-        >= reader.metadata(key.checkpoints()).truncateBefore();
+    return reader.state(key.checkpointStream()).revision()
+        >= reader.metadata(key.checkpointStream()).truncateBefore();
   }
 
   static Optional<RecordedEvent> last(String stream, EventReader reader) throws IOException {

@@ -24,22 +24,22 @@ final class EventLogFailures {
 
   private EventLogFailures() {}
 
-  static StatusRuntimeException ofAppend(Throwable failure) {
+  static StatusRuntimeException forAppend(Throwable failure) {
     Throwable cause = unwrapped(failure);
     StatusRuntimeException status = Failures.of(cause);
     if (cause instanceof RaftException raft && !raft.definite()) {
       return status;
     }
     Metadata trailers = new Metadata();
-    @Nullable Metadata known = status.getTrailers();
-    if (known != null) {
-      trailers.merge(known);
+    @Nullable Metadata existing = status.getTrailers();
+    if (existing != null) {
+      trailers.merge(existing);
     }
     trailers.put(WRITTEN, "none");
     return status.getStatus().asRuntimeException(trailers);
   }
 
-  static StatusRuntimeException ofRead(Throwable failure) {
+  static StatusRuntimeException forRead(Throwable failure) {
     Throwable cause = unwrapped(failure);
     return cause instanceof IOException
         ? unavailable("a read failed on this node: " + cause.getMessage())
@@ -47,8 +47,8 @@ final class EventLogFailures {
   }
 
   /** Returns the status for a call that this node cannot serve but another node might. */
-  static StatusRuntimeException unavailable(String why) {
-    return Status.UNAVAILABLE.withDescription(why).asRuntimeException();
+  static StatusRuntimeException unavailable(String reason) {
+    return Status.UNAVAILABLE.withDescription(reason).asRuntimeException();
   }
 
   private static Throwable unwrapped(Throwable failure) {

@@ -67,19 +67,19 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
               observer.onNext(AppendMessages.response(result));
               observer.onCompleted();
             } else {
-              observer.onError(EventLogFailures.ofAppend(failure));
+              observer.onError(EventLogFailures.forAppend(failure));
             }
           });
     } catch (RuntimeException e) {
-      observer.onError(EventLogFailures.ofAppend(e));
+      observer.onError(EventLogFailures.forAppend(e));
     }
   }
 
   @Override
   public void readEvents(ReadEventsRequest request, StreamObserver<ReadEventsResponse> observer) {
-    onThread(
+    respondAsync(
         observer,
-        EventLogFailures::ofRead,
+        EventLogFailures::forRead,
         () -> {
           if (request.getLatest()) {
             awaitLatest();
@@ -92,11 +92,11 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   @Override
   public void awaitEvents(
       AwaitEventsRequest request, StreamObserver<AwaitEventsResponse> observer) {
-    Duration wanted = Duration.ofMillis(Math.max(0, request.getTimeoutMs()));
-    Duration max = wanted.compareTo(MAX_WAIT) < 0 ? wanted : MAX_WAIT;
-    onThread(
+    Duration requested = Duration.ofMillis(Math.max(0, request.getTimeoutMs()));
+    Duration max = requested.compareTo(MAX_WAIT) < 0 ? requested : MAX_WAIT;
+    respondAsync(
         observer,
-        EventLogFailures::ofRead,
+        EventLogFailures::forRead,
         () -> {
           if (context.reader().nextPosition() < request.getApplied()) {
             context.reader().awaitBeyond(request.getApplied() - 1, max);
@@ -110,9 +110,9 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   @Override
   public void deleteStream(
       DeleteStreamRequest request, StreamObserver<AppendEventsResponse> observer) {
-    onThread(
+    respondAsync(
         observer,
-        EventLogFailures::ofAppend,
+        EventLogFailures::forAppend,
         () -> {
           awaitLatest();
           return AppendMessages.response(
@@ -123,9 +123,9 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   @Override
   public void truncateStream(
       TruncateStreamRequest request, StreamObserver<TruncateStreamResponse> observer) {
-    onThread(
+    respondAsync(
         observer,
-        EventLogFailures::ofAppend,
+        EventLogFailures::forAppend,
         () -> {
           awaitLatest();
           truncations.truncate(request.getStream(), request.getBefore());
@@ -170,7 +170,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
    * Runs a task on a virtual thread and sends its result. The task sees the permissions that the
    * access interceptor stored in the gRPC context.
    */
-  private static <R> void onThread(
+  private static <R> void respondAsync(
       StreamObserver<R> observer, Function<Throwable, Throwable> failure, Callable<R> task) {
     Thread.ofVirtual()
         .start(

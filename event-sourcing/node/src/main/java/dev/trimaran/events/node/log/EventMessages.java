@@ -41,7 +41,7 @@ final class EventMessages {
   static RecordedEvent recorded(dev.trimaran.events.core.model.RecordedEvent event) {
     dev.trimaran.events.core.model.ProposedEvent proposed = event.event();
     ByteBuffer id = ByteBuffer.allocate(ID_BYTES);
-    id.putLong(proposed.id().max()).putLong(proposed.id().min()).flip();
+    id.putLong(proposed.id().high()).putLong(proposed.id().low()).flip();
     return RecordedEvent.newBuilder()
         .setPosition(event.position())
         .setStream(event.stream())

@@ -37,10 +37,10 @@ public final class ProjectionReports {
    */
   public record Report(String name, String state, long position, long quarantined, long atMs) {}
 
-  private record Kept(Report report, long sinceNanos) {}
+  private record StoredReport(Report report, long sinceNanos) {}
 
   private final Clock clock;
-  private final Map<String, Kept> latest = new TreeMap<>();
+  private final Map<String, StoredReport> latest = new TreeMap<>();
 
   public ProjectionReports(Clock clock) {
     this.clock = clock;
@@ -49,7 +49,7 @@ public final class ProjectionReports {
   /** Returns the reports received in the last minute, sorted by name. */
   public synchronized List<Report> all() {
     removeExpired();
-    return latest.values().stream().map(Kept::report).toList();
+    return latest.values().stream().map(StoredReport::report).toList();
   }
 
   /**
@@ -78,7 +78,7 @@ public final class ProjectionReports {
             request.getPosition(),
             request.getQuarantined(),
             clock.currentTimeMillis());
-    latest.put(report.name(), new Kept(report, clock.nanoTime()));
+    latest.put(report.name(), new StoredReport(report, clock.nanoTime()));
   }
 
   private static void check(ReportProjectionRequest request) {
@@ -94,14 +94,14 @@ public final class ProjectionReports {
             + " negative");
   }
 
-  private static void require(boolean holds, String rule) {
-    if (!holds) {
+  private static void require(boolean condition, String rule) {
+    if (!condition) {
       throw Status.INVALID_ARGUMENT.withDescription(rule).asRuntimeException();
     }
   }
 
   private void removeExpired() {
     long now = clock.nanoTime();
-    latest.values().removeIf(kept -> now - kept.sinceNanos() >= RETENTION.toNanos());
+    latest.values().removeIf(stored -> now - stored.sinceNanos() >= RETENTION.toNanos());
   }
 }

@@ -29,12 +29,12 @@ final class Truncations {
   CommandResult delete(StreamAppend guard) throws IOException {
     check(guard.stream());
     StreamState state = context.reader().state(guard.stream());
-    boolean gone =
+    boolean absent =
         state.kind() == StreamState.Kind.ABSENT || state.kind() == StreamState.Kind.SOFT_DELETED;
-    boolean met =
+    boolean allowsAbsent =
         guard.expected().equals(ExpectedRevision.NO_STREAM)
             || guard.expected().equals(ExpectedRevision.ANY);
-    if (gone && met) {
+    if (absent && allowsAbsent) {
       var last = new CommandResult.StreamRevisions(guard.stream(), -1, state.revision());
       return new CommandResult.Written(List.of(last), context.reader().nextPosition() - 1, false);
     }
@@ -49,7 +49,7 @@ final class Truncations {
   /** Truncates the events before a revision. Events that are written later are not affected. */
   void truncate(String stream, long before) throws IOException {
     check(stream);
-    context.truncation().forward(context.writer(), stream, before, now());
+    context.truncation().truncateForward(context.writer(), stream, before, now());
   }
 
   private static void check(String stream) {

@@ -30,12 +30,12 @@ import java.util.function.Supplier;
  */
 public final class EventMachine implements StateMachine, Heads {
 
-  private final Supplier<EventState> empty;
+  private final Supplier<EventState> emptyState;
   private final IndexSink index;
   private final StampedLock lock = new StampedLock();
 
   /** The stamp of the write lock while a batch is applied; 0 between batches. */
-  private long writing;
+  private long writeStamp;
 
   private EventState state;
 
@@ -50,19 +50,19 @@ public final class EventMachine implements StateMachine, Heads {
   /**
    * Creates the state machine.
    *
-   * @param empty creates an empty state. The state must use the same key for hashing stream names
-   *     every time the node starts on the same directory
+   * @param emptyState creates an empty state. The state must use the same key for hashing stream
+   *     names every time the node starts on the same directory
    */
-  public EventMachine(Supplier<EventState> empty, IndexSink index) {
-    this.empty = empty;
+  public EventMachine(Supplier<EventState> emptyState, IndexSink index) {
+    this.emptyState = emptyState;
     this.index = index;
-    this.state = empty.get();
+    this.state = emptyState.get();
     this.reported = state.scavenge();
   }
 
   @Override
   public EventResult apply(long raftIndex, long term, byte[] command) {
-    begin();
+    lockForBatch();
     boolean applied = false;
     try {
       EventCommand decoded = CommandCodec.decodeToDecide(ByteBuffer.wrap(command));
@@ -84,7 +84,8 @@ public final class EventMachine implements StateMachine, Heads {
           "cannot decode command " + raftIndex + " in the log: " + e.getMessage());
     } finally {
       if (!applied) {
-        end(); // The node will stop. Release the lock so that readers do not block forever.
+        unlockAfterBatch(); // The node will stop. Release the lock so that readers do not block
+                            // forever.
       }
     }
   }
@@ -107,36 +108,36 @@ public final class EventMachine implements StateMachine, Heads {
 
   @Override
   public void batchApplied(long raftIndex) {
-    begin();
-    Scavenge now = state.scavenge();
+    lockForBatch();
+    Scavenge latest = state.scavenge();
     commandVersion = Math.max(commandVersion, state.commandVersion());
     try {
       index.publish();
     } finally {
-      end();
+      unlockAfterBatch();
     }
-    if (now != reported) {
-      reported = now;
+    if (latest != reported) {
+      reported = latest;
       onScavenge.run();
     }
   }
 
-  private void begin() {
-    if (writing == 0) {
-      writing = lock.writeLock();
+  private void lockForBatch() {
+    if (writeStamp == 0) {
+      writeStamp = lock.writeLock();
     }
   }
 
-  private void end() {
-    long stamp = writing;
-    writing = 0;
+  private void unlockAfterBatch() {
+    long stamp = writeStamp;
+    writeStamp = 0;
     lock.unlockWrite(stamp);
   }
 
   /** Releases blocked readers after the node has stopped, possibly in the middle of a batch. */
   public void stopped() {
-    if (writing != 0) {
-      end();
+    if (writeStamp != 0) {
+      unlockAfterBatch();
     }
   }
 
@@ -158,7 +159,7 @@ public final class EventMachine implements StateMachine, Heads {
   }
 
   @Override
-  public StreamState description(String stream) {
+  public StreamState metadataStreamState(String stream) {
     long stamp = lock.readLock();
     try {
       return state.metadataStreamState(stream);
@@ -168,7 +169,7 @@ public final class EventMachine implements StateMachine, Heads {
   }
 
   @Override
-  public long streams() {
+  public long streamCount() {
     long stamp = lock.readLock();
     try {
       return state.streams();
@@ -217,15 +218,15 @@ public final class EventMachine implements StateMachine, Heads {
    */
   @Override
   public void restore(InputStream snapshot) throws IOException {
-    begin();
+    lockForBatch();
     try {
-      state = empty.get();
+      state = emptyState.get();
       EventSnapshot.restore(snapshot, state, index);
     } catch (IOException e) {
-      state = empty.get();
+      state = emptyState.get();
       throw e;
     } finally {
-      end();
+      unlockAfterBatch();
     }
   }
 }

@@ -23,7 +23,7 @@ final class EventSnapshot implements StateMachine.Snapshot {
 
   private static final int FORMAT = 1;
   private static final int CHUNK_BYTES = 256 << 10;
-  private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+  private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
   private final Iterator<ByteBuffer> pieces;
   private ByteBuffer head;
@@ -68,8 +68,8 @@ final class EventSnapshot implements StateMachine.Snapshot {
 
   @Override
   public void close() {
-    head = NOTHING;
-    piece = NOTHING;
+    head = EMPTY;
+    piece = EMPTY;
   }
 
   // ---- restoring

@@ -26,7 +26,7 @@ public final class NameKey {
   private static final String PATH = DIRECTORY + "/key";
   private static final long MAGIC = 0x5452494d4b455931L; // "TRIMKEY1"
   private static final int BYTES = 32;
-  private static final int CRC_AT = 24;
+  private static final int CRC_OFFSET = 24;
 
   private NameKey() {}
 
@@ -35,14 +35,15 @@ public final class NameKey {
    * blocks.
    *
    * @param generator generates a key if the directory has none
-   * @param failed called if writing or syncing the key file fails, in which case the node must stop
+   * @param onFailure called if writing or syncing the key file fails, in which case the node must
+   *     stop
    */
-  public static SipHash of(Disk disk, Supplier<SipHash> generator, Consumer<IOException> failed)
+  public static SipHash of(Disk disk, Supplier<SipHash> generator, Consumer<IOException> onFailure)
       throws IOException {
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);
     ByteBuffer stored = ByteBuffer.allocate(BYTES);
-    boolean whole = file.read(0, stored) == BYTES;
-    if (whole && stored.getLong(0) == MAGIC && stored.getInt(CRC_AT) == crc(stored)) {
+    boolean complete = file.read(0, stored) == BYTES;
+    if (complete && stored.getLong(0) == MAGIC && stored.getInt(CRC_OFFSET) == crc(stored)) {
       file.close();
       return new SipHash(stored.getLong(8), stored.getLong(16));
     }
@@ -52,20 +53,20 @@ public final class NameKey {
         encode(hash),
         writeFailure -> {
           if (writeFailure == null) {
-            file.sync(failure -> report(failure, failed));
+            file.sync(failure -> report(failure, onFailure));
           } else if (!(writeFailure
               instanceof DiskFullException)) { // the next start generates a new key
-            failed.accept(writeFailure);
+            onFailure.accept(writeFailure);
           }
           file.close();
         });
-    disk.syncDirectory(DIRECTORY, Disk.IoQueue.BULK, failure -> report(failure, failed));
+    disk.syncDirectory(DIRECTORY, Disk.IoQueue.BULK, failure -> report(failure, onFailure));
     return hash;
   }
 
-  private static void report(@Nullable IOException failure, Consumer<IOException> failed) {
+  private static void report(@Nullable IOException failure, Consumer<IOException> onFailure) {
     if (failure != null) {
-      failed.accept(failure);
+      onFailure.accept(failure);
     }
   }
 
@@ -77,7 +78,7 @@ public final class NameKey {
 
   private static int crc(ByteBuffer bytes) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes.array(), 0, CRC_AT);
+    crc.update(bytes.array(), 0, CRC_OFFSET);
     return (int) crc.getValue();
   }
 }

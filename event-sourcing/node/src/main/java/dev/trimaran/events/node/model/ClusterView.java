@@ -43,11 +43,11 @@ public interface ClusterView {
    * Returns the current Raft term if this node is the leader, or 0 otherwise. If two calls return
    * different terms, another node may have been the leader between the calls.
    */
-  long leadingTerm();
+  long leaderTerm();
 
   /** Returns whether this node is the leader. */
-  default boolean leads() {
-    return leadingTerm() > 0;
+  default boolean isLeader() {
+    return leaderTerm() > 0;
   }
 
   /** Returns the leader, or null if the leader or its address is unknown. */

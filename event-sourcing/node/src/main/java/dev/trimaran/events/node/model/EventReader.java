@@ -75,7 +75,7 @@ public interface EventReader {
    * {@code $all}. For a tombstoned stream, the page's state is still {@code LIVE}, and the page is
    * empty if a scavenge has removed the metadata event.
    */
-  default StreamPage description(String stream) throws IOException {
+  default StreamPage readMetadataEvent(String stream) throws IOException {
     return readStream(
         StreamNames.metadataOf(stream), Long.MAX_VALUE, Direction.BACKWARDS, 1, 1 << 20);
   }

@@ -17,10 +17,10 @@ public interface Heads {
   Head head(String stream);
 
   /** Returns the state of a stream's metadata stream, even if the stream itself is tombstoned. */
-  StreamState description(String stream);
+  StreamState metadataStreamState(String stream);
 
   /** Returns the number of streams, including deleted streams. */
-  long streams();
+  long streamCount();
 
   /**
    * The state of a stream and the limits on its visible events.

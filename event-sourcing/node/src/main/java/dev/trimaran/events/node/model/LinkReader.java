@@ -117,7 +117,8 @@ public interface LinkReader {
               : new LinkTarget(target.stream(), target.revision()).encode();
       ProposedEvent link =
           new ProposedEvent(
-              EventId.ofBits(id.max() ^ stream.hashCode(), Long.rotateLeft(id.min(), 1) ^ revision),
+              EventId.ofBits(
+                  id.high() ^ stream.hashCode(), Long.rotateLeft(id.low(), 1) ^ revision),
               TYPE,
               ContentType.BINARY,
               data,
@@ -129,7 +130,7 @@ public interface LinkReader {
     /** Returns the metadata that KurrentDB subscribers use to identify a link's origin. */
     private byte[] metadata(boolean category) {
       EventId id = target.event().id();
-      var json = new StringBuilder("{\"$causedBy\":\"").append(new UUID(id.max(), id.min()));
+      var json = new StringBuilder("{\"$causedBy\":\"").append(new UUID(id.high(), id.low()));
       if (category) {
         JsonStringEncoder.getInstance().quoteAsString(target.stream(), json.append("\",\"$o\":\""));
       }

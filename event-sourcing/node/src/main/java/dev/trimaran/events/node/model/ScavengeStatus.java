@@ -41,8 +41,8 @@ public record ScavengeStatus(
   }
 
   /** Returns a copy of this status with the given reason for a pause. */
-  public ScavengeStatus withProblem(String why) {
-    return new ScavengeStatus(id, state, segments, done, savedBytes, taken, why);
+  public ScavengeStatus withProblem(String reason) {
+    return new ScavengeStatus(id, state, segments, done, savedBytes, taken, reason);
   }
 
   /** Returns the status as named values, for monitoring. */

@@ -26,9 +26,9 @@ final class AllReads {
     long to = Math.min(view.next(), from + maxEvents);
     List<FetchedEvent> fetched = fetcher.range(view, from, to, maxBytes);
     List<RecordedEvent> events = new ArrayList<>(fetched.size());
-    for (FetchedEvent one : fetched) {
-      if (!one.scavenged()) {
-        events.add(one.event());
+    for (FetchedEvent item : fetched) {
+      if (!item.scavenged()) {
+        events.add(item.event());
       }
     }
     long next = from + fetched.size();
@@ -36,29 +36,29 @@ final class AllReads {
   }
 
   AllPage backwards(IndexView view, long from, int maxEvents, int maxBytes) throws IOException {
-    long at = Math.min(from, view.next() - 1);
-    long end = Math.max(-1, at - maxEvents);
+    long position = Math.min(from, view.next() - 1);
+    long end = Math.max(-1, position - maxEvents);
     int step = BACKWARD_BATCH;
     long bytes = 0;
     List<RecordedEvent> events = new ArrayList<>();
-    while (at > end) {
-      long low = Math.max(end + 1, at - step + 1);
-      List<FetchedEvent> fetched = fetcher.range(view, low, at + 1, maxBytes);
-      if (fetched.size() < at - low + 1) {
-        step = (int) ((at - low + 1) / 2); // large events: fetch fewer at a time, down to one
+    while (position > end) {
+      long low = Math.max(end + 1, position - step + 1);
+      List<FetchedEvent> fetched = fetcher.range(view, low, position + 1, maxBytes);
+      if (fetched.size() < position - low + 1) {
+        step = (int) ((position - low + 1) / 2); // large events: fetch fewer at a time, down to one
         continue;
       }
-      for (FetchedEvent one : fetched.reversed()) {
-        bytes += one.bytes();
+      for (FetchedEvent item : fetched.reversed()) {
+        bytes += item.bytes();
         if (bytes > maxBytes && !events.isEmpty()) {
-          return new AllPage(events, at, false);
+          return new AllPage(events, position, false);
         }
-        if (!one.scavenged()) {
-          events.add(one.event());
+        if (!item.scavenged()) {
+          events.add(item.event());
         }
-        at--;
+        position--;
       }
     }
-    return new AllPage(events, Math.max(at, -1), at < 0);
+    return new AllPage(events, Math.max(position, -1), position < 0);
   }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class DecodedChunks {
 
   /** The number of events per chunk. */
-  static final int EVENTS = 1024;
+  static final int CHUNK_EVENTS = 1024;
 
   private static final long MAX_BYTES = 16L << 20;
 
@@ -47,14 +47,14 @@ final class DecodedChunks {
 
   synchronized void put(long entry, int chunk, List<StoredEvent> events, long newRewrites) {
     long size = 0;
-    for (StoredEvent one : events) {
-      size += OVERHEAD + one.event().data().length + one.event().metadata().length;
+    for (StoredEvent item : events) {
+      size += OVERHEAD + item.event().data().length + item.event().metadata().length;
     }
     if (size > MAX_BYTES || rewrites != newRewrites) {
       return;
     }
-    Chunk before = chunks.put(new Key(entry, chunk), new Chunk(events, size));
-    bytes += size - (before == null ? 0 : before.bytes);
+    Chunk previous = chunks.put(new Key(entry, chunk), new Chunk(events, size));
+    bytes += size - (previous == null ? 0 : previous.bytes);
     Iterator<Chunk> oldest = chunks.values().iterator();
     while (bytes > MAX_BYTES) {
       bytes -= oldest.next().bytes;

@@ -20,7 +20,7 @@ final class EntryCursor {
   private final EventIndex index;
   private final LogReader log;
   private final int readBytes;
-  private List<Entry> read = List.of();
+  private List<Entry> entries = List.of();
 
   /**
    * Creates a cursor.
@@ -43,12 +43,14 @@ final class EntryCursor {
     if (recent != null) {
       return recent;
     }
-    boolean known =
-        !read.isEmpty() && entry >= read.getFirst().index() && entry <= read.getLast().index();
-    if (!known) {
-      int ahead = (int) Math.min(MAX_ENTRIES, Math.max(0, last - entry) + 1);
-      read = log.read(entry, ahead, readBytes);
+    boolean buffered =
+        !entries.isEmpty()
+            && entry >= entries.getFirst().index()
+            && entry <= entries.getLast().index();
+    if (!buffered) {
+      int readAhead = (int) Math.min(MAX_ENTRIES, Math.max(0, last - entry) + 1);
+      entries = log.read(entry, readAhead, readBytes);
     }
-    return LogReader.command(read.get((int) (entry - read.getFirst().index())));
+    return LogReader.command(entries.get((int) (entry - entries.getFirst().index())));
   }
 }

@@ -34,31 +34,31 @@ final class EntryEvents {
    * @param first the number of the first event within the entry
    */
   List<StoredEvent> read(long entry, long last, int first, int count) throws IOException {
-    if (first < DecodedChunks.EVENTS) {
-      return all(entry, decode(entry, last, first, count), count);
+    if (first < DecodedChunks.CHUNK_EVENTS) {
+      return requireCount(entry, decode(entry, last, first, count), count);
     }
     List<StoredEvent> events = new ArrayList<>(count);
     while (events.size() < count) {
       int at = first + events.size();
-      List<StoredEvent> chunk = chunk(entry, last, at / DecodedChunks.EVENTS);
-      int from = at % DecodedChunks.EVENTS;
+      List<StoredEvent> chunk = chunk(entry, last, at / DecodedChunks.CHUNK_EVENTS);
+      int from = at % DecodedChunks.CHUNK_EVENTS;
       int to = Math.min(chunk.size(), from + count - events.size());
       if (to <= from) {
         break;
       }
       events.addAll(chunk.subList(from, to));
     }
-    return all(entry, events, count);
+    return requireCount(entry, events, count);
   }
 
   private List<StoredEvent> chunk(long entry, long last, int number) throws IOException {
     long rewrites = index.rewrites();
-    List<StoredEvent> known = chunks.get(entry, number, rewrites);
-    if (known != null) {
-      return known;
+    List<StoredEvent> cached = chunks.get(entry, number, rewrites);
+    if (cached != null) {
+      return cached;
     }
-    int first = number * DecodedChunks.EVENTS;
-    List<StoredEvent> decoded = decode(entry, last, first, DecodedChunks.EVENTS);
+    int first = number * DecodedChunks.CHUNK_EVENTS;
+    List<StoredEvent> decoded = decode(entry, last, first, DecodedChunks.CHUNK_EVENTS);
     chunks.put(entry, number, decoded, rewrites);
     return decoded;
   }
@@ -76,7 +76,7 @@ final class EntryEvents {
     }
   }
 
-  private static List<StoredEvent> all(long entry, List<StoredEvent> events, int count)
+  private static List<StoredEvent> requireCount(long entry, List<StoredEvent> events, int count)
       throws IOException {
     if (events.size() != count) {
       throw new DamagedFileException(

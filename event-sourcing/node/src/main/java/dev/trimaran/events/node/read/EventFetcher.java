@@ -20,7 +20,7 @@ final class EventFetcher {
    */
   private static final int MAX_GAP = 8;
 
-  private static final int MAX_PLACES = 512;
+  private static final int MAX_LOCATIONS = 512;
 
   /** How many events a backwards read fetches at a time. */
   private static final int BACKWARD_BATCH = 64;
@@ -62,12 +62,12 @@ final class EventFetcher {
         }
         int count = (int) (end - at);
         for (StoredEvent stored : entries.read(entry, last, locations.number(at), count)) {
-          FetchedEvent one = fetched(stored, at, locations.revision(at));
-          bytes += one.bytes();
+          FetchedEvent item = fetched(stored, at, locations.revision(at));
+          bytes += item.bytes();
           if (bytes > maxBytes && !fetched.isEmpty()) {
             return fetched;
           }
-          fetched.add(one);
+          fetched.add(item);
           at++;
         }
       }
@@ -88,24 +88,24 @@ final class EventFetcher {
     EntryEvents entries = entries(maxBytes);
     List<FetchedEvent> fetched = new ArrayList<>(to - from);
     long bytes = 0;
-    int near = 0;
+    int lastNearby = 0;
     int i = 0;
     while (i < locations.length) {
-      near = Math.max(near, i);
-      while (near + 1 < locations.length
-          && locations[near + 1].entry() - locations[near].entry() <= MAX_GAP) {
-        near++;
+      lastNearby = Math.max(lastNearby, i);
+      while (lastNearby + 1 < locations.length
+          && locations[lastNearby + 1].entry() - locations[lastNearby].entry() <= MAX_GAP) {
+        lastNearby++;
       }
-      EventLocation place = locations[i];
-      int count = together(locations, i);
+      EventLocation location = locations[i];
+      int count = countConsecutive(locations, i);
       for (StoredEvent stored :
-          entries.read(place.entry(), locations[near].entry(), place.number(), count)) {
-        FetchedEvent one = fetched(stored, positions[from + i], locations[i].revision());
-        bytes += one.bytes();
+          entries.read(location.entry(), locations[lastNearby].entry(), location.number(), count)) {
+        FetchedEvent item = fetched(stored, positions[from + i], locations[i].revision());
+        bytes += item.bytes();
         if (bytes > maxBytes && !fetched.isEmpty()) {
           return fetched;
         }
-        fetched.add(one);
+        fetched.add(item);
         i++;
       }
     }
@@ -129,12 +129,12 @@ final class EventFetcher {
         step = (at - start) / 2; // large events: fetch fewer at a time, down to one
         continue;
       }
-      for (FetchedEvent one : fetched.reversed()) {
-        bytes += one.bytes();
+      for (FetchedEvent item : fetched.reversed()) {
+        bytes += item.bytes();
         if (bytes > maxBytes && !found.isEmpty()) {
           return found;
         }
-        found.add(one);
+        found.add(item);
       }
       at = start;
     }
@@ -145,7 +145,7 @@ final class EventFetcher {
    * Returns how many locations, starting at index {@code from}, refer to consecutive events in the
    * same log entry.
    */
-  private static int together(EventLocation[] locations, int from) {
+  private static int countConsecutive(EventLocation[] locations, int from) {
     int to = from + 1;
     while (to < locations.length
         && locations[to].entry() == locations[from].entry()
@@ -158,13 +158,13 @@ final class EventFetcher {
   private static EventLocation[] locations(IndexView view, long[] positions, int from, int to)
       throws IOException {
     EventLocation[] found = new EventLocation[to - from];
-    EventLocations known = null;
+    EventLocations cached = null;
     for (int i = from; i < to; i++) {
       long position = positions[i];
-      if (known == null || position < known.first() || position >= known.end()) {
-        known = view.of(position).locations(position, MAX_PLACES);
+      if (cached == null || position < cached.first() || position >= cached.end()) {
+        cached = view.of(position).locations(position, MAX_LOCATIONS);
       }
-      found[i - from] = known.at(position);
+      found[i - from] = cached.at(position);
     }
     return found;
   }

@@ -69,19 +69,19 @@ final class LinkReads {
     // If $tb is beyond the end, move the reader only to the end. $tb may be lowered later, which
     // would make the links in between visible.
     long from = forwards ? Math.max(request.from, Math.min(first, last + 1)) : request.from;
-    Piece piece = piece(view, request, from, last);
+    FetchedRange range = range(view, request, from, last);
     List<Link> links = new ArrayList<>();
-    for (int i = 0; i < piece.fetched.size(); i++) {
-      FetchedEvent one = piece.fetched.get(i);
-      long revision = forwards ? piece.first + i : piece.first - i;
+    for (int i = 0; i < range.fetched.size(); i++) {
+      FetchedEvent item = range.fetched.get(i);
+      long revision = forwards ? range.first + i : range.first - i;
       // Keep the link in $streams even if the stream's first event was scavenged, because the
       // stream still exists.
-      boolean exists = !one.scavenged() || request.term.equals(IndexTerm.STREAM_START);
-      if (exists && revision >= first && one.event().created() >= limits.oldest) {
-        links.add(new Link(request.name, revision, one.event()));
+      boolean exists = !item.scavenged() || request.term.equals(IndexTerm.STREAM_START);
+      if (exists && revision >= first && item.event().created() >= limits.oldest) {
+        links.add(new Link(request.name, revision, item.event()));
       }
     }
-    long next = forwards ? piece.first + piece.fetched.size() : piece.first - piece.fetched.size();
+    long next = forwards ? range.first + range.fetched.size() : range.first - range.fetched.size();
     boolean end = forwards ? next > last : next < first;
     return new LinkPage(state, links, end && !forwards ? -1 : next, first, end);
   }
@@ -94,20 +94,20 @@ final class LinkReads {
     if (!forwards) {
       from = request.from >= view.next() ? last : rank(view, request.term, request.from + 1) - 1;
     }
-    Piece piece = piece(view, request, from, last);
+    FetchedRange range = range(view, request, from, last);
     List<RecordedEvent> events = new ArrayList<>();
-    for (FetchedEvent one : piece.fetched) {
-      if (!one.scavenged()) {
-        events.add(one.event());
+    for (FetchedEvent item : range.fetched) {
+      if (!item.scavenged()) {
+        events.add(item.event());
       }
     }
-    long read = piece.fetched.size();
+    long read = range.fetched.size();
     boolean end = forwards ? from + read > last : from - read < 0;
     long next;
     if (end) {
       next = forwards ? Math.max(request.from, view.next()) : -1;
     } else {
-      next = piece.fetched.getLast().event().position() + (forwards ? 1 : -1);
+      next = range.fetched.getLast().event().position() + (forwards ? 1 : -1);
     }
     return new AllPage(events, next, end);
   }
@@ -117,26 +117,26 @@ final class LinkReads {
    *
    * @param first the rank of the first event
    */
-  private record Piece(long first, List<FetchedEvent> fetched) {}
+  private record FetchedRange(long first, List<FetchedEvent> fetched) {}
 
-  private Piece piece(IndexView view, LinkRequest request, long from, long last)
+  private FetchedRange range(IndexView view, LinkRequest request, long from, long last)
       throws IOException {
     int max = Math.min(request.maxEvents, MAX_PAGE);
     if (request.direction == Direction.FORWARDS) {
       if (from > last) {
-        return new Piece(from, List.of());
+        return new FetchedRange(from, List.of());
       }
       int count = (int) Math.min(max, last - from + 1);
       long[] positions = positions(view, request.term, from, count);
-      return new Piece(from, fetcher.list(view, positions, 0, count, request.maxBytes));
+      return new FetchedRange(from, fetcher.list(view, positions, 0, count, request.maxBytes));
     }
     long high = Math.min(from, last);
     if (high < 0) {
-      return new Piece(-1, List.of());
+      return new FetchedRange(-1, List.of());
     }
     int count = (int) Math.min(max, high + 1);
     long[] positions = positions(view, request.term, high - count + 1, count);
-    return new Piece(high, fetcher.reversed(view, positions, request.maxBytes));
+    return new FetchedRange(high, fetcher.reversed(view, positions, request.maxBytes));
   }
 
   private long rank(IndexView view, IndexTerm term, long position) throws IOException {
@@ -144,7 +144,8 @@ final class LinkReads {
       return 0;
     }
     int number = (int) (Math.min(position, view.next() - 1) / view.segmentEvents());
-    return counts.before(view, term)[number] + view.segments().get(number).rank(term, position);
+    return counts.countsBefore(view, term)[number]
+        + view.segments().get(number).rank(term, position);
   }
 
   /**
@@ -153,7 +154,7 @@ final class LinkReads {
    */
   private long[] positions(IndexView view, IndexTerm term, long from, int count)
       throws IOException {
-    long[] before = counts.before(view, term);
+    long[] before = counts.countsBefore(view, term);
     int found = Arrays.binarySearch(before, 0, view.segments().size(), from);
     int number = found >= 0 ? found : -found - 2;
     while (number + 1 < view.segments().size() && before[number + 1] <= from) {
@@ -164,9 +165,9 @@ final class LinkReads {
     while (filled < count) {
       Segment<IOException> segment = view.segments().get(number);
       int skip = (int) (from + filled - before[number]);
-      long[] more = segment.positions(term, skip, count - filled);
-      System.arraycopy(more, 0, positions, filled, more.length);
-      filled += more.length;
+      long[] segmentPositions = segment.positions(term, skip, count - filled);
+      System.arraycopy(segmentPositions, 0, positions, filled, segmentPositions.length);
+      filled += segmentPositions.length;
       number++;
     }
     return positions;

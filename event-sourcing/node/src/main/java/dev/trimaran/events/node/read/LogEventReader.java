@@ -94,8 +94,8 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   }
 
   @Override
-  public StreamPage description(String stream) throws IOException {
-    return byStream.description(stream);
+  public StreamPage readMetadataEvent(String stream) throws IOException {
+    return byStream.readMetadataEvent(stream);
   }
 
   @Override
@@ -105,17 +105,17 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
 
   @Override
   public boolean isLinkStream(String stream) {
-    return linked(stream) != null;
+    return linkTerm(stream) != null;
   }
 
   @Override
   public boolean isIndex(String name) {
-    return indexed(name) != null;
+    return indexTerm(name) != null;
   }
 
   @Override
   public StreamState linkState(String stream) throws IOException {
-    IndexTerm term = linked(stream);
+    IndexTerm term = linkTerm(stream);
     return term == null ? StreamState.ABSENT : links.state(index.view(), term);
   }
 
@@ -129,7 +129,7 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
         // Take the view after the limits, so that it includes the event that set them.
         index.view(),
         new LinkReads.LinkRequest(
-            stream, known(linked(stream)), from, direction, maxEvents, maxBytes),
+            stream, requireTerm(linkTerm(stream)), from, direction, maxEvents, maxBytes),
         limits);
   }
 
@@ -140,7 +140,7 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
       return new LinkReads.Limits(metadata, oldest, 0);
     }
     // As in any stream, a soft delete hides only what was written before it.
-    List<RecordedEvent> deletion = description(stream).events();
+    List<RecordedEvent> deletion = readMetadataEvent(stream).events();
     long position = deletion.isEmpty() ? 0 : deletion.getFirst().position();
     return new LinkReads.Limits(metadata.withTruncateBefore(0), oldest, position);
   }
@@ -152,7 +152,7 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
     return links.byPosition(
         index.view(),
         new LinkReads.LinkRequest(
-            name, known(indexed(name)), from, direction, maxEvents, maxBytes));
+            name, requireTerm(indexTerm(name)), from, direction, maxEvents, maxBytes));
   }
 
   @Override
@@ -164,33 +164,33 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
         index.view(), new QueryReads.QueryRequest(query, from, direction, maxEvents, maxBytes));
   }
 
-  private static @Nullable IndexTerm linked(String stream) {
+  private static @Nullable IndexTerm linkTerm(String stream) {
     IndexedName name = IndexedName.parse(stream);
     if (name == null) {
       return null;
     }
     return switch (name.kind()) {
-      case CATEGORY_LINKS -> IndexTerm.category(name.of());
-      case TYPE_LINKS -> IndexTerm.type(name.of());
+      case CATEGORY_LINKS -> IndexTerm.category(name.argument());
+      case TYPE_LINKS -> IndexTerm.type(name.argument());
       case STREAM_LINKS -> IndexTerm.STREAM_START;
       case CATEGORY, TYPE, ALL -> null;
     };
   }
 
-  private static @Nullable IndexTerm indexed(String index) {
+  private static @Nullable IndexTerm indexTerm(String index) {
     IndexedName name = IndexedName.parse(index);
     if (name == null) {
       return null;
     }
     return switch (name.kind()) {
-      case CATEGORY -> IndexTerm.category(name.of());
-      case TYPE -> IndexTerm.type(name.of());
+      case CATEGORY -> IndexTerm.category(name.argument());
+      case TYPE -> IndexTerm.type(name.argument());
       case ALL -> IndexTerm.ORDINARY;
       case CATEGORY_LINKS, TYPE_LINKS, STREAM_LINKS -> null;
     };
   }
 
-  private static IndexTerm known(@Nullable IndexTerm term) {
+  private static IndexTerm requireTerm(@Nullable IndexTerm term) {
     if (term == null) {
       throw new IllegalArgumentException("the name is not a link stream or an index");
     }

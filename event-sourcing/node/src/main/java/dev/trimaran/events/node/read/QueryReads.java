@@ -69,13 +69,13 @@ final class QueryReads {
   /**
    * Matching positions, in the direction of the read.
    *
-   * @param beyond the position at which the search continues after these matches
+   * @param resumeAt the position at which the search continues after these matches
    */
-  private record MatchedPositions(long[] positions, long beyond) {
+  private record MatchedPositions(long[] positions, long resumeAt) {
 
     /** Returns where the next page starts if only the first {@code read} positions were read. */
     long next(int read) {
-      return read < positions.length ? positions[read] : beyond;
+      return read < positions.length ? positions[read] : resumeAt;
     }
   }
 
@@ -89,17 +89,17 @@ final class QueryReads {
     for (int i = 0; i < MAX_SEGMENTS && next >= 0 && next < view.next(); i++) {
       Segment<IOException> segment = view.of(next);
       var matches = new Matches<>(segment, request.query, request.direction);
-      long at = matches.next(next);
+      long match = matches.next(next);
       // The newest segment may have events that were added after this view.
-      while (at != Matches.NONE && at < view.next()) {
+      while (match != Matches.NONE && match < view.next()) {
         if (count == positions.length) {
           positions = Arrays.copyOf(positions, count * 2);
         }
-        positions[count++] = at;
+        positions[count++] = match;
         if (count == max) {
-          return new MatchedPositions(Arrays.copyOf(positions, count), at + step);
+          return new MatchedPositions(Arrays.copyOf(positions, count), match + step);
         }
-        at = matches.next(at + step);
+        match = matches.next(match + step);
       }
       next =
           step > 0
@@ -111,9 +111,9 @@ final class QueryReads {
 
   private static List<RecordedEvent> events(List<FetchedEvent> fetched) {
     List<RecordedEvent> events = new ArrayList<>(fetched.size());
-    for (FetchedEvent one : fetched) {
-      if (!one.scavenged() && !isSystem(one.event())) {
-        events.add(one.event());
+    for (FetchedEvent item : fetched) {
+      if (!item.scavenged() && !isSystem(item.event())) {
+        events.add(item.event());
       }
     }
     return events;

@@ -74,8 +74,8 @@ final class StreamReads {
   }
 
   /** Reads the last metadata event of a stream, even if the stream is tombstoned. */
-  StreamPage description(String stream) throws IOException {
-    StreamState state = heads.description(stream);
+  StreamPage readMetadataEvent(String stream) throws IOException {
+    StreamState state = heads.metadataStreamState(stream);
     List<RecordedEvent> events = new ArrayList<>(1);
     if (state.kind() == StreamState.Kind.LIVE) {
       long last = state.revision();
@@ -95,11 +95,11 @@ final class StreamReads {
     Head head = heads.head(stream);
     StreamState state = head.state();
     StreamMetadata metadata = head.metadata();
-    boolean seen =
+    boolean isVisible =
         state.kind() == StreamState.Kind.LIVE
             && revision >= metadata.first(state.revision())
             && revision <= state.revision();
-    if (!seen) {
+    if (!isVisible) {
       return null;
     }
     Page page = new Page(index.view(), stream, revision, revision);
@@ -133,13 +133,13 @@ final class StreamReads {
     Page page = new Page(view, request.stream, low, high);
     List<RecordedEvent> events = new ArrayList<>();
     long next = low;
-    for (FetchedEvent one : page.fetch(0, page.size(), request.maxBytes)) {
-      if (one == null) {
+    for (FetchedEvent item : page.fetch(0, page.size(), request.maxBytes)) {
+      if (item == null) {
         // The event is applied but not yet visible in the index.
         return visible.page(events, next, true);
       }
-      if (!one.scavenged() && !isExpired(one, visible.oldest)) {
-        events.add(one.event());
+      if (!item.scavenged() && !isExpired(item, visible.oldest)) {
+        events.add(item.event());
       }
       next++;
     }
@@ -165,13 +165,13 @@ final class StreamReads {
         step = (at + 1 - start) / 2; // large events: fetch fewer at a time, down to one
         continue;
       }
-      for (FetchedEvent one : fetched.reversed()) {
-        bytes += one == null ? 0 : one.bytes();
+      for (FetchedEvent item : fetched.reversed()) {
+        bytes += item == null ? 0 : item.bytes();
         if (bytes > request.maxBytes && !events.isEmpty()) {
           return visible.page(events, low + at, false);
         }
-        if (one != null && !one.scavenged() && !isExpired(one, visible.oldest)) {
-          events.add(one.event());
+        if (item != null && !item.scavenged() && !isExpired(item, visible.oldest)) {
+          events.add(item.event());
         }
         at--;
       }
@@ -211,12 +211,12 @@ final class StreamReads {
 
   private boolean isBefore(IndexView view, String stream, long revision, long position)
       throws IOException {
-    FetchedEvent one = new Page(view, stream, revision, revision).fetch(0, 1, 1).getFirst();
-    return one != null && one.event().position() < position;
+    FetchedEvent item = new Page(view, stream, revision, revision).fetch(0, 1, 1).getFirst();
+    return item != null && item.event().position() < position;
   }
 
-  private static boolean isExpired(FetchedEvent one, long oldest) {
-    return one.event().created() < oldest;
+  private static boolean isExpired(FetchedEvent item, long oldest) {
+    return item.event().created() < oldest;
   }
 
   /**
@@ -258,14 +258,14 @@ final class StreamReads {
         end++;
       }
       if (end > from) {
-        for (FetchedEvent one : fetcher.list(view, positions, from, end, maxBytes)) {
+        for (FetchedEvent item : fetcher.list(view, positions, from, end, maxBytes)) {
           long revision = low + from + fetched.size();
-          fetched.add(isOurs(one, revision) ? one : other(revision));
+          fetched.add(matches(item, revision) ? item : findAfterCollision(revision));
         }
       }
-      boolean whole = fetched.size() == end - from;
-      for (int i = end; whole && i < to; i++) {
-        fetched.add(positions[i] == NONE ? null : other(low + i));
+      boolean complete = fetched.size() == end - from;
+      for (int i = end; complete && i < to; i++) {
+        fetched.add(positions[i] == NONE ? null : findAfterCollision(low + i));
       }
       remember(fetched);
       return fetched;
@@ -275,28 +275,28 @@ final class StreamReads {
      * Finds the event at a revision after a hash collision, by trying the remaining candidate
      * positions.
      */
-    private @Nullable FetchedEvent other(long revision) throws IOException {
+    private @Nullable FetchedEvent findAfterCollision(long revision) throws IOException {
       int tried = 0;
       do {
         long[] found = published(revision);
         for (; tried < found.length; tried++) {
-          FetchedEvent one = fetcher.list(view, found, tried, tried + 1, 0).getFirst();
-          if (isOurs(one, revision)) {
-            return one;
+          FetchedEvent item = fetcher.list(view, found, tried, tried + 1, 0).getFirst();
+          if (matches(item, revision)) {
+            return item;
           }
         }
-      } while (search.more());
+      } while (search.searchNextSegment());
       return null;
     }
 
-    private boolean isOurs(FetchedEvent one, long revision) {
-      return one.event().stream().equals(stream) && one.event().revision() == revision;
+    private boolean matches(FetchedEvent item, long revision) {
+      return item.event().stream().equals(stream) && item.event().revision() == revision;
     }
 
     private long[] published(long revision) {
       long[] found = search.of(revision);
       boolean all = found.length == 0 || Arrays.stream(found).max().getAsLong() < view.next();
-      return all ? found : Arrays.stream(found).filter(one -> one < view.next()).toArray();
+      return all ? found : Arrays.stream(found).filter(item -> item < view.next()).toArray();
     }
 
     private void remember(List<@Nullable FetchedEvent> fetched) {

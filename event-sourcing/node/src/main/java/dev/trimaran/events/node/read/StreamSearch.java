@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Finds candidate positions for a range of a stream's revisions. The lookup uses the hash of the
  * stream name, so a candidate may belong to another stream. The search examines one index segment
  * at a time until every revision has a candidate. If a candidate turns out to be wrong, the caller
- * can continue the search with {@link #more}.
+ * can continue the search with {@link #searchNextSegment}.
  */
 final class StreamSearch {
 
@@ -24,24 +24,29 @@ final class StreamSearch {
    * Searches until every revision has a candidate or no segments remain.
    *
    * @param hash the hash of the stream name
-   * @param mark where the stream was last read, which narrows the search
+   * @param lastRead where the stream was last read, which narrows the search
    */
   StreamSearch(
-      IndexView view, long hash, long low, long high, LastReadPositions.@Nullable ReadPosition mark)
+      IndexView view,
+      long hash,
+      long low,
+      long high,
+      LastReadPositions.@Nullable ReadPosition lastRead)
       throws IOException {
     this.view = view;
     this.hash = hash;
     this.candidates = new Candidates(low, high);
     int newest = view.segments().size() - 1;
-    int near = mark == null ? newest : (int) (mark.position() / view.segmentEvents());
-    if (mark != null && low > mark.revision()) {
+    int near = lastRead == null ? newest : (int) (lastRead.position() / view.segmentEvents());
+    if (lastRead != null && low > lastRead.revision()) {
       this.segment = near;
       this.step = 1;
     } else {
-      this.segment = mark != null && high <= mark.revision() ? Math.min(near, newest) : newest;
+      this.segment =
+          lastRead != null && high <= lastRead.revision() ? Math.min(near, newest) : newest;
       this.step = -1;
     }
-    while (!candidates.isComplete() && more()) {}
+    while (!candidates.isComplete() && searchNextSegment()) {}
   }
 
   /** Returns the candidate positions found so far for a revision. */
@@ -50,7 +55,7 @@ final class StreamSearch {
   }
 
   /** Searches one more segment. Returns false if no segments remain. */
-  boolean more() throws IOException {
+  boolean searchNextSegment() throws IOException {
     if (segment < 0 || segment >= view.segments().size()) {
       return false;
     }

@@ -17,7 +17,7 @@ final class TermCounts {
 
   private static final int MAX_TERMS = 256;
 
-  private final LinkedHashMap<IndexTerm, long[]> known =
+  private final LinkedHashMap<IndexTerm, long[]> cache =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -31,25 +31,25 @@ final class TermCounts {
    * Returns, for each segment in a view, the number of events with the term in all earlier
    * segments.
    */
-  long[] before(IndexView view, IndexTerm term) throws IOException {
+  long[] countsBefore(IndexView view, IndexTerm term) throws IOException {
     List<Segment<IOException>> segments = view.segments();
     long[] counts = get(term);
     if (counts.length < segments.size()) {
-      long[] more = Arrays.copyOf(counts, segments.size());
-      for (int i = Math.max(1, counts.length); i < more.length; i++) {
-        more[i] = more[i - 1] + segments.get(i - 1).count(term);
+      long[] extended = Arrays.copyOf(counts, segments.size());
+      for (int i = Math.max(1, counts.length); i < extended.length; i++) {
+        extended[i] = extended[i - 1] + segments.get(i - 1).count(term);
       }
-      put(term, more);
-      counts = more;
+      put(term, extended);
+      counts = extended;
     }
     return counts;
   }
 
   private synchronized long[] get(IndexTerm term) {
-    return known.getOrDefault(term, new long[0]);
+    return cache.getOrDefault(term, new long[0]);
   }
 
   private synchronized void put(IndexTerm term, long[] counts) {
-    known.put(term, counts);
+    cache.put(term, counts);
   }
 }

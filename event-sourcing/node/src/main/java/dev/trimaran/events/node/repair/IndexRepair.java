@@ -18,34 +18,34 @@ public final class IndexRepair {
 
   private final RaftNode raft;
   private final EventIndex index;
-  private final Supplier<EventState> empty;
-  private final ReentrantLock oneAtATime = new ReentrantLock();
+  private final Supplier<EventState> emptyState;
+  private final ReentrantLock repairLock = new ReentrantLock();
 
-  private IndexRepair(RaftNode raft, EventIndex index, Supplier<EventState> empty) {
+  private IndexRepair(RaftNode raft, EventIndex index, Supplier<EventState> emptyState) {
     this.raft = raft;
     this.index = index;
-    this.empty = empty;
+    this.emptyState = emptyState;
   }
 
   /**
    * Registers a listener that rebuilds each segment that is found to be corrupt.
    *
-   * @param empty creates an empty state with the same configuration as the node's main state
+   * @param emptyState creates an empty state with the same configuration as the node's main state
    *     machine
    */
-  public static void start(RaftNode raft, EventIndex index, Supplier<EventState> empty) {
-    index.onDamage(new IndexRepair(raft, index, empty)::schedule);
+  public static void start(RaftNode raft, EventIndex index, Supplier<EventState> emptyState) {
+    index.onDamage(new IndexRepair(raft, index, emptyState)::schedule);
   }
 
   private void schedule(long first) {
     Thread.ofVirtual()
         .name("index repair")
         .start(() -> {
-          oneAtATime.lock();
+          repairLock.lock();
           try {
             repair(first);
           } finally {
-            oneAtATime.unlock();
+            repairLock.unlock();
           }
         });
   }
@@ -57,7 +57,7 @@ public final class IndexRepair {
         first);
     SegmentRefill refill = index.refill(first);
     try {
-      raft.replay(new EventMachine(empty, refill), refill::isFull);
+      raft.replay(new EventMachine(emptyState, refill), refill::isFull);
       refill.finish();
       LOG.info("rebuilt the index segment at position {}", first);
     } catch (IOException | RuntimeException e) {

@@ -41,12 +41,12 @@ public final class ScavengeHistory {
 
   private static final Logger LOG = LoggerFactory.getLogger(ScavengeHistory.class);
   private static final JsonMapper JSON = JsonMapper.builder().build();
-  private static final String ALL = "$scavenges";
-  private static final int ATTEMPTS = 100;
+  private static final String HISTORY_STREAM = "$scavenges";
+  private static final int MAX_ATTEMPTS = 100;
   private static final long RETRY_NANOS = 1_000_000_000;
 
   /** A pending event. Its id stays the same across retries. */
-  private record PendingEvent(EventId run, String type, EventId id, byte[] data) {}
+  private record PendingEvent(EventId scavengeId, String type, EventId id, byte[] data) {}
 
   private final EventWriter writer;
   private final Heads heads;
@@ -78,8 +78,8 @@ public final class ScavengeHistory {
     this.endpoint = endpoint;
   }
 
-  void started(EventId run) {
-    note(run, "$scavengeStarted", new LinkedHashMap<>());
+  void started(EventId scavengeId) {
+    note(scavengeId, "$scavengeStarted", new LinkedHashMap<>());
   }
 
   /**
@@ -88,23 +88,26 @@ public final class ScavengeHistory {
    * @param result the outcome, using KurrentDB's names
    */
   void ended(ScavengeProgress progress, String result) {
-    Map<String, Object> more = new LinkedHashMap<>();
-    more.put("result", result);
-    more.put("error", null);
-    more.put("timeTaken", formatTimeSpan(Duration.ofNanos(progress.nanos())));
-    more.put("spaceSaved", progress.saved());
-    note(progress.run(), "$scavengeCompleted", more);
+    Map<String, Object> extraFields = new LinkedHashMap<>();
+    extraFields.put("result", result);
+    extraFields.put("error", null);
+    extraFields.put("timeTaken", formatTimeSpan(Duration.ofNanos(progress.nanos())));
+    extraFields.put("spaceSaved", progress.saved());
+    note(progress.scavengeId(), "$scavengeCompleted", extraFields);
   }
 
-  private void note(EventId run, String type, Map<String, Object> more) {
+  private void note(EventId scavengeId, String type, Map<String, Object> extraFields) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("scavengeId", Scavenger.text(run));
+    data.put("scavengeId", Scavenger.text(scavengeId));
     data.put("nodeEndpoint", endpoint);
-    data.putAll(more);
-    long own = SeededRandomness.mix(run.min() ^ node.value() << 8 ^ type.length());
+    data.putAll(extraFields);
+    long lowBits = SeededRandomness.mix(scavengeId.low() ^ node.value() << 8 ^ type.length());
     waiting.add(
         new PendingEvent(
-            run, type, new EventId(run.max(), own), JSON.writeValueAsString(data).getBytes(UTF_8)));
+            scavengeId,
+            type,
+            new EventId(scavengeId.high(), lowBits),
+            JSON.writeValueAsString(data).getBytes(UTF_8)));
   }
 
   /**
@@ -117,14 +120,14 @@ public final class ScavengeHistory {
     for (Boolean written = outcomes.poll(); written != null; written = outcomes.poll()) {
       writing = false;
       attempts++;
-      if (written || attempts == ATTEMPTS) {
+      if (written || attempts == MAX_ATTEMPTS) {
         PendingEvent note = waiting.remove();
         attempts = 0;
         if (!written) {
           LOG.warn(
               "dropped the {} event of scavenge {} because it could not be written",
               note.type,
-              Scavenger.text(note.run));
+              Scavenger.text(note.scavengeId));
         }
       } else {
         notBefore = now + RETRY_NANOS;
@@ -151,7 +154,7 @@ public final class ScavengeHistory {
    * revision, so the append must fail if another event is written first.
    */
   private EventCommand command(PendingEvent note) {
-    String stream = ALL + "-" + Scavenger.text(note.run);
+    String stream = HISTORY_STREAM + "-" + Scavenger.text(note.scavengeId);
     long last = heads.head(stream).state().revision();
     var link = new LinkTarget(stream, last + 1);
     return new EventCommand.Append(
@@ -162,7 +165,9 @@ public final class ScavengeHistory {
                 last < 0 ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last),
                 List.of(event(note.id, note.type, note.data))),
             new StreamAppend(
-                ALL, ExpectedRevision.ANY, List.of(event(note.id, Link.TYPE, link.encode())))),
+                HISTORY_STREAM,
+                ExpectedRevision.ANY,
+                List.of(event(note.id, Link.TYPE, link.encode())))),
         null);
   }
 

@@ -16,31 +16,32 @@ import org.jspecify.annotations.Nullable;
  * written, the scavenge starts over. That only costs time, because the segments that were already
  * rewritten need no further changes.
  *
- * @param run the scavenge id
+ * @param scavengeId the scavenge id
  * @param entry the last log entry of the last completed segment
  * @param saved the number of bytes freed
  * @param nanos the time spent working, in nanoseconds
  * @param ended whether the end of the scavenge has been recorded
  */
-record ScavengeProgress(EventId run, long entry, long saved, long nanos, boolean ended) {
+record ScavengeProgress(EventId scavengeId, long entry, long saved, long nanos, boolean ended) {
 
   static final ScavengeProgress NONE = new ScavengeProgress(new EventId(0, 0), 0, 0, 0, true);
 
   private static final String PATH = "scavenge/progress";
   private static final long MAGIC = 0x5452494d53435631L; // "TRIMSCV1"
   private static final int BYTES = 64;
-  private static final int CRC_AT = 8;
+  private static final int CRC_OFFSET = 8;
 
-  static ScavengeProgress started(EventId run) {
-    return new ScavengeProgress(run, 0, 0, 0, false);
+  static ScavengeProgress started(EventId scavengeId) {
+    return new ScavengeProgress(scavengeId, 0, 0, 0, false);
   }
 
-  ScavengeProgress with(long done, long savedMore, long nanosMore) {
-    return new ScavengeProgress(run, done, saved + savedMore, nanos + nanosMore, ended);
+  ScavengeProgress with(long lastEntry, long addedBytes, long addedNanos) {
+    return new ScavengeProgress(
+        scavengeId, lastEntry, saved + addedBytes, nanos + addedNanos, ended);
   }
 
   ScavengeProgress end() {
-    return new ScavengeProgress(run, entry, saved, nanos, true);
+    return new ScavengeProgress(scavengeId, entry, saved, nanos, true);
   }
 
   /**
@@ -51,8 +52,8 @@ record ScavengeProgress(EventId run, long entry, long saved, long nanos, boolean
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);
     try {
       ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-      boolean whole = file.read(0, bytes) == BYTES;
-      return whole && bytes.getLong(0) == MAGIC ? decode(bytes) : NONE;
+      boolean complete = file.read(0, bytes) == BYTES;
+      return complete && bytes.getLong(0) == MAGIC ? decode(bytes) : NONE;
     } finally {
       file.close();
     }
@@ -62,43 +63,44 @@ record ScavengeProgress(EventId run, long entry, long saved, long nanos, boolean
    * Writes the file. A full disk is ignored, because losing the file only costs time. Any other
    * failure indicates a failing disk.
    *
-   * @param failed called on a disk thread if writing or syncing the file fails
+   * @param onFailure called on a disk thread if writing or syncing the file fails
    */
-  void save(Disk disk, Consumer<IOException> failed) throws IOException {
+  void save(Disk disk, Consumer<IOException> onFailure) throws IOException {
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);
     file.write(
         0,
         encode(),
         writeFailure -> {
           if (writeFailure == null) {
-            sync(file, failed);
+            sync(file, onFailure);
           } else {
             file.close();
             if (writeFailure instanceof DiskFullException) { // the next save writes it again
-              disk.delete(PATH, Disk.IoQueue.BULK, deleteFailure -> report(deleteFailure, failed));
+              disk.delete(
+                  PATH, Disk.IoQueue.BULK, deleteFailure -> report(deleteFailure, onFailure));
             } else {
-              failed.accept(writeFailure);
+              onFailure.accept(writeFailure);
             }
           }
         });
   }
 
-  private static void sync(DiskFile file, Consumer<IOException> failed) {
+  private static void sync(DiskFile file, Consumer<IOException> onFailure) {
     file.sync(failure -> {
       file.close();
-      report(failure, failed);
+      report(failure, onFailure);
     });
   }
 
-  private static void report(@Nullable IOException failure, Consumer<IOException> failed) {
+  private static void report(@Nullable IOException failure, Consumer<IOException> onFailure) {
     if (failure != null) {
-      failed.accept(failure);
+      onFailure.accept(failure);
     }
   }
 
   private static ScavengeProgress decode(ByteBuffer bytes) {
-    int stored = bytes.getInt(CRC_AT);
-    bytes.putInt(CRC_AT, 0).rewind();
+    int stored = bytes.getInt(CRC_OFFSET);
+    bytes.putInt(CRC_OFFSET, 0).rewind();
     if (stored != crc(bytes)) {
       return NONE;
     }
@@ -115,14 +117,14 @@ record ScavengeProgress(EventId run, long entry, long saved, long nanos, boolean
         ByteBuffer.allocate(BYTES)
             .putLong(MAGIC)
             .putLong(0)
-            .putLong(run.max())
-            .putLong(run.min())
+            .putLong(scavengeId.high())
+            .putLong(scavengeId.low())
             .putLong(entry)
             .putLong(saved)
             .putLong(nanos)
             .putLong(ended ? 1 : 0)
             .flip();
-    return bytes.putInt(CRC_AT, crc(bytes));
+    return bytes.putInt(CRC_OFFSET, crc(bytes));
   }
 
   private static int crc(ByteBuffer bytes) {

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  */
 public final class ScavengeRuns implements Scavenging {
 
-  private static final int ATTEMPTS = 5;
+  private static final int MAX_ATTEMPTS = 5;
 
   private final Scavenger scavenger;
   private final Supplier<Scavenge> latest;
@@ -56,12 +56,12 @@ public final class ScavengeRuns implements Scavenging {
 
   @Override
   public Run start() {
-    return startAsync(ATTEMPTS).join();
+    return startAsync(MAX_ATTEMPTS).join();
   }
 
   /** Same as {@link #start}, but does not block. */
   public CompletableFuture<Run> startAsync() {
-    return startAsync(ATTEMPTS);
+    return startAsync(MAX_ATTEMPTS);
   }
 
   private CompletableFuture<Run> startAsync(int attempts) {
@@ -87,12 +87,12 @@ public final class ScavengeRuns implements Scavenging {
 
   @Override
   public boolean stop(String id) {
-    return stopAsync(id, ATTEMPTS).join();
+    return stopAsync(id, MAX_ATTEMPTS).join();
   }
 
   /** Same as {@link #stop}, but does not block. */
   public CompletableFuture<Boolean> stopAsync(String id) {
-    return stopAsync(id, ATTEMPTS);
+    return stopAsync(id, MAX_ATTEMPTS);
   }
 
   private CompletableFuture<Boolean> stopAsync(String id, int attempts) {

@@ -68,7 +68,7 @@ public final class Scavenger implements Poller {
   private boolean working;
 
   /** The log entry that contains the scavenge point, once it is known. */
-  private long until = UNKNOWN;
+  private long pointEntry = UNKNOWN;
 
   /** The last log entry in a full segment at the time when the segments were last listed. */
   private long listed = UNKNOWN;
@@ -86,7 +86,7 @@ public final class Scavenger implements Poller {
     this.clock = context.world().clock();
     this.throttle = new ScavengeThrottle(clock, config.bytesPerSecond());
     this.progress = ScavengeProgress.read(context.world().disk());
-    this.ended = progress.ended() ? progress.run() : ScavengeProgress.NONE.run();
+    this.ended = progress.ended() ? progress.scavengeId() : ScavengeProgress.NONE.scavengeId();
   }
 
   /**
@@ -113,18 +113,18 @@ public final class Scavenger implements Poller {
 
   /** Makes the event loop check the log for a new scavenge. Thread-safe. */
   public void wake() {
-    Loops.Loop known = loop;
-    if (known != null) {
-      known.wake();
+    Loops.Loop current = loop;
+    if (current != null) {
+      current.wake();
     }
   }
 
   /** Stops the scavenger. A segment that is being rewritten is left unchanged. */
   public void stop() {
     throttle.stop();
-    Loops.Loop known = loop;
-    if (known != null) {
-      known.stop();
+    Loops.Loop current = loop;
+    if (current != null) {
+      current.stop();
     }
   }
 
@@ -152,7 +152,7 @@ public final class Scavenger implements Poller {
     if (working || point.revision() < 0) {
       return IDLE;
     }
-    if (!point.id().equals(progress.run())) {
+    if (!point.id().equals(progress.scavengeId())) {
       begin(point);
     }
     if (point.stopped()) {
@@ -163,8 +163,8 @@ public final class Scavenger implements Poller {
       return notBefore;
     }
     try {
-      if (until == UNKNOWN) {
-        until = entryOf(point);
+      if (pointEntry == UNKNOWN) {
+        pointEntry = entryOf(point);
       }
       FullSegment next = next();
       if (next != null) {
@@ -173,7 +173,7 @@ public final class Scavenger implements Poller {
       }
       end(ScavengeStatus.State.COMPLETED);
       notBefore = now + config.retry().toNanos();
-      return progress.entry() < until ? notBefore : IDLE;
+      return progress.entry() < pointEntry ? notBefore : IDLE;
     } catch (IOException | UncheckedIOException | IllegalStateException e) {
       working = false;
       return retryLater(e);
@@ -185,7 +185,7 @@ public final class Scavenger implements Poller {
       context.history().ended(progress, "Interrupted");
     }
     progress = ScavengeProgress.started(point.id());
-    until = UNKNOWN;
+    pointEntry = UNKNOWN;
     clearPending();
     done = 0;
     save();
@@ -196,20 +196,20 @@ public final class Scavenger implements Poller {
     publishStatus(ScavengeStatus.State.RUNNING, "");
   }
 
-  private void end(ScavengeStatus.State how) {
+  private void end(ScavengeStatus.State finalState) {
     if (!progress.ended()) {
       progress = progress.end();
       save();
-      boolean whole = how == ScavengeStatus.State.COMPLETED;
-      context.history().ended(progress, whole ? "Success" : "Stopped");
+      boolean completed = finalState == ScavengeStatus.State.COMPLETED;
+      context.history().ended(progress, completed ? "Success" : "Stopped");
       LOG.info(
           "scavenge {} ended: {}, {} bytes freed",
-          text(progress.run()),
-          whole ? "success" : "stopped",
+          text(progress.scavengeId()),
+          completed ? "success" : "stopped",
           progress.saved());
     }
-    ended = progress.run();
-    publishStatus(how, "");
+    ended = progress.scavengeId();
+    publishStatus(finalState, "");
   }
 
   /** Returns the index of the log entry that contains a scavenge point. */
@@ -225,8 +225,8 @@ public final class Scavenger implements Poller {
    */
   private @Nullable FullSegment next() throws IOException {
     long full = context.log().lastFull();
-    boolean more = progress.entry() < until && full > listed;
-    if (pending.isEmpty() && (more || listed == UNKNOWN)) {
+    boolean hasNewSegments = progress.entry() < pointEntry && full > listed;
+    if (pending.isEmpty() && (hasNewSegments || listed == UNKNOWN)) {
       list();
       listed = full;
     }
@@ -235,10 +235,10 @@ public final class Scavenger implements Poller {
 
   private void list() throws IOException {
     done = 0;
-    for (FullSegment each : context.log().segments()) {
-      if (each.firstIndex() > progress.entry() && each.firstIndex() <= until) {
-        pending.add(each);
-      } else if (each.firstIndex() > 0 && each.firstIndex() <= until) {
+    for (FullSegment segment : context.log().segments()) {
+      if (segment.firstIndex() > progress.entry() && segment.firstIndex() <= pointEntry) {
+        pending.add(segment);
+      } else if (segment.firstIndex() > 0 && segment.firstIndex() <= pointEntry) {
         done++;
       }
     }
@@ -291,20 +291,20 @@ public final class Scavenger implements Poller {
    * in progress.
    */
   private long retryLater(Throwable failure) {
-    String why = String.valueOf(failure.getMessage());
-    if (!status.problem().equals(why)) {
-      LOG.warn("the scavenge is paused: {}", why);
+    String reason = String.valueOf(failure.getMessage());
+    if (!status.problem().equals(reason)) {
+      LOG.warn("the scavenge is paused: {}", reason);
     }
     clearPending();
     notBefore = clock.nanoTime() + config.retry().toNanos();
-    status = status.withProblem(why);
+    status = status.withProblem(reason);
     return notBefore;
   }
 
   private void publishStatus(ScavengeStatus.State state, String problem) {
     status =
         new ScavengeStatus(
-            text(progress.run()),
+            text(progress.scavengeId()),
             state,
             done + pending.size() + (working ? 1 : 0),
             done,
@@ -323,6 +323,6 @@ public final class Scavenger implements Poller {
   }
 
   static String text(EventId id) {
-    return new UUID(id.max(), id.min()).toString();
+    return new UUID(id.high(), id.low()).toString();
   }
 }

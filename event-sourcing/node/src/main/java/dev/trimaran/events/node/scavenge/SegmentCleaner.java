@@ -26,7 +26,7 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
   private final ScavengedEvents removed;
   private final ScavengeThrottle throttle;
   private long position;
-  private @Nullable EventLocations known;
+  private @Nullable EventLocations cached;
   private boolean changed;
 
   /**
@@ -55,17 +55,17 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
         high = middle;
       }
     }
-    known = null;
+    cached = null;
     return low;
   }
 
   private EventLocations locations(long at, int max) throws IOException {
-    EventLocations now = known;
-    if (now == null || at < now.first() || at >= now.end()) {
-      now = view.of(at).locations(at, max);
-      known = now;
+    EventLocations current = cached;
+    if (current == null || at < current.first() || at >= current.end()) {
+      current = view.of(at).locations(at, max);
+      cached = current;
     }
-    return now;
+    return current;
   }
 
   /** Returns whether any event was removed. */

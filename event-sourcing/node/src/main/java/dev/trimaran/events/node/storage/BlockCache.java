@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockCache {
 
-  private record Key(long first, int at) {}
+  private record Key(long first, int offset) {}
 
   private final long maxBytes;
   private final LinkedHashMap<Key, ByteBuffer> blocks = new LinkedHashMap<>(16, 0.75f, true);
@@ -22,12 +22,12 @@ final class BlockCache {
     this.maxBytes = maxBytes;
   }
 
-  synchronized @Nullable ByteBuffer get(long first, int at) {
-    return blocks.get(new Key(first, at));
+  synchronized @Nullable ByteBuffer get(long first, int offset) {
+    return blocks.get(new Key(first, offset));
   }
 
-  synchronized void put(long first, int at, ByteBuffer block) {
-    if (block.capacity() > maxBytes || blocks.put(new Key(first, at), block) != null) {
+  synchronized void put(long first, int offset, ByteBuffer block) {
+    if (block.capacity() > maxBytes || blocks.put(new Key(first, offset), block) != null) {
       return;
     }
     bytes += block.capacity();

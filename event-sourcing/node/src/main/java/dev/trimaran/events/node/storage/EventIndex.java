@@ -51,16 +51,16 @@ public final class EventIndex implements IndexSink {
    *
    * @param secret a number that clients do not know, so that they cannot choose names that slow
    *     down the index
-   * @param failed called if writing a file fails, in which case the node must stop
+   * @param onFailure called if writing a file fails, in which case the node must stop
    */
-  public EventIndex(World world, IndexConfig config, long secret, Consumer<IOException> failed) {
+  public EventIndex(World world, IndexConfig config, long secret, Consumer<IOException> onFailure) {
     this.world = world;
     this.config = config;
     this.secret = secret;
-    this.files = new IndexFiles(world.disk(), config, failed);
+    this.files = new IndexFiles(world.disk(), config, onFailure);
     this.recent = new RecentCommands(config.recentBytes());
     this.view = empty();
-    this.sealer = new SegmentSealer(world, config.identity(), this::sealed, failed);
+    this.sealer = new SegmentSealer(world, config.identity(), this::sealed, onFailure);
   }
 
   /** Returns the published part of the index. Thread-safe. */

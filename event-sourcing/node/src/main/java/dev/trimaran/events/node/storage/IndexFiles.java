@@ -32,7 +32,7 @@ final class IndexFiles {
    * The maximum number of attempts per read. A read can fail spuriously, because all threads share
    * one file channel and interrupting any of those threads closes the channel.
    */
-  private static final int ATTEMPTS = 5;
+  private static final int MAX_ATTEMPTS = 5;
 
   /** An open file, and how many threads use it. */
   private static final class SharedFile {
@@ -46,7 +46,7 @@ final class IndexFiles {
 
   private final Disk disk;
   private final IndexConfig config;
-  private final Consumer<IOException> failed;
+  private final Consumer<IOException> onFailure;
   private final BlockCache cache;
   private final LinkedHashMap<Long, SharedFile> open = new LinkedHashMap<>(16, 0.75f, true);
   private boolean closed;
@@ -55,15 +55,15 @@ final class IndexFiles {
   private final Set<Long> damaged = ConcurrentHashMap.newKeySet();
 
   /** Called once for each corrupt segment, with its first position. */
-  private volatile LongConsumer damage = _ -> {};
+  private volatile LongConsumer damageListener = _ -> {};
 
   /**
    * Creates the file manager.
    *
-   * @param failed called if deleting a file fails, in which case the node must stop
+   * @param onFailure called if deleting a file fails, in which case the node must stop
    */
-  IndexFiles(Disk disk, IndexConfig config, Consumer<IOException> failed) {
-    this.failed = failed;
+  IndexFiles(Disk disk, IndexConfig config, Consumer<IOException> onFailure) {
+    this.onFailure = onFailure;
     this.disk = disk;
     this.config = config;
     this.cache = new BlockCache(config.cacheBytes());
@@ -88,16 +88,17 @@ final class IndexFiles {
           SegmentDirectory.footer(read(opened.file, size - tail, tail));
       boolean fits =
           footer.fileBytes() == size
-              && footer.directoryAt() > 0
+              && footer.directoryOffset() > 0
               && footer.directoryBytes() > 0
-              && footer.directoryAt() + (long) footer.directoryBytes() + tail == size;
+              && footer.directoryOffset() + (long) footer.directoryBytes() + tail == size;
       if (!fits) {
         throw new DecodeException(
             "the file size of " + size + " bytes does not match the footer", 0);
       }
       SegmentDirectory directory =
           SegmentDirectory.decode(
-              read(opened.file, footer.directoryAt(), footer.directoryBytes()), config.identity());
+              read(opened.file, footer.directoryOffset(), footer.directoryBytes()),
+              config.identity());
       if (directory.first() != first || directory.size() != config.segmentEvents()) {
         throw new DecodeException(
             "unexpected segment: "
@@ -113,7 +114,7 @@ final class IndexFiles {
   }
 
   void onDamage(LongConsumer listener) {
-    damage = listener;
+    damageListener = listener;
   }
 
   /**
@@ -130,20 +131,20 @@ final class IndexFiles {
     }
     String path = IndexFileNames.path(first);
     LOG.error("{} is damaged. {}", disk.describe(path), IndexFileNames.REMEDY);
-    disk.delete(path, Disk.IoQueue.BULK, this::check);
-    disk.syncDirectory(IndexFileNames.DIRECTORY, Disk.IoQueue.BULK, this::check);
-    damage.accept(first);
+    disk.delete(path, Disk.IoQueue.BULK, this::reportFailure);
+    disk.syncDirectory(IndexFileNames.DIRECTORY, Disk.IoQueue.BULK, this::reportFailure);
+    damageListener.accept(first);
   }
 
   /** Closes and deletes the file of a segment. */
   void delete(long first) {
     evict(first);
-    disk.delete(IndexFileNames.path(first), Disk.IoQueue.BULK, this::check);
+    disk.delete(IndexFileNames.path(first), Disk.IoQueue.BULK, this::reportFailure);
   }
 
-  private void check(@Nullable IOException failure) {
+  private void reportFailure(@Nullable IOException failure) {
     if (failure != null) {
-      failed.accept(failure);
+      onFailure.accept(failure);
     }
   }
 
@@ -171,31 +172,35 @@ final class IndexFiles {
   }
 
   private ByteBuffer block(long first, SegmentDirectory.Block block) throws IOException {
-    ByteBuffer cached = cache.get(first, block.at());
+    ByteBuffer cached = cache.get(first, block.offset());
     if (cached != null) {
       return cached;
     }
     SharedFile opened = acquire(first);
     try {
-      ByteBuffer content = SegmentDirectory.verified(read(opened.file, block.at(), block.bytes()));
-      cache.put(first, block.at(), content);
+      ByteBuffer content =
+          SegmentDirectory.verify(read(opened.file, block.offset(), block.bytes()));
+      cache.put(first, block.offset(), content);
       return content;
     } catch (DecodeException e) {
       String path = IndexFileNames.path(first);
       discard(first, opened);
       throw new DamagedFileException(
-          disk.describe(path), block.at(), String.valueOf(e.getMessage()), IndexFileNames.REMEDY);
+          disk.describe(path),
+          block.offset(),
+          String.valueOf(e.getMessage()),
+          IndexFileNames.REMEDY);
     } finally {
       release(opened);
     }
   }
 
-  private static ByteBuffer read(DiskFile file, long at, int bytes)
+  private static ByteBuffer read(DiskFile file, long offset, int bytes)
       throws IOException, DecodeException {
     for (int attempt = 1; ; attempt++) {
       try {
         ByteBuffer into = ByteBuffer.allocate(bytes);
-        file.read(at, into);
+        file.read(offset, into);
         if (into.hasRemaining()) {
           throw new DecodeException("the file ends " + into.remaining() + " bytes early", 0);
         }
@@ -207,7 +212,7 @@ final class IndexFiles {
           interrupted.initCause(e);
           throw interrupted;
         }
-        if (attempt == ATTEMPTS) {
+        if (attempt == MAX_ATTEMPTS) {
           throw e;
         }
       }
@@ -223,7 +228,7 @@ final class IndexFiles {
       String path = IndexFileNames.path(first);
       if (!disk.exists(path)) {
         if (damaged.add(first)) {
-          damage.accept(first);
+          damageListener.accept(first);
         }
         throw new DamagedFileException(
             disk.describe(path), 0, "the file is missing", IndexFileNames.REMEDY);

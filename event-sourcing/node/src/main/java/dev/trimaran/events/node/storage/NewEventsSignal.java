@@ -11,10 +11,10 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class NewEventsSignal {
 
-  private static final Duration MAX = Duration.ofDays(365);
+  private static final Duration MAX_WAIT = Duration.ofDays(365);
 
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition more = lock.newCondition();
+  private final Condition newEvents = lock.newCondition();
   private long next;
   private boolean stopped;
 
@@ -22,7 +22,7 @@ final class NewEventsSignal {
     lock.lock();
     try {
       next = newNext;
-      more.signalAll();
+      newEvents.signalAll();
     } finally {
       lock.unlock();
     }
@@ -32,7 +32,7 @@ final class NewEventsSignal {
     lock.lock();
     try {
       stopped = true;
-      more.signalAll();
+      newEvents.signalAll();
     } finally {
       lock.unlock();
     }
@@ -40,17 +40,17 @@ final class NewEventsSignal {
 
   /** Waits until there are events beyond a position; returns false after the timeout. */
   boolean awaitBeyond(long position, Duration timeout) throws IOException, InterruptedException {
-    long left = timeout.compareTo(MAX) > 0 ? MAX.toNanos() : timeout.toNanos();
+    long remaining = timeout.compareTo(MAX_WAIT) > 0 ? MAX_WAIT.toNanos() : timeout.toNanos();
     lock.lockInterruptibly();
     try {
       while (next <= position) {
         if (stopped) {
           throw new IOException("the node has stopped");
         }
-        if (left <= 0) {
+        if (remaining <= 0) {
           return false;
         }
-        left = more.awaitNanos(left);
+        remaining = newEvents.awaitNanos(remaining);
       }
       return true;
     } finally {

@@ -23,13 +23,13 @@ public final class SegmentRefill implements IndexSink {
   private final OpenSegment segment;
   private final MemorySegment filled;
   private final EventIndexer indexer;
-  private final Consumer<MemorySegment> done;
+  private final Consumer<MemorySegment> onComplete;
 
-  SegmentRefill(OpenSegment segment, EventIndexer indexer, Consumer<MemorySegment> done) {
+  SegmentRefill(OpenSegment segment, EventIndexer indexer, Consumer<MemorySegment> onComplete) {
     this.segment = segment;
     this.filled = new MemorySegment(segment);
     this.indexer = indexer;
-    this.done = done;
+    this.onComplete = onComplete;
   }
 
   /** Returns whether the segment is complete. */
@@ -40,18 +40,18 @@ public final class SegmentRefill implements IndexSink {
   /** Writes the segment to a file, which then replaces the corrupt file. */
   public void finish() {
     Checks.that(segment.isFull(), "the log must contain all events of the segment");
-    done.accept(filled);
+    onComplete.accept(filled);
   }
 
   @Override
   public void recorded(long entry, byte[] command, List<RecordedEvent> events) {
-    List<IndexedEvent> mine = new ArrayList<>();
+    List<IndexedEvent> indexed = new ArrayList<>();
     for (int number = 0; number < events.size(); number++) {
       if (events.get(number).position() >= segment.first()) {
-        mine.add(indexer.of(entry, number, events.get(number)));
+        indexed.add(indexer.of(entry, number, events.get(number)));
       }
     }
-    int _ = filled.add(mine, 0);
+    int _ = filled.add(indexed, 0);
   }
 
   @Override

@@ -34,9 +34,9 @@ final class SegmentSealer implements Poller {
   private final Clock clock;
   private final Disk disk;
   private final long identity;
-  private final LongConsumer sealed;
-  private final Consumer<IOException> failed;
-  private final ConcurrentLinkedDeque<MemorySegment> full = new ConcurrentLinkedDeque<>();
+  private final LongConsumer onSealed;
+  private final Consumer<IOException> onFailure;
+  private final ConcurrentLinkedDeque<MemorySegment> pending = new ConcurrentLinkedDeque<>();
   private final ConcurrentLinkedQueue<Runnable> outcomes = new ConcurrentLinkedQueue<>();
   private final Loops.Loop loop;
 
@@ -56,35 +56,37 @@ final class SegmentSealer implements Poller {
   /**
    * Creates the sealer and starts its event loop.
    *
-   * @param sealed called on the event loop with the first position of each segment whose file has
+   * @param onSealed called on the event loop with the first position of each segment whose file has
    *     become durable
-   * @param failed called on the event loop after a failure; no more segments are sealed after that
+   * @param onFailure called on the event loop after a failure; no more segments are sealed after
+   *     that
    */
-  SegmentSealer(World world, long identity, LongConsumer sealed, Consumer<IOException> failed) {
+  SegmentSealer(
+      World world, long identity, LongConsumer onSealed, Consumer<IOException> onFailure) {
     this.clock = world.clock();
     this.disk = world.disk();
     this.identity = identity;
-    this.sealed = sealed;
-    this.failed = failed;
+    this.onSealed = onSealed;
+    this.onFailure = onFailure;
     this.loop =
         world
             .loops()
             .start(
                 "event-index",
                 this,
-                cause -> failed.accept(new IOException("sealing a segment failed", cause)));
-    disk.delete(TEMPORARY, Disk.IoQueue.BULK, failure -> after(failure, () -> writing = false));
+                cause -> onFailure.accept(new IOException("sealing a segment failed", cause)));
+    disk.delete(TEMPORARY, Disk.IoQueue.BULK, failure -> runOnLoop(failure, () -> writing = false));
   }
 
   /** Queues a full segment. Thread-safe. */
   void seal(MemorySegment segment) {
-    full.add(segment);
+    pending.add(segment);
     loop.wake();
   }
 
   /** Discards the queued segments because the index is being rebuilt. Thread-safe. */
   void reset() {
-    full.clear();
+    pending.clear();
   }
 
   void stop() {
@@ -96,8 +98,8 @@ final class SegmentSealer implements Poller {
     for (Runnable next = outcomes.poll(); next != null && !broken; next = outcomes.poll()) {
       next.run();
     }
-    boolean waits = writing || broken || nowNanos < notBefore;
-    MemorySegment segment = waits ? null : full.poll();
+    boolean mustWait = writing || broken || nowNanos < notBefore;
+    MemorySegment segment = mustWait ? null : pending.poll();
     if (segment != null) {
       writing = true;
       write(segment);
@@ -132,29 +134,29 @@ final class SegmentSealer implements Poller {
             check(failure);
           } else {
             file.close();
-            String why = String.valueOf(failure.getMessage());
+            String reason = String.valueOf(failure.getMessage());
             disk.delete(
                 TEMPORARY,
                 Disk.IoQueue.BULK,
-                deleteFailure -> after(deleteFailure, () -> retryLater(segment, why)));
+                deleteFailure -> runOnLoop(deleteFailure, () -> retryLater(segment, reason)));
           }
         });
   }
 
   /** Schedules a retry. This is safe because nothing depends on the file until it is durable. */
-  private void retryLater(MemorySegment segment, String why) {
+  private void retryLater(MemorySegment segment, String reason) {
     if (!diskFull) {
-      LOG.warn("keeping the index in memory until there is disk space for it: {}", why);
+      LOG.warn("keeping the index in memory until there is disk space for it: {}", reason);
     }
     diskFull = true;
-    full.addFirst(segment);
+    pending.addFirst(segment);
     notBefore = clock.nanoTime() + RETRY.toNanos();
     writing = false;
   }
 
   private void sync(DiskFile file, long first) {
     file.sync(failure ->
-        after(
+        runOnLoop(
             failure,
             () -> {
               file.close();
@@ -162,30 +164,30 @@ final class SegmentSealer implements Poller {
               disk.syncDirectory(
                   IndexFileNames.DIRECTORY,
                   Disk.IoQueue.BULK,
-                  unsynced -> after(unsynced, () -> done(first)));
+                  syncFailure -> runOnLoop(syncFailure, () -> done(first)));
             }));
   }
 
   private void done(long first) {
     writing = false;
     diskFull = false;
-    sealed.accept(first);
+    onSealed.accept(first);
     loop.wake();
   }
 
   private void check(@Nullable IOException failure) {
     if (failure != null) {
-      after(failure, () -> {});
+      runOnLoop(failure, () -> {});
     }
   }
 
-  private void after(@Nullable IOException failure, Runnable then) {
-    outcomes.add(failure == null ? then : () -> fail(failure));
+  private void runOnLoop(@Nullable IOException failure, Runnable callback) {
+    outcomes.add(failure == null ? callback : () -> fail(failure));
     loop.wake();
   }
 
   private void fail(IOException failure) {
     broken = true;
-    failed.accept(failure);
+    onFailure.accept(failure);
   }
 }

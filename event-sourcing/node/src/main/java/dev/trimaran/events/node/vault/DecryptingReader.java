@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DecryptingReader implements EventReader, LinkReader, QueryReader {
 
-  private static final byte[] NOTHING = new byte[0];
+  private static final byte[] EMPTY = new byte[0];
 
   private final EventReader events;
   private final LinkReader links;
@@ -39,20 +39,23 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
     this.vault = vault;
   }
 
-  private RecordedEvent open(RecordedEvent event) throws IOException {
-    ProposedEvent sealed = event.event();
-    if (!Envelope.isSealed(sealed.data())) {
+  private RecordedEvent decrypt(RecordedEvent event) throws IOException {
+    ProposedEvent encrypted = event.event();
+    if (!Envelope.isSealed(encrypted.data())) {
       return event;
     }
-    String subject = SubjectDocument.written(sealed.metadata());
+    String subject = SubjectDocument.storedSubject(encrypted.metadata());
     if (subject == null) {
       return event;
     }
     try {
-      DataKey key = vault.find(subject, Envelope.key(sealed.data()));
+      DataKey key = vault.find(subject, Envelope.key(encrypted.data()));
       return key == null
-          ? with(event, NOTHING, SubjectDocument.shredded(sealed.metadata()))
-          : with(event, Envelope.open(key, subject, sealed.id(), sealed.data()), sealed.metadata());
+          ? withPayload(event, EMPTY, SubjectDocument.shredded(encrypted.metadata()))
+          : withPayload(
+              event,
+              Envelope.open(key, subject, encrypted.id(), encrypted.data()),
+              encrypted.metadata());
     } catch (GeneralSecurityException e) {
       throw new IOException(
           "the event at position " + event.position() + " cannot be decrypted", e);
@@ -61,30 +64,36 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
     }
   }
 
-  private static RecordedEvent with(RecordedEvent event, byte[] data, byte[] metadata) {
-    ProposedEvent old = event.event();
-    var opened =
-        new ProposedEvent(old.id(), old.type(), old.contentType(), data, metadata, old.tags());
+  private static RecordedEvent withPayload(RecordedEvent event, byte[] data, byte[] metadata) {
+    ProposedEvent original = event.event();
+    var decrypted =
+        new ProposedEvent(
+            original.id(),
+            original.type(),
+            original.contentType(),
+            data,
+            metadata,
+            original.tags());
     return new RecordedEvent(
-        event.position(), event.stream(), event.revision(), event.created(), opened);
+        event.position(), event.stream(), event.revision(), event.created(), decrypted);
   }
 
   /** Decrypts the events of a page. Returns the same list if no event was encrypted. */
-  private List<RecordedEvent> open(List<RecordedEvent> page) throws IOException {
-    List<RecordedEvent> opened = null;
+  private List<RecordedEvent> decrypt(List<RecordedEvent> page) throws IOException {
+    List<RecordedEvent> decrypted = null;
     for (int i = 0; i < page.size(); i++) {
-      RecordedEvent event = open(page.get(i));
+      RecordedEvent event = decrypt(page.get(i));
       if (event != page.get(i)) {
-        opened = opened == null ? new ArrayList<>(page) : opened;
-        opened.set(i, event);
+        decrypted = decrypted == null ? new ArrayList<>(page) : decrypted;
+        decrypted.set(i, event);
       }
     }
-    return opened == null ? page : opened;
+    return decrypted == null ? page : decrypted;
   }
 
-  private AllPage open(AllPage page) throws IOException {
-    List<RecordedEvent> opened = open(page.events());
-    return opened == page.events() ? page : new AllPage(opened, page.next(), page.end());
+  private AllPage decrypt(AllPage page) throws IOException {
+    List<RecordedEvent> decrypted = decrypt(page.events());
+    return decrypted == page.events() ? page : new AllPage(decrypted, page.next(), page.end());
   }
 
   // ---- events
@@ -122,7 +131,7 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   @Override
   public AllPage readAll(long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException {
-    return open(events.readAll(from, direction, maxEvents, maxBytes));
+    return decrypt(events.readAll(from, direction, maxEvents, maxBytes));
   }
 
   @Override
@@ -130,16 +139,16 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
       String stream, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException {
     StreamPage page = events.readStream(stream, from, direction, maxEvents, maxBytes);
-    List<RecordedEvent> opened = open(page.events());
-    return opened == page.events()
+    List<RecordedEvent> decrypted = decrypt(page.events());
+    return decrypted == page.events()
         ? page
-        : new StreamPage(page.state(), opened, page.next(), page.first(), page.end());
+        : new StreamPage(page.state(), decrypted, page.next(), page.first(), page.end());
   }
 
   @Override
   public @Nullable RecordedEvent event(String stream, long revision) throws IOException {
     RecordedEvent event = events.event(stream, revision);
-    return event == null ? null : open(event);
+    return event == null ? null : decrypt(event);
   }
 
   // ---- links
@@ -164,17 +173,17 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
       String stream, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException {
     LinkPage page = links.readLinks(stream, from, direction, maxEvents, maxBytes);
-    List<Link> opened = new ArrayList<>();
+    List<Link> decrypted = new ArrayList<>();
     for (Link link : page.links()) {
-      opened.add(new Link(link.stream(), link.revision(), open(link.target())));
+      decrypted.add(new Link(link.stream(), link.revision(), decrypt(link.target())));
     }
-    return new LinkPage(page.state(), opened, page.next(), page.first(), page.end());
+    return new LinkPage(page.state(), decrypted, page.next(), page.first(), page.end());
   }
 
   @Override
   public AllPage readIndex(String name, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException {
-    return open(links.readIndex(name, from, direction, maxEvents, maxBytes));
+    return decrypt(links.readIndex(name, from, direction, maxEvents, maxBytes));
   }
 
   // ---- queries
@@ -184,9 +193,9 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
       EventQuery query, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException {
     MatchPage page = queries.readMatching(query, from, direction, maxEvents, maxBytes);
-    List<RecordedEvent> opened = open(page.events());
-    return opened == page.events()
+    List<RecordedEvent> decrypted = decrypt(page.events());
+    return decrypted == page.events()
         ? page
-        : new MatchPage(opened, page.next(), page.end(), page.last());
+        : new MatchPage(decrypted, page.next(), page.end(), page.last());
   }
 }

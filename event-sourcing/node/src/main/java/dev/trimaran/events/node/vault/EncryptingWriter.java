@@ -56,7 +56,7 @@ public final class EncryptingWriter implements EventWriter {
       return writer.write(command);
     }
     try {
-      return writer.write(sealed(append));
+      return writer.write(encrypt(append));
     } catch (CompletionException e) {
       return CompletableFuture.failedFuture(e.getCause() == null ? e : e.getCause());
     } catch (IOException e) {
@@ -64,15 +64,16 @@ public final class EncryptingWriter implements EventWriter {
     }
   }
 
-  private EventCommand.Append sealed(EventCommand.Append append) throws IOException {
+  private EventCommand.Append encrypt(EventCommand.Append append) throws IOException {
     Map<String, DataKey> keys = new HashMap<>();
     List<StreamAppend> writes = null;
     for (int i = 0; i < append.writes().size(); i++) {
-      StreamAppend before = append.writes().get(i);
-      StreamAppend after = before.stream().startsWith("$") ? before : sealed(before, keys);
-      if (after != before) {
+      StreamAppend original = append.writes().get(i);
+      StreamAppend encrypted =
+          original.stream().startsWith("$") ? original : encrypt(original, keys);
+      if (encrypted != original) {
         writes = writes == null ? new ArrayList<>(append.writes()) : writes;
-        writes.set(i, after);
+        writes.set(i, encrypted);
       }
     }
     return writes == null
@@ -80,7 +81,7 @@ public final class EncryptingWriter implements EventWriter {
         : new EventCommand.Append(append.created(), writes, append.condition());
   }
 
-  private StreamAppend sealed(StreamAppend append, Map<String, DataKey> keys) throws IOException {
+  private StreamAppend encrypt(StreamAppend append, Map<String, DataKey> keys) throws IOException {
     List<ProposedEvent> events = null;
     for (int i = 0; i < append.events().size(); i++) {
       ProposedEvent event = append.events().get(i);
@@ -92,7 +93,7 @@ public final class EncryptingWriter implements EventWriter {
           key = key(subject);
           keys.put(subject, key);
         }
-        events.set(i, sealed(event, subject, key));
+        events.set(i, encrypt(event, subject, key));
       }
     }
     return events == null ? append : new StreamAppend(append.stream(), append.expected(), events);
@@ -108,7 +109,7 @@ public final class EncryptingWriter implements EventWriter {
     return keys.keyFor(subject);
   }
 
-  private static ProposedEvent sealed(ProposedEvent event, String subject, DataKey key) {
+  private static ProposedEvent encrypt(ProposedEvent event, String subject, DataKey key) {
     byte[] data = Envelope.seal(key, subject, event.id(), event.data());
     return new ProposedEvent(
         event.id(), event.type(), event.contentType(), data, event.metadata(), event.tags());

@@ -39,7 +39,7 @@ final class Envelope {
 
   static byte[] seal(DataKey key, String subject, EventId event, byte[] data) {
     byte[] sealed = AesGcm.encrypt(key.key(), data, associatedData(subject, event), HEADER_BYTES);
-    ByteBuffer.wrap(sealed).putInt(MAGIC).putLong(key.id().max()).putLong(key.id().min());
+    ByteBuffer.wrap(sealed).putInt(MAGIC).putLong(key.id().high()).putLong(key.id().low());
     return sealed;
   }
 
@@ -51,8 +51,8 @@ final class Envelope {
   private static byte[] associatedData(String subject, EventId event) {
     byte[] name = subject.getBytes(UTF_8);
     return ByteBuffer.allocate(2 * Long.BYTES + name.length)
-        .putLong(event.max())
-        .putLong(event.min())
+        .putLong(event.high())
+        .putLong(event.low())
         .put(name)
         .array();
   }

@@ -98,7 +98,7 @@ sealed interface KeyCommand {
   }
 
   static void writeKey(Encoder out, WrappedKey key) {
-    out.i64(key.id().max()).i64(key.id().min()).bytes(ByteBuffer.wrap(key.bytes()));
+    out.i64(key.id().high()).i64(key.id().low()).bytes(ByteBuffer.wrap(key.bytes()));
   }
 
   static WrappedKey readKey(Decoder in) throws DecodeException {

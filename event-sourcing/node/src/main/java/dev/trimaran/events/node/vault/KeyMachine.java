@@ -96,7 +96,8 @@ final class KeyMachine implements StateMachine {
    */
   List<Map.Entry<String, WrappedKey>> all() {
     List<Map.Entry<String, WrappedKey>> all = new ArrayList<>();
-    keys.forEach((subject, each) -> each.forEach(key -> all.add(Map.entry(subject, key))));
+    keys.forEach(
+        (subject, subjectKeys) -> subjectKeys.forEach(key -> all.add(Map.entry(subject, key))));
     return all;
   }
 
@@ -212,7 +213,7 @@ final class KeyMachine implements StateMachine {
 
   private static void record(Encoder out, Object record) {
     if (record instanceof KeyId id) {
-      out.u8(2).i64(id.max()).i64(id.min());
+      out.u8(2).i64(id.high()).i64(id.low());
     } else if (record instanceof String subject) {
       out.u8(3).string(subject);
     } else if (record instanceof Map.Entry<?, ?> entry

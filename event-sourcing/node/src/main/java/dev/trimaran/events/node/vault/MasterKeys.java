@@ -68,7 +68,7 @@ public final class MasterKeys {
   }
 
   private static byte[] associatedData(KeyId id) {
-    return ByteBuffer.allocate(2 * Long.BYTES).putLong(id.max()).putLong(id.min()).array();
+    return ByteBuffer.allocate(2 * Long.BYTES).putLong(id.high()).putLong(id.low()).array();
   }
 
   private SecretKey current() {

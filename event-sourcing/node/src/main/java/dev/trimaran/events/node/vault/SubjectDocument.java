@@ -34,7 +34,7 @@ final class SubjectDocument {
    *     unencrypted
    */
   static @Nullable String subject(byte[] metadata) {
-    if (!mentions(metadata)) {
+    if (!mentionsSubject(metadata)) {
       return null;
     }
     JsonNode subject;
@@ -55,8 +55,8 @@ final class SubjectDocument {
   }
 
   /** Returns the subject of a stored event, or null if it has none. */
-  static @Nullable String written(byte[] metadata) {
-    ObjectNode document = mentions(metadata) ? read(metadata) : null;
+  static @Nullable String storedSubject(byte[] metadata) {
+    ObjectNode document = mentionsSubject(metadata) ? read(metadata) : null;
     JsonNode subject = document == null ? null : document.get(SUBJECT);
     return subject == null || !subject.isString() ? null : subject.stringValue();
   }
@@ -83,9 +83,9 @@ final class SubjectDocument {
    * Returns whether the metadata contains the string {@code "$subject"}. This quick check avoids
    * parsing metadata that cannot name a subject.
    */
-  private static boolean mentions(byte[] metadata) {
-    for (int at = 0; at < metadata.length - SUBJECT.length(); at++) {
-      if (metadata[at] == '"' && isSubjectKey(metadata, at + 1)) {
+  private static boolean mentionsSubject(byte[] metadata) {
+    for (int offset = 0; offset < metadata.length - SUBJECT.length(); offset++) {
+      if (metadata[offset] == '"' && isSubjectKey(metadata, offset + 1)) {
         return true;
       }
     }
@@ -97,26 +97,26 @@ final class SubjectDocument {
    * may be written literally or as a Unicode escape. JSON has no other escape for these characters.
    */
   private static boolean isSubjectKey(byte[] json, int from) {
-    int at = from;
+    int offset = from;
     for (int i = 0; i < SUBJECT.length(); i++) {
       char letter = SUBJECT.charAt(i);
-      if (at < json.length && json[at] == letter) {
-        at++;
-      } else if (escapes(json, at, letter)) {
-        at += ESCAPE_BYTES;
+      if (offset < json.length && json[offset] == letter) {
+        offset++;
+      } else if (isEscapeOf(json, offset, letter)) {
+        offset += ESCAPE_BYTES;
       } else {
         return false;
       }
     }
-    return at < json.length && json[at] == '"';
+    return offset < json.length && json[offset] == '"';
   }
 
-  private static boolean escapes(byte[] json, int at, char letter) {
-    if (at + ESCAPE_BYTES > json.length || json[at] != '\\' || json[at + 1] != 'u') {
+  private static boolean isEscapeOf(byte[] json, int offset, char letter) {
+    if (offset + ESCAPE_BYTES > json.length || json[offset] != '\\' || json[offset + 1] != 'u') {
       return false;
     }
     int code = 0;
-    for (int i = at + 2; i < at + ESCAPE_BYTES; i++) {
+    for (int i = offset + 2; i < offset + ESCAPE_BYTES; i++) {
       int digit = Character.digit(json[i], 16);
       if (digit < 0) {
         return false;

@@ -58,11 +58,10 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
   @Override
   public void forget(ForgetReq request, StreamObserver<ForgetResp> observer) {
     try {
-      boolean forgotten = vault().erase(request.getSubject()).join();
+      boolean erased = vault().erase(request.getSubject()).join();
       LOG.info(
-          "erased a data subject on request; {}",
-          forgotten ? "its key was deleted" : "it had no key");
-      observer.onNext(ForgetResp.newBuilder().setForgotten(forgotten).build());
+          "erased a data subject on request; {}", erased ? "its key was deleted" : "it had no key");
+      observer.onNext(ForgetResp.newBuilder().setForgotten(erased).build());
       observer.onCompleted();
     } catch (RuntimeException e) {
       observer.onError(Failures.of(e));
@@ -100,8 +99,8 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
       out.send(
           SubjectKey.newBuilder()
               .setSubject(entry.getKey())
-              .setIdMost(key.id().max())
-              .setIdLeast(key.id().min())
+              .setIdMost(key.id().high())
+              .setIdLeast(key.id().low())
               .setWrapped(ByteString.copyFrom(key.bytes()))
               .build());
     }
@@ -134,7 +133,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
         WrappedKey key = new WrappedKey(id, message.getWrapped().toByteArray());
         inFlight.add(vault().importKey(message.getSubject(), key));
         if (inFlight.size() == MAX_IN_FLIGHT) {
-          settle();
+          awaitInFlight();
         }
       } catch (IOException e) {
         fail(Failures.invalid(String.valueOf(e.getMessage())));
@@ -143,9 +142,9 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
       }
     }
 
-    private void settle() {
-      for (CompletableFuture<Boolean> each : inFlight) {
-        if (each.join()) {
+    private void awaitInFlight() {
+      for (CompletableFuture<Boolean> future : inFlight) {
+        if (future.join()) {
           counts.setTaken(counts.getTaken() + 1);
         } else {
           counts.setLeftOut(counts.getLeftOut() + 1);
@@ -170,7 +169,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
         return;
       }
       try {
-        settle();
+        awaitInFlight();
         observer.onNext(counts.build());
         observer.onCompleted();
       } catch (RuntimeException e) {

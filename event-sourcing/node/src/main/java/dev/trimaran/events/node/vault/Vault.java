@@ -42,7 +42,7 @@ public final class Vault implements AutoCloseable {
   public static final long GROUP = 3;
 
   /** The maximum UTF-8 length of a subject name, in bytes. */
-  public static final int SUBJECT_BYTES = 1024;
+  public static final int MAX_SUBJECT_BYTES = 1024;
 
   /**
    * The maximum number of keys. Each subject has one key, or more after a restore. Each key uses
@@ -81,7 +81,7 @@ public final class Vault implements AutoCloseable {
   }
 
   /** Returns whether the disk contains a key store. This method blocks. */
-  public static boolean isIn(Disk disk) throws IOException {
+  public static boolean existsOn(Disk disk) throws IOException {
     return !disk.list(String.format(Locale.ROOT, "group-%016x/wal", GROUP)).isEmpty();
   }
 
@@ -116,21 +116,21 @@ public final class Vault implements AutoCloseable {
     check(subject);
     raft.readIndex().join();
     while (true) {
-      WrappedKey known = machine.key(subject);
-      if (known != null) {
-        return masters.unwrap(known);
+      WrappedKey wrapped = machine.key(subject);
+      if (wrapped != null) {
+        return masters.unwrap(wrapped);
       }
       ByteBuffer id = ByteBuffer.wrap(AesGcm.random(2 * Long.BYTES));
       DataKey generated =
           new DataKey(
               new KeyId(id.getLong(), id.getLong()), AesGcm.key(AesGcm.random(AesGcm.KEY_BYTES)));
       if (propose(new KeyCommand.Assign(subject, masters.wrap(generated))) == KeyOutcome.FULL) {
-        throw full();
+        throw tooManyKeys();
       }
     }
   }
 
-  private static IOException full() {
+  private static IOException tooManyKeys() {
     return new IOException(
         "the maximum of "
             + MAX_KEYS
@@ -140,8 +140,8 @@ public final class Vault implements AutoCloseable {
   private static void check(String subject) {
     int bytes = subject.getBytes(UTF_8).length;
     Checks.argument(
-        bytes > 0 && bytes <= SUBJECT_BYTES,
-        "$subject must be a string of 1 to " + SUBJECT_BYTES + " bytes, but has " + bytes);
+        bytes > 0 && bytes <= MAX_SUBJECT_BYTES,
+        "$subject must be a string of 1 to " + MAX_SUBJECT_BYTES + " bytes, but has " + bytes);
   }
 
   /**
@@ -151,12 +151,12 @@ public final class Vault implements AutoCloseable {
    * @throws IOException if this node does not have the required master key
    */
   @Nullable DataKey find(String subject, KeyId id) throws IOException {
-    WrappedKey known = machine.key(subject, id);
-    if (known == null && !machine.isDeleted(id)) {
+    WrappedKey wrapped = machine.key(subject, id);
+    if (wrapped == null && !machine.isDeleted(id)) {
       raft.readIndex().join();
-      known = machine.key(subject, id);
+      wrapped = machine.key(subject, id);
     }
-    return known == null ? null : masters.unwrap(known);
+    return wrapped == null ? null : masters.unwrap(wrapped);
   }
 
   /** Permanently deletes all keys of a subject. The future yields whether the subject had a key. */
@@ -190,7 +190,7 @@ public final class Vault implements AutoCloseable {
     return raft.propose(new KeyCommand.Import(subject, key).encode())
         .thenApply(outcome -> {
           if (outcome == KeyOutcome.FULL) {
-            throw new CompletionException(full());
+            throw new CompletionException(tooManyKeys());
           }
           return outcome == KeyOutcome.DONE;
         });
@@ -221,10 +221,10 @@ public final class Vault implements AutoCloseable {
   private boolean rewrapAll() throws IOException {
     try {
       raft.readIndex().join();
-      List<Map.Entry<String, WrappedKey>> old =
+      List<Map.Entry<String, WrappedKey>> outdated =
           machine.all().stream().filter(entry -> !masters.isCurrent(entry.getValue())).toList();
       List<CompletableFuture<StateMachine.Result>> inFlight = new ArrayList<>();
-      for (Map.Entry<String, WrappedKey> entry : old) {
+      for (Map.Entry<String, WrappedKey> entry : outdated) {
         WrappedKey rewrapped = masters.wrap(masters.unwrap(entry.getValue()));
         inFlight.add(raft.propose(new KeyCommand.Rewrap(entry.getKey(), rewrapped).encode()));
         if (inFlight.size() == MAX_IN_FLIGHT) {
@@ -233,8 +233,8 @@ public final class Vault implements AutoCloseable {
         }
       }
       inFlight.forEach(CompletableFuture::join);
-      if (!old.isEmpty()) {
-        LOG.info("rewrapped {} encryption keys; master keys: {}", old.size(), masters);
+      if (!outdated.isEmpty()) {
+        LOG.info("rewrapped {} encryption keys; master keys: {}", outdated.size(), masters);
       }
       return true;
     } catch (CompletionException e) {

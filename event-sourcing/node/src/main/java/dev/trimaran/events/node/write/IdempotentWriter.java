@@ -43,7 +43,7 @@ public final class IdempotentWriter implements EventWriter {
         .thenCompose(result ->
             command instanceof EventCommand.Append append
                     && result instanceof CommandResult.Refused rejected
-                    && isLater(append.writes(), rejected.violations())
+                    && mayBeRetry(append.writes(), rejected.violations())
                 ? search(append.writes(), rejected)
                 : CompletableFuture.completedFuture(result));
   }
@@ -52,17 +52,17 @@ public final class IdempotentWriter implements EventWriter {
    * Returns whether a rejected append could be a retry. For that, every stream must have at least
    * as many events after the expected revision as the append writes to that stream.
    */
-  private static boolean isLater(
+  private static boolean mayBeRetry(
       List<StreamAppend> writes, List<CommandResult.Violation> violations) {
     if (violations.size() != writes.size()) {
       return false;
     }
     for (CommandResult.Violation violation : violations) {
       StreamAppend write = writes.get(violation.index());
-      long before = before(write.expected());
-      if (before == ANYWHERE
+      long precedingRevision = precedingRevision(write.expected());
+      if (precedingRevision == ANYWHERE
           || write.events().isEmpty()
-          || violation.actual().revision() < before + write.events().size()) {
+          || violation.actual().revision() < precedingRevision + write.events().size()) {
         return false;
       }
     }
@@ -73,7 +73,7 @@ public final class IdempotentWriter implements EventWriter {
    * Returns the revision after which a write expects its events to be stored. Returns -1 for the
    * start of the stream, or {@link #ANYWHERE} if the write expects no particular revision.
    */
-  private static long before(ExpectedRevision expected) {
+  private static long precedingRevision(ExpectedRevision expected) {
     return switch (expected) {
       case ExpectedRevision.Exactly(long revision) -> revision;
       case ExpectedRevision.NoStream _ -> -1;
@@ -88,7 +88,7 @@ public final class IdempotentWriter implements EventWriter {
     Thread.ofVirtual()
         .start(() -> {
           try {
-            found.complete(earlier(writes, rejected));
+            found.complete(originalResult(writes, rejected));
           } catch (IOException e) {
             found.completeExceptionally(new UncheckedIOException(e));
           } catch (RuntimeException e) {
@@ -101,12 +101,12 @@ public final class IdempotentWriter implements EventWriter {
   /**
    * Returns the original result if all events were already written, and otherwise the rejection.
    */
-  private CommandResult earlier(List<StreamAppend> writes, CommandResult.Refused rejected)
+  private CommandResult originalResult(List<StreamAppend> writes, CommandResult.Refused rejected)
       throws IOException {
     List<StreamRevisions> written = new ArrayList<>();
     long position = -1;
     for (StreamAppend write : writes) {
-      long first = before(write.expected()) + 1;
+      long first = precedingRevision(write.expected()) + 1;
       long last = first + write.events().size() - 1;
       for (long next = first; next <= last; ) {
         List<RecordedEvent> events = read(write.stream(), next, (int) (last - next + 1));
@@ -114,8 +114,8 @@ public final class IdempotentWriter implements EventWriter {
           return rejected; // The events have since been truncated or deleted.
         }
         for (RecordedEvent event : events) {
-          ProposedEvent wanted = write.events().get((int) (next - first));
-          if (event.revision() != next || !event.event().id().equals(wanted.id())) {
+          ProposedEvent proposed = write.events().get((int) (next - first));
+          if (event.revision() != next || !event.event().id().equals(proposed.id())) {
             return rejected;
           }
           position = Math.max(position, event.position());

@@ -42,24 +42,24 @@ public final class MetadataOnlyWriter implements EventWriter {
   public CompletableFuture<CommandResult> write(EventCommand command) {
     return switch (command) {
       case EventCommand.Append append
-          when append.writes().stream().anyMatch(write -> exists(write.expected())) ->
+          when append.writes().stream().anyMatch(write -> expectsExistence(write.expected())) ->
           append(append, MAX_ATTEMPTS);
-      case EventCommand.Tombstone tombstone when exists(tombstone.expected()) ->
+      case EventCommand.Tombstone tombstone when expectsExistence(tombstone.expected()) ->
           tombstone(tombstone);
       case EventCommand.Append _, EventCommand.Tombstone _ -> writer.write(command);
     };
   }
 
-  private static boolean exists(ExpectedRevision expected) {
+  private static boolean expectsExistence(ExpectedRevision expected) {
     return expected instanceof ExpectedRevision.StreamExists;
   }
 
   private CompletableFuture<CommandResult> append(EventCommand.Append append, int attempts) {
     List<StreamAppend> writes = new ArrayList<>(append.writes());
-    int own = writes.size();
-    for (int i = 0; i < own; i++) {
+    int requestedWrites = writes.size();
+    for (int i = 0; i < requestedWrites; i++) {
       StreamAppend write = writes.get(i);
-      long revision = exists(write.expected()) ? metadataOnly(write.stream()) : -1;
+      long revision = expectsExistence(write.expected()) ? metadataOnly(write.stream()) : -1;
       if (revision >= 0) {
         String metadata = StreamNames.metadataOf(write.stream());
         writes.set(i, new StreamAppend(write.stream(), ExpectedRevision.ANY, write.events()));
@@ -70,7 +70,8 @@ public final class MetadataOnlyWriter implements EventWriter {
         .write(new EventCommand.Append(append.created(), writes, append.condition()))
         .thenComposeAsync(
             result ->
-                result instanceof CommandResult.Refused rejected && isOutdated(rejected, own)
+                result instanceof CommandResult.Refused rejected
+                        && isOutdated(rejected, requestedWrites)
                     ? retry(append, attempts - 1)
                     : CompletableFuture.completedFuture(asRequested(result, append.writes())),
             Thread::startVirtualThread);
@@ -78,7 +79,7 @@ public final class MetadataOnlyWriter implements EventWriter {
 
   private CompletableFuture<CommandResult> retry(EventCommand.Append append, int attempts) {
     if (attempts == 0) {
-      throw Truncation.busy(append.writes().getFirst().stream());
+      throw Truncation.tooManyConflicts(append.writes().getFirst().stream());
     }
     return append(append, attempts);
   }
@@ -88,12 +89,13 @@ public final class MetadataOnlyWriter implements EventWriter {
    * proposed the command. If so, a retry is worthwhile: the node has since applied the rejected
    * command, and therefore also the newer metadata.
    */
-  private boolean isOutdated(CommandResult.Refused rejected, int own) {
-    return rejected.violations().stream().anyMatch(one -> one.index() >= own || isOverlooked(one));
+  private boolean isOutdated(CommandResult.Refused rejected, int requestedWrites) {
+    return rejected.violations().stream()
+        .anyMatch(violation -> violation.index() >= requestedWrites || missedMetadata(violation));
   }
 
-  private boolean isOverlooked(Violation violation) {
-    return exists(violation.expected())
+  private boolean missedMetadata(Violation violation) {
+    return expectsExistence(violation.expected())
         && violation.actual().kind() == StreamState.Kind.ABSENT
         && reader.state(StreamNames.metadataOf(violation.stream())).kind() == StreamState.Kind.LIVE
         && !isMarkedDeleted(violation.stream());
@@ -110,7 +112,8 @@ public final class MetadataOnlyWriter implements EventWriter {
       case CommandResult.Refused rejected ->
           new CommandResult.Refused(
               rejected.violations().stream()
-                  .map(one -> asRequested(one, requested.get(one.index()).expected()))
+                  .map(violation ->
+                      asRequested(violation, requested.get(violation.index()).expected()))
                   .toList());
       case CommandResult.ConditionFailed failed -> failed;
     };
@@ -118,7 +121,7 @@ public final class MetadataOnlyWriter implements EventWriter {
 
   private Violation asRequested(Violation violation, ExpectedRevision expected) {
     boolean deleted =
-        exists(expected)
+        expectsExistence(expected)
             && violation.actual().kind() == StreamState.Kind.ABSENT
             && isMarkedDeleted(violation.stream());
     return new Violation(
@@ -138,7 +141,7 @@ public final class MetadataOnlyWriter implements EventWriter {
         .thenComposeAsync(
             result ->
                 result instanceof CommandResult.Refused rejected
-                        && isOverlooked(rejected.violations().getFirst())
+                        && missedMetadata(rejected.violations().getFirst())
                     ? writer.write(unconditional)
                     : CompletableFuture.completedFuture(result),
             Thread::startVirtualThread);
@@ -151,11 +154,11 @@ public final class MetadataOnlyWriter implements EventWriter {
   private long metadataOnly(String stream) {
     // The revision is read first: if the metadata changes afterwards, the guard fails.
     StreamState metadata = reader.state(StreamNames.metadataOf(stream));
-    boolean only =
+    boolean hasOnlyMetadata =
         metadata.kind() == StreamState.Kind.LIVE
             && reader.state(stream).kind() == StreamState.Kind.ABSENT
             && !isMarkedDeleted(stream);
-    return only ? metadata.revision() : -1;
+    return hasOnlyMetadata ? metadata.revision() : -1;
   }
 
   private boolean isMarkedDeleted(String stream) {

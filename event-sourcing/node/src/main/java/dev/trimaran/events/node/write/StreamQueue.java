@@ -25,7 +25,7 @@ final class StreamQueue {
   }
 
   /** Returns whether a command is waiting for any of the given streams. */
-  boolean isFor(Set<String> streams) {
+  boolean containsAny(Set<String> streams) {
     return streams.stream().anyMatch(last::containsKey);
   }
 
@@ -38,14 +38,14 @@ final class StreamQueue {
    */
   synchronized CompletableFuture<Void> join(
       Set<String> streams, CompletableFuture<Void> submitted) {
-    List<CompletableFuture<Void>> before = new ArrayList<>();
+    List<CompletableFuture<Void>> predecessors = new ArrayList<>();
     for (String stream : streams) {
-      CompletableFuture<Void> one = last.put(stream, submitted);
-      if (one != null) {
-        before.add(one);
+      CompletableFuture<Void> previous = last.put(stream, submitted);
+      if (previous != null) {
+        predecessors.add(previous);
       }
     }
     submitted.thenRun(() -> streams.forEach(stream -> last.remove(stream, submitted)));
-    return CompletableFuture.allOf(before.toArray(CompletableFuture[]::new));
+    return CompletableFuture.allOf(predecessors.toArray(CompletableFuture[]::new));
   }
 }

@@ -29,7 +29,7 @@ public final class Truncation {
   private static final int MAX_BYTES = 1 << 20;
 
   /** The maximum number of attempts if the metadata keeps changing. */
-  private static final int ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   private final EventReader reader;
   private final Randomness randomness;
@@ -50,14 +50,14 @@ public final class Truncation {
    */
   public CommandResult write(EventWriter writer, StreamAppend guard, long revision, long created)
       throws IOException {
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       CommandResult result =
           write(writer, guard, latest(guard.stream()).truncated(revision), created);
       if (result != null) {
         return result;
       }
     }
-    throw busy(guard.stream());
+    throw tooManyConflicts(guard.stream());
   }
 
   /**
@@ -67,22 +67,22 @@ public final class Truncation {
    *
    * @param created the current time, in milliseconds since 1970
    */
-  public void forward(EventWriter writer, String stream, long revision, long created)
+  public void truncateForward(EventWriter writer, String stream, long revision, long created)
       throws IOException {
     var guard = new StreamAppend(stream, ExpectedRevision.ANY, List.of());
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       // Read the metadata first. If it changes afterwards, the write is rejected and this loop
       // retries.
       LatestMetadata latest = latest(stream);
       StreamPage page = reader.readStream(stream, 0, Direction.FORWARDS, 1, 1);
-      long wanted = Math.min(revision, page.state().revision() + 1);
+      long target = Math.min(revision, page.state().revision() + 1);
       if (page.state().kind() != StreamState.Kind.LIVE
-          || wanted <= page.first()
-          || write(writer, guard, latest.truncated(wanted), created) != null) {
+          || target <= page.first()
+          || write(writer, guard, latest.truncated(target), created) != null) {
         return;
       }
     }
-    throw busy(stream);
+    throw tooManyConflicts(stream);
   }
 
   /**
@@ -104,7 +104,7 @@ public final class Truncation {
         : null;
   }
 
-  static RaftException busy(String stream) {
+  static RaftException tooManyConflicts(String stream) {
     return new RaftException(
         RaftException.Reason.OVERLOADED,
         "the metadata of " + stream + " keeps changing concurrently; try again");

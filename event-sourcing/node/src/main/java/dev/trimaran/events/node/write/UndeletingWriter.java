@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class UndeletingWriter implements EventWriter {
 
   /** The maximum number of attempts if other clients keep deleting and restoring the stream. */
-  private static final int ATTEMPTS = 3;
+  private static final int MAX_ATTEMPTS = 3;
 
   private final EventWriter writer;
   private final EventReader reader;
@@ -43,8 +43,8 @@ public final class UndeletingWriter implements EventWriter {
 
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command) {
-    boolean waits = !queue.isEmpty() && queue.isFor(streams(command));
-    if (!waits && deleted(command).isEmpty()) {
+    boolean mustWait = !queue.isEmpty() && queue.containsAny(streams(command));
+    if (!mustWait && deleted(command).isEmpty()) {
       return writer.write(command);
     }
     var result = new CompletableFuture<CommandResult>();
@@ -77,8 +77,8 @@ public final class UndeletingWriter implements EventWriter {
   private void submit(EventCommand command, CompletableFuture<CommandResult> result)
       throws IOException {
     if (command instanceof EventCommand.Append append) {
-      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-        CommandResult outcome = extended(append);
+      for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+        CommandResult outcome = writeWithMetadata(append);
         if (outcome != null) {
           result.complete(outcome);
           return;
@@ -87,9 +87,9 @@ public final class UndeletingWriter implements EventWriter {
     }
     writer
         .write(command)
-        .whenComplete((given, failure) -> {
+        .whenComplete((written, failure) -> {
           if (failure == null) {
-            result.complete(given);
+            result.complete(written);
           } else {
             result.completeExceptionally(failure);
           }
@@ -100,7 +100,7 @@ public final class UndeletingWriter implements EventWriter {
    * Writes the command together with the metadata update. Returns null if the command must be
    * retried or written without the update.
    */
-  private @Nullable CommandResult extended(EventCommand.Append append) throws IOException {
+  private @Nullable CommandResult writeWithMetadata(EventCommand.Append append) throws IOException {
     List<StreamAppend> writes = new ArrayList<>(append.writes());
     for (String stream : deleted(append)) {
       writes.add(truncation.before(stream, reader.state(stream).revision() + 1));
@@ -112,7 +112,7 @@ public final class UndeletingWriter implements EventWriter {
     try {
       var command = new EventCommand.Append(append.created(), writes, append.condition());
       return switch (writer.write(command).join()) {
-        case CommandResult.Written written -> without(written, added);
+        case CommandResult.Written written -> withoutMetadataWrites(written, added);
         case CommandResult.ConditionFailed failed -> failed;
         // Either an expected revision did not match (the client's or the metadata stream's), or the
         // append is a retry. In each case, writing the command without the metadata update produces
@@ -125,10 +125,12 @@ public final class UndeletingWriter implements EventWriter {
   }
 
   /** Removes the metadata writes from a result, so that it matches the client's request. */
-  private static CommandResult without(CommandResult.Written written, int added) {
-    int own = written.written().size() - added;
+  private static CommandResult withoutMetadataWrites(CommandResult.Written written, int added) {
+    int requestedWrites = written.written().size() - added;
     return new CommandResult.Written(
-        written.written().subList(0, own), written.position() - added, written.repeated());
+        written.written().subList(0, requestedWrites),
+        written.position() - added,
+        written.repeated());
   }
 
   private List<String> deleted(EventCommand command) {

@@ -248,7 +248,7 @@ final class ApiFixture implements AutoCloseable {
     }
 
     @Override
-    public long leadingTerm() {
+    public long leaderTerm() {
       return leads ? 1 : 0;
     }
   }

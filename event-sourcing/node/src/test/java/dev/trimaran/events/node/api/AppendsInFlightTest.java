@@ -64,7 +64,7 @@ final class AppendsInFlightTest {
     appends.add(later);
     long first = received.take();
     assertThat(first).isEqualTo(early.deadlineNanos());
-    assertThat(appends.late(first)).containsExactly(early);
+    assertThat(appends.expired(first)).containsExactly(early);
     assertThat(appends.remove(early)).isTrue();
     assertThat(received.take()).isEqualTo(late.deadlineNanos());
     assertThat(received).isEmpty();
@@ -75,7 +75,7 @@ final class AppendsInFlightTest {
   @Tag("slow")
   void ofACallThatIsOverNoDeadlineIsTold() throws InterruptedException {
     appends.add(within(2_000));
-    appends.unwatch();
+    appends.cancelTimer();
     assertThat(received.poll(2_500, TimeUnit.MILLISECONDS)).isNull();
   }
 }

@@ -88,7 +88,7 @@ final class KurrentDeletesTest extends KurrentCase {
     }
     all.forEach(one -> assertThat(get(one)).isInstanceOf(CommandResult.Written.class));
     assertThat(node.reader().readStream("a", 0, Direction.FORWARDS, 1000, 1 << 20).events())
-        .extracting(event -> event.event().id().min())
+        .extracting(event -> event.event().id().low())
         .containsExactlyElementsOf(LongStream.range(0, 200).boxed().toList());
   }
 

@@ -17,13 +17,13 @@ final class MemoryBudgetTest {
     Thread greedy =
         Thread.ofPlatform()
             .start(() -> {
-              MemoryBudget.Reservation share = held.share();
+              MemoryBudget.Reservation share = held.newReservation();
               for (int i = 0; i < 1_000_000; i++) {
                 share.tryReserve(MAX + 1);
               }
             });
     int refused = 0;
-    MemoryBudget.Reservation share = held.share();
+    MemoryBudget.Reservation share = held.newReservation();
     while (greedy.isAlive()) {
       refused += share.tryReserve(MAX) ? 0 : 1;
       share.releaseAll();

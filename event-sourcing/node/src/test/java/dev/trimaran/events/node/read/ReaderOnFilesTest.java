@@ -166,7 +166,7 @@ final class ReaderOnFilesTest {
       assertThat(events).hasSize(i + 1);
       for (RecordedEvent event : events) {
         assertThat(event.stream().equals(name)).isTrue();
-        assertThat(event.event().id().max()).isEqualTo(i);
+        assertThat(event.event().id().high()).isEqualTo(i);
       }
       assertThat(running.reader().event(name, i)).isNotNull();
       assertThat(running.reader().event(name, i + 1)).isNull();

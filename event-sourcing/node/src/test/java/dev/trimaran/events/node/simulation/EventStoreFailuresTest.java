@@ -83,7 +83,7 @@ class EventStoreFailuresTest {
   private static List<Long> ids(EventNode node) {
     return Follower.all(node).stream()
         .map(RecordedEvent::event)
-        .map(event -> event.id().min())
+        .map(event -> event.id().low())
         .toList();
   }
 

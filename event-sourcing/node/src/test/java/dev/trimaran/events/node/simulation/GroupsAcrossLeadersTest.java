@@ -39,7 +39,7 @@ class GroupsAcrossLeadersTest {
       there.look();
       here.look(); // for the first time since it led before
       assertThat(here.info("t").last()).isEqualTo(-1);
-      assertThat(before.end()).isEqualTo(GroupConsumer.End.LEADERSHIP_LOST);
+      assertThat(before.end()).isEqualTo(GroupConsumer.CloseReason.LEADERSHIP_LOST);
       assertThat(here.connect("s").take()).isEqualTo(3);
     }
   }

@@ -68,7 +68,7 @@ final class GroupsOnNode implements AutoCloseable {
     }
 
     @Override
-    public long leadingTerm() {
+    public long leaderTerm() {
       return seen.self().equals(seen.leader()) ? seen.term() : 0;
     }
   }
@@ -108,7 +108,7 @@ final class GroupsOnNode implements AutoCloseable {
   static final class RecordingConsumer implements GroupConsumer {
     private final CompletableFuture<GroupConnection> connection = new CompletableFuture<>();
     private final BlockingQueue<GroupEvent> events = new LinkedBlockingQueue<>();
-    private final CompletableFuture<End> end = new CompletableFuture<>();
+    private final CompletableFuture<CloseReason> end = new CompletableFuture<>();
 
     @Override
     public Identity identity() {
@@ -124,7 +124,7 @@ final class GroupsOnNode implements AutoCloseable {
     }
 
     @Override
-    public void ended(End why) {
+    public void ended(CloseReason why) {
       end.complete(why);
     }
 
@@ -139,7 +139,7 @@ final class GroupsOnNode implements AutoCloseable {
     }
 
     /** Why the call ended. */
-    End end() throws Exception {
+    CloseReason end() throws Exception {
       return end.get(20, TimeUnit.SECONDS);
     }
   }

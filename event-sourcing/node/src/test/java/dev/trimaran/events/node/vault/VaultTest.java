@@ -190,7 +190,7 @@ class VaultTest {
       assertThatThrownBy(() -> subject(bad))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("is not valid JSON");
-      assertThat(SubjectDocument.written(bad.getBytes(UTF_8))).as("reads go on").isNull();
+      assertThat(SubjectDocument.storedSubject(bad.getBytes(UTF_8))).as("reads go on").isNull();
     }
     assertThat(subject("{\"load\":NaN}")).as("of nobody").isNull();
   }
@@ -208,7 +208,7 @@ class VaultTest {
     for (String key : keys) {
       String metadata = "{\"a\":\"C:\\\\\",\"" + key + "\":\"anna\"}";
       assertThat(subject(metadata)).as(key).isEqualTo("anna");
-      assertThat(SubjectDocument.written(metadata.getBytes(UTF_8))).as(key).isEqualTo("anna");
+      assertThat(SubjectDocument.storedSubject(metadata.getBytes(UTF_8))).as(key).isEqualTo("anna");
       String shredded = new String(SubjectDocument.shredded(metadata.getBytes(UTF_8)), UTF_8);
       assertThat(shredded).as(key).contains("\"$shredded\":true");
     }

@@ -72,22 +72,22 @@ public final class CommandHandler {
   private <C, S, E> Decision<S, E> decide(
       Scope scope, Decider<C, S, E> decider, C command, @Nullable UUID id) {
     Fold<S, E> fold = fold(scope, decider);
-    UUID first = id == null ? null : eventId(id, 0);
+    UUID firstEventId = id == null ? null : eventId(id, 0);
     for (int attempt = 1; attempt <= retries.attempts(); attempt++) {
-      if (fold.catchUp(first)) {
+      if (fold.catchUp(firstEventId)) {
         return new Decision<>(List.of(), fold.state(), fold.position());
       }
-      List<E> happened = decider.decide(command, fold.state());
-      if (happened.isEmpty()) {
+      List<E> newEvents = decider.decide(command, fold.state());
+      if (newEvents.isEmpty()) {
         fold.saveSnapshotIfDue(snapshots);
-        return new Decision<>(happened, fold.state(), fold.position());
+        return new Decision<>(newEvents, fold.state(), fold.position());
       }
       // Evolve before appending, so that an event never reaches the log if evolve() throws for it.
-      S after = fold.evolved(happened);
-      switch (log.append(scope.append(proposed(happened, id), fold.last()))) {
+      S newState = fold.evolved(newEvents);
+      switch (log.append(scope.append(proposed(newEvents, id), fold.last()))) {
         case AppendResult.Written(_, long position, _) -> {
           fold.saveSnapshotIfDue(snapshots);
-          return new Decision<>(happened, after, position);
+          return new Decision<>(newEvents, newState, position);
         }
         case AppendResult.Refused _, AppendResult.ConditionFailed _ ->
             LockSupport.parkNanos(retries.pause(attempt, ThreadLocalRandom.current()).toNanos());
@@ -121,15 +121,15 @@ public final class CommandHandler {
     return fold.saveSnapshot(snapshots);
   }
 
-  private List<ProposedEvent> proposed(List<?> happened, @Nullable UUID command) {
-    List<UUID> ids = new ArrayList<>(happened.size());
-    for (int i = 0; i < happened.size(); i++) {
+  private List<ProposedEvent> proposed(List<?> newEvents, @Nullable UUID command) {
+    List<UUID> ids = new ArrayList<>(newEvents.size());
+    for (int i = 0; i < newEvents.size(); i++) {
       ids.add(command == null ? UUID.randomUUID() : eventId(command, i));
     }
     EventContext context = EventContext.current().begunBy(ids.getFirst());
-    List<ProposedEvent> proposed = new ArrayList<>(happened.size());
-    for (int i = 0; i < happened.size(); i++) {
-      proposed.add(events.write(ids.get(i), happened.get(i), context));
+    List<ProposedEvent> proposed = new ArrayList<>(newEvents.size());
+    for (int i = 0; i < newEvents.size(); i++) {
+      proposed.add(events.write(ids.get(i), newEvents.get(i), context));
     }
     return proposed;
   }

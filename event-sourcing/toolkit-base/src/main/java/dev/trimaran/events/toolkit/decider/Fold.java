@@ -36,7 +36,7 @@ final class Fold<S, E> {
   /**
    * The last event applied to the state. Null before the first event, or if the scope is a query.
    */
-  private @Nullable KnownEvent known;
+  private @Nullable KnownEvent lastKnownEvent;
 
   /**
    * The snapshot to start from. It is used only after the first page has confirmed that the stream
@@ -49,10 +49,10 @@ final class Fold<S, E> {
    * snapshot is used only if the stream has been truncated, so that the state cannot be rebuilt
    * from the events.
    */
-  private Supplier<@Nullable Snapshot<S>> former = () -> null;
+  private Supplier<@Nullable Snapshot<S>> legacySnapshotLoader = () -> null;
 
   /** The first revision after the snapshot, or 0 if no snapshot was used. */
-  private long begin;
+  private long firstRevisionAfterSnapshot;
 
   private KnownCommands commands = new KnownCommands();
 
@@ -78,10 +78,11 @@ final class Fold<S, E> {
   /** Starts from the latest snapshot, if there is one, instead of from the first event. */
   void startAtSnapshot(SnapshotStore snapshots) {
     if (scope instanceof Scope.Stream(String name)) {
-      Snapshot<S> kept = snapshots.load(name, state);
-      snapshot = kept;
-      known = kept == null ? null : new KnownEvent(kept.revision(), kept.event());
-      former = () -> kept == null ? snapshots.loadFormer(name, decider.initial()) : null;
+      Snapshot<S> stored = snapshots.load(name, state);
+      snapshot = stored;
+      lastKnownEvent = stored == null ? null : new KnownEvent(stored.revision(), stored.event());
+      legacySnapshotLoader =
+          () -> stored == null ? snapshots.loadFormer(name, decider.initial()) : null;
     }
   }
 
@@ -107,7 +108,7 @@ final class Fold<S, E> {
           EventLogException.Kind.INVALID,
           scope + " was permanently deleted: use a different stream name");
     }
-    return found || (id != null && isOlder(id));
+    return found || (id != null && isCoveredBySnapshot(id));
   }
 
   /**
@@ -116,25 +117,25 @@ final class Fold<S, E> {
    * any two pages.
    */
   private Page read() {
-    KnownEvent before = known;
-    if (before == null) {
+    KnownEvent anchor = lastKnownEvent;
+    if (anchor == null) {
       Page page = log.read(scope.read().from(next));
-      return isTruncated(page) && findFormer() ? read() : page;
+      return isTruncated(page) && loadLegacySnapshot() ? read() : page;
     }
-    Page page = log.read(scope.read().from(before.revision()));
-    if (page.events().isEmpty() || !before.is(page.events().getFirst())) {
+    Page page = log.read(scope.read().from(anchor.revision()));
+    if (page.events().isEmpty() || !anchor.is(page.events().getFirst())) {
       reset();
       return log.read(scope.read());
     }
-    Snapshot<S> kept = snapshot;
-    if (kept != null) {
+    Snapshot<S> stored = snapshot;
+    if (stored != null) {
       snapshot = null;
-      begin = kept.revision() + 1;
-      state = kept.state();
-      position = kept.position();
-      commands = kept.commands();
-      if (kept.subject() != null) {
-        subjects.add(kept.subject());
+      firstRevisionAfterSnapshot = stored.revision() + 1;
+      state = stored.state();
+      position = stored.position();
+      commands = stored.commands();
+      if (stored.subject() != null) {
+        subjects.add(stored.subject());
       }
     }
     List<RecordedEvent> rest = page.events().subList(1, page.events().size());
@@ -153,19 +154,19 @@ final class Fold<S, E> {
         && page.events().getFirst().revision() > 0;
   }
 
-  private boolean findFormer() {
-    Snapshot<S> kept = former.get();
-    former = () -> null;
-    snapshot = kept;
-    known = kept == null ? null : new KnownEvent(kept.revision(), kept.event());
-    return kept != null;
+  private boolean loadLegacySnapshot() {
+    Snapshot<S> stored = legacySnapshotLoader.get();
+    legacySnapshotLoader = () -> null;
+    snapshot = stored;
+    lastKnownEvent = stored == null ? null : new KnownEvent(stored.revision(), stored.event());
+    return stored != null;
   }
 
   /** Resets the fold, because the stream no longer contains the events that were read. */
   private void reset() {
-    known = null;
+    lastKnownEvent = null;
     snapshot = null;
-    begin = 0;
+    firstRevisionAfterSnapshot = 0;
     state = decider.initial();
     position = -1;
     commands = new KnownCommands();
@@ -178,13 +179,13 @@ final class Fold<S, E> {
    * Returns whether the stream has an event with this id among the events that the snapshot covers.
    * The snapshot lists those ids. If its list is incomplete, this method reads the stream instead.
    */
-  private boolean isOlder(UUID id) {
-    boolean found = begin > 0 && commands.contains(id);
+  private boolean isCoveredBySnapshot(UUID id) {
+    boolean found = firstRevisionAfterSnapshot > 0 && commands.contains(id);
     long from = 0;
-    while (!found && !commands.isComplete() && from < begin) {
+    while (!found && !commands.isComplete() && from < firstRevisionAfterSnapshot) {
       Page page = log.read(scope.read().from(from));
       found = page.events().stream().anyMatch(event -> event.id().equals(id));
-      from = page.end() ? begin : page.next();
+      from = page.end() ? firstRevisionAfterSnapshot : page.next();
     }
     return found;
   }
@@ -193,7 +194,7 @@ final class Fold<S, E> {
     state = evolved(scope.within(event, events));
     position = event.position();
     newest = event;
-    known = scope instanceof Scope.Stream ? KnownEvent.of(event) : null;
+    lastKnownEvent = scope instanceof Scope.Stream ? KnownEvent.of(event) : null;
     commands.add(event.id());
     String subject = subjects.size() < 2 ? Subject.of(event) : null;
     if (subject != null) {
@@ -228,9 +229,9 @@ final class Fold<S, E> {
 
   /** Returns the state after applying additional events, without modifying this fold. */
   @SuppressWarnings("unchecked") // The stream contains only this decider's events.
-  S evolved(List<?> more) {
+  S evolved(List<?> newEvents) {
     S evolved = state;
-    for (Object event : more) {
+    for (Object event : newEvents) {
       evolved = decider.evolve(evolved, (E) event);
     }
     return evolved;

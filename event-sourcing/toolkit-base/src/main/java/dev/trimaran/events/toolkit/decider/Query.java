@@ -45,12 +45,12 @@ public record Query(List<Item> items) {
   }
 
   /** Returns this query restricted to events that also have all of the given tags. */
-  public Query tags(String... more) {
+  public Query tags(String... additionalTags) {
     return new Query(
         items.stream()
             .map(item -> {
               List<String> tags = new ArrayList<>(item.tags());
-              tags.addAll(List.of(more));
+              tags.addAll(List.of(additionalTags));
               return new Item(item.types(), tags);
             })
             .toList());
@@ -58,9 +58,9 @@ public record Query(List<Item> items) {
 
   /** Returns a query for events that match this query or the other query. */
   public Query or(Query other) {
-    List<Item> both = new ArrayList<>(items);
-    both.addAll(other.items);
-    return new Query(both);
+    List<Item> combined = new ArrayList<>(items);
+    combined.addAll(other.items);
+    return new Query(combined);
   }
 
   /**

@@ -29,8 +29,8 @@ public record RetryPolicy(int attempts, Duration first, Duration longest) {
   }
 
   /** Returns a random delay, so that two conflicting writers are unlikely to conflict again. */
-  Duration pause(int failed, RandomGenerator random) {
-    long nanos = new Backoff(first, longest, attempts).pause(failed).toNanos();
+  Duration pause(int failedAttempts, RandomGenerator random) {
+    long nanos = new Backoff(first, longest, attempts).pause(failedAttempts).toNanos();
     return Duration.ofNanos(nanos == 0 ? 0 : random.nextLong(nanos));
   }
 }

@@ -93,11 +93,11 @@ sealed interface Scope {
       return anyType
           ? upcast
           : upcast.stream()
-              .filter(value -> query.matches(as(event, events.typesOf(value.getClass()))))
+              .filter(value -> query.matches(withType(event, events.typesOf(value.getClass()))))
               .toList();
     }
 
-    private static ProposedEvent as(RecordedEvent event, List<String> types) {
+    private static ProposedEvent withType(RecordedEvent event, List<String> types) {
       ProposedEvent old = event.event();
       return new ProposedEvent(
           old.id(), types.getFirst(), old.contentType(), old.data(), old.metadata(), old.tags());

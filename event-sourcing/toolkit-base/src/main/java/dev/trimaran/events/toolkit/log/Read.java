@@ -35,8 +35,8 @@ public record Read(
   }
 
   /** Returns a copy of this request that starts at the given revision or position, inclusive. */
-  public Read from(long place) {
-    return new Read(selection, place, direction, maxEvents, latest);
+  public Read from(long start) {
+    return new Read(selection, start, direction, maxEvents, latest);
   }
 
   /** Returns a copy of this request that reads backward from the end. */

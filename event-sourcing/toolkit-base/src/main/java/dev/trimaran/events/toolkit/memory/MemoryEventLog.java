@@ -48,7 +48,7 @@ public final class MemoryEventLog implements EventLog {
   @Override
   public synchronized AppendResult append(Append append) {
     MemoryLimits.check(append);
-    AppendResult before = repeated(append.writes());
+    AppendResult before = findDuplicateResult(append.writes());
     if (before != null) {
       return before;
     }
@@ -64,15 +64,17 @@ public final class MemoryEventLog implements EventLog {
     if (!violations.isEmpty()) {
       return new AppendResult.Refused(violations);
     }
-    long excluded = excluded(append.condition());
-    return excluded < 0 ? record(append.writes()) : new AppendResult.ConditionFailed(excluded);
+    long conflictingPosition = conflictingPosition(append.condition());
+    return conflictingPosition < 0
+        ? record(append.writes())
+        : new AppendResult.ConditionFailed(conflictingPosition);
   }
 
   /**
    * Returns the original result if all events of the append have already been written, or null
    * otherwise.
    */
-  private @Nullable AppendResult repeated(List<StreamAppend> writes) {
+  private @Nullable AppendResult findDuplicateResult(List<StreamAppend> writes) {
     List<Long> revisions = new ArrayList<>();
     Map<String, Integer> earlier = new HashMap<>();
     long position = -1;
@@ -84,7 +86,7 @@ public final class MemoryEventLog implements EventLog {
       }
       int before = earlier.getOrDefault(write.stream(), 0);
       earlier.put(write.stream(), before + write.events().size());
-      RecordedEvent last = stream.lastOf(write, before);
+      RecordedEvent last = stream.findDuplicate(write, before);
       if (last == null) {
         return null;
       }
@@ -95,7 +97,7 @@ public final class MemoryEventLog implements EventLog {
   }
 
   /** Returns the position of an event that violates the condition, or -1 if there is none. */
-  private long excluded(@Nullable AppendCondition condition) {
+  private long conflictingPosition(@Nullable AppendCondition condition) {
     if (condition != null) {
       for (int i = all.size() - 1; i > condition.after(); i--) {
         if (condition.none().matches(all.get(i).event())) {
@@ -125,7 +127,7 @@ public final class MemoryEventLog implements EventLog {
 
   @Override
   public synchronized AppendResult delete(String name, ExpectedRevision expected) {
-    MemoryLimits.name(name);
+    MemoryLimits.checkStreamName(name);
     MemoryStream stream = stream(name);
     if (!stream.matches(expected)) {
       return new AppendResult.Refused(
@@ -138,7 +140,7 @@ public final class MemoryEventLog implements EventLog {
   @Override
   public synchronized void truncate(String name, long before) {
     Checks.argument(before >= 0, "the revision to truncate before must not be negative");
-    MemoryLimits.name(name);
+    MemoryLimits.checkStreamName(name);
     stream(name).truncate(before);
   }
 
@@ -170,7 +172,7 @@ public final class MemoryEventLog implements EventLog {
       List<RecordedEvent> events,
       int first,
       long last,
-      Predicate<RecordedEvent> wanted,
+      Predicate<RecordedEvent> filter,
       Read read) {
     boolean forwards = read.direction() == Direction.FORWARDS;
     long end = events.size() - 1L;
@@ -181,13 +183,13 @@ public final class MemoryEventLog implements EventLog {
     List<RecordedEvent> found = new ArrayList<>();
     while (next >= first && next <= end && found.size() < read.maxEvents()) {
       RecordedEvent event = events.get((int) next);
-      if (wanted.test(event)) {
+      if (filter.test(event)) {
         found.add(event);
       }
       next += forwards ? 1 : -1;
     }
-    boolean over = forwards ? next > end : next < first;
-    return new Page(found, over && !forwards ? -1 : next, over, last);
+    boolean atEnd = forwards ? next > end : next < first;
+    return new Page(found, atEnd && !forwards ? -1 : next, atEnd, last);
   }
 
   @Override
@@ -199,11 +201,11 @@ public final class MemoryEventLog implements EventLog {
     }
     long start = System.nanoTime();
     while (all.size() - 1L <= position) {
-      Duration left = timeout.minusNanos(System.nanoTime() - start);
-      if (!left.isPositive()) {
+      Duration remaining = timeout.minusNanos(System.nanoTime() - start);
+      if (!remaining.isPositive()) {
         return false;
       }
-      wait(Math.min(left.toSeconds(), MAX_WAIT_SECONDS) * 1000 + left.toMillisPart() + 1);
+      wait(Math.min(remaining.toSeconds(), MAX_WAIT_SECONDS) * 1000 + remaining.toMillisPart() + 1);
     }
     return true;
   }

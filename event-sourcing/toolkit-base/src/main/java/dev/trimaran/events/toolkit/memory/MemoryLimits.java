@@ -16,11 +16,11 @@ import java.util.Set;
  */
 final class MemoryLimits {
 
-  private static final int EVENT_BYTES = 16 << 20;
-  private static final int APPEND_BYTES = 32 << 20;
-  private static final int APPEND_EVENTS = 100_000;
-  private static final int STREAM_NAME_BYTES = 64 << 10;
-  private static final int TAGS = 64;
+  private static final int MAX_EVENT_BYTES = 16 << 20;
+  private static final int MAX_APPEND_BYTES = 32 << 20;
+  private static final int MAX_APPEND_EVENTS = 100_000;
+  private static final int MAX_STREAM_NAME_BYTES = 64 << 10;
+  private static final int MAX_TAGS = 64;
 
   /** Names that a cluster reserves. */
   private static final Set<String> RESERVED_NAMES = Set.of("$all", "$$", "$streams", "$idx-all");
@@ -41,18 +41,18 @@ final class MemoryLimits {
     long events = 0;
     long bytes = 0;
     for (StreamAppend write : append.writes()) {
-      name(write.stream());
+      checkStreamName(write.stream());
       for (ProposedEvent event : write.events()) {
         events++;
         bytes += event(event);
       }
     }
     check(
-        events <= APPEND_EVENTS,
-        "the append has " + events + " events, but appendEvents allows " + APPEND_EVENTS);
+        events <= MAX_APPEND_EVENTS,
+        "the append has " + events + " events, but appendEvents allows " + MAX_APPEND_EVENTS);
     check(
-        bytes <= APPEND_BYTES,
-        "the append has " + bytes + " bytes, but appendBytes allows " + APPEND_BYTES);
+        bytes <= MAX_APPEND_BYTES,
+        "the append has " + bytes + " bytes, but appendBytes allows " + MAX_APPEND_BYTES);
     if (append.condition() != null) {
       check(append.condition().none());
     }
@@ -73,7 +73,7 @@ final class MemoryLimits {
    *
    * @throws EventLogException if the name is reserved or too long
    */
-  static void name(String stream) {
+  static void checkStreamName(String stream) {
     boolean reserved =
         RESERVED_NAMES.contains(stream) || RESERVED_PREFIXES.stream().anyMatch(stream::startsWith);
     check(!reserved, "cannot write to the stream \"" + stream + "\": the name is reserved");
@@ -83,24 +83,28 @@ final class MemoryLimits {
   private static long event(ProposedEvent event) {
     text("the event type", event.type());
     check(
-        event.tags().size() <= TAGS,
-        "the event has " + event.tags().size() + " tags, but the limit on tags is " + TAGS);
+        event.tags().size() <= MAX_TAGS,
+        "the event has " + event.tags().size() + " tags, but the limit on tags is " + MAX_TAGS);
     for (String tag : event.tags()) {
       check(!tag.isEmpty(), "a tag must not be empty");
       text("a tag", tag);
     }
     long bytes = (long) event.data().length + event.metadata().length;
     check(
-        bytes <= EVENT_BYTES,
-        "the event has " + bytes + " bytes, but eventBytes allows " + EVENT_BYTES);
+        bytes <= MAX_EVENT_BYTES,
+        "the event has " + bytes + " bytes, but eventBytes allows " + MAX_EVENT_BYTES);
     return bytes;
   }
 
-  private static void text(String what, String text) {
+  private static void text(String description, String text) {
     int bytes = text.getBytes(UTF_8).length;
     check(
-        bytes <= STREAM_NAME_BYTES,
-        what + " has " + bytes + " bytes, but streamNameBytes allows " + STREAM_NAME_BYTES);
+        bytes <= MAX_STREAM_NAME_BYTES,
+        description
+            + " has "
+            + bytes
+            + " bytes, but streamNameBytes allows "
+            + MAX_STREAM_NAME_BYTES);
   }
 
   private static void check(boolean valid, String message) {

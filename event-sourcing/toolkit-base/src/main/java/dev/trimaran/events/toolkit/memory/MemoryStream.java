@@ -83,24 +83,24 @@ final class MemoryStream {
    * Returns the last event of the write if the stream already contains all of the write's events,
    * in order and directly after the expected revision. Otherwise returns null.
    *
-   * @param earlier the number of events that the same append writes to this stream before this
-   *     write
+   * @param precedingEvents the number of events that the same append writes to this stream before
+   *     this write
    */
-  @Nullable RecordedEvent lastOf(StreamAppend write, int earlier) {
+  @Nullable RecordedEvent findDuplicate(StreamAppend write, int precedingEvents) {
     List<ProposedEvent> proposed = write.events();
     long start =
         write.expected() instanceof ExpectedRevision.Exactly(long revision)
-            ? revision + 1 + earlier
+            ? revision + 1 + precedingEvents
             : revisions.getOrDefault(proposed.getFirst().id(), events.size());
     if (start > events.size() - proposed.size()) {
       return null;
     }
-    List<RecordedEvent> there = events.subList((int) start, (int) start + proposed.size());
+    List<RecordedEvent> stored = events.subList((int) start, (int) start + proposed.size());
     for (int i = 0; i < proposed.size(); i++) {
-      if (!there.get(i).id().equals(proposed.get(i).id())) {
+      if (!stored.get(i).id().equals(proposed.get(i).id())) {
         return null;
       }
     }
-    return there.getLast();
+    return stored.getLast();
   }
 }

@@ -53,7 +53,7 @@ final class Dispatcher<S, E> {
     stuckProcesses.replace(progress.stuck());
     long undoneFrom = progress.undoneFrom();
     Map<String, OpenDeadlines> open = new HashMap<>();
-    Set<String> undone = new LinkedHashSet<>();
+    Set<String> unfinished = new LinkedHashSet<>();
     runner
         .log()
         .readAll(
@@ -63,7 +63,7 @@ final class Dispatcher<S, E> {
                       step.process(), _ -> new OpenDeadlines(definition::currentDeadlineName))
                   .apply(step, event);
               if (event.position() >= undoneFrom) {
-                undone.add(step.process());
+                unfinished.add(step.process());
               }
             });
     timers.clear();
@@ -74,7 +74,7 @@ final class Dispatcher<S, E> {
     });
     // After recovery, events are read again, which resends their commands. An expired deadline is
     // not delivered again, so the commands that it caused must be resent from the recorded step.
-    for (String process : undone) {
+    for (String process : unfinished) {
       if (!stuckProcesses.contains(process)) {
         resume(process, undoneFrom, progress.position());
       }
@@ -88,9 +88,13 @@ final class Dispatcher<S, E> {
    * @param position the position of the next event to read
    */
   ProcessProgress progress(ProcessProgress last, long position) {
-    long done = Math.max(last.undoneFrom(), runner.doneTo());
+    long done = Math.max(last.undoneFrom(), runner.executedUpTo());
     return new ProcessProgress(
-        "", position, timers.since(position), Math.max(position, done), stuckProcesses.all());
+        "",
+        position,
+        timers.oldestPosition(position),
+        Math.max(position, done),
+        stuckProcesses.all());
   }
 
   // ---- inputs
@@ -100,9 +104,9 @@ final class Dispatcher<S, E> {
    *
    * @param position the position of the next event to read
    */
-  boolean expire(Instant by, long position) {
+  boolean expire(Instant time, long position) {
     boolean expired = false;
-    for (Deadline due = timers.due(by); due != null; due = timers.due(by)) {
+    for (Deadline due = timers.due(time); due != null; due = timers.due(time)) {
       var input = new Input.Expired<E>(due.process(), due.name());
       handle(due.process(), new Delivery<>(due.id(), input, due.due(), due.cause()), position);
       expired = true;
@@ -113,11 +117,11 @@ final class Dispatcher<S, E> {
   /**
    * Delivers an event to the processes that it belongs to.
    *
-   * @param only if not null, the event is delivered only to the process with this id
+   * @param onlyProcess if not null, the event is delivered only to the process with this id
    */
-  void deliver(RecordedEvent event, @Nullable String only) {
+  void deliver(RecordedEvent event, @Nullable String onlyProcess) {
     String stream = "stream:" + event.stream();
-    if (stuckProcesses.holds(stream, event.position())) {
+    if (stuckProcesses.deferIfStuck(stream, event.position())) {
       return;
     }
     Map<Object, String> processes = new HashMap<>();
@@ -126,7 +130,8 @@ final class Dispatcher<S, E> {
       values = events.read(event);
       for (Object value : values) {
         String process = definition.processOf(value);
-        if (process != null && (only == null || only.equals(process) || only.equals(stream))) {
+        if (process != null
+            && (onlyProcess == null || onlyProcess.equals(process) || onlyProcess.equals(stream))) {
           processes.put(value, process);
         }
       }
@@ -136,14 +141,14 @@ final class Dispatcher<S, E> {
     }
     for (int i = 0; i < values.size(); i++) {
       String process = processes.get(values.get(i));
-      if (process != null && !stuckProcesses.holds(process, event.position())) {
-        handle(process, happened(event, values.get(i), i), event.position());
+      if (process != null && !stuckProcesses.deferIfStuck(process, event.position())) {
+        handle(process, toDelivery(event, values.get(i), i), event.position());
       }
     }
   }
 
   @SuppressWarnings("unchecked") // The worker reads only the definition's event classes.
-  private Delivery<E> happened(RecordedEvent event, Object value, int part) {
+  private Delivery<E> toDelivery(RecordedEvent event, Object value, int part) {
     // The input id cannot be the event id alone, because other process definitions may follow the
     // same event, and event ids are unique only within a stream.
     String input =
@@ -155,24 +160,25 @@ final class Dispatcher<S, E> {
         events.contextOf(event).causedBy(event.id()));
   }
 
-  private void handle(String process, Delivery<E> delivery, long at) {
-    attempt(process, at, () -> runner.handle(process, delivery));
+  private void handle(String process, Delivery<E> delivery, long stuckPosition) {
+    attempt(process, stuckPosition, () -> runner.handle(process, delivery));
   }
 
   /**
    * Resends the commands of a process, starting with the step at position {@code from}.
    *
-   * @param at the position to record if the process gets stuck
+   * @param stuckPosition the position to record if the process gets stuck
    */
-  void resume(String process, long from, long at) {
-    attempt(process, at, () -> runner.resume(process, from));
+  void resume(String process, long from, long stuckPosition) {
+    attempt(process, stuckPosition, () -> runner.resume(process, from));
   }
 
   /**
    * Runs work for one process. If the failure is specific to the process, the process is marked as
    * stuck. A failure of the event store affects every process, so that exception is rethrown.
    */
-  private void attempt(String process, long at, Supplier<Collection<Deadline>> deadlines) {
+  private void attempt(
+      String process, long stuckPosition, Supplier<Collection<Deadline>> deadlines) {
     try {
       timers.replace(process, deadlines.get());
     } catch (ConflictException e) {
@@ -180,15 +186,15 @@ final class Dispatcher<S, E> {
     } catch (EventLogException e) {
       switch (e.kind()) {
         case UNAVAILABLE, INDEFINITE -> throw e;
-        case DENIED, INVALID -> stop(process, at, e);
+        case DENIED, INVALID -> markStuck(process, stuckPosition, e);
       }
     } catch (RuntimeException e) {
-      stop(process, at, e);
+      markStuck(process, stuckPosition, e);
     }
   }
 
-  private void stop(String process, long at, RuntimeException reason) {
-    stuckProcesses.add(process, at, reason);
+  private void markStuck(String process, long stuckPosition, RuntimeException reason) {
+    stuckProcesses.add(process, stuckPosition, reason);
     timers.replace(process, List.of());
   }
 }

@@ -23,11 +23,11 @@ final class InstanceCache<S, E> {
    * state is never cached.
    */
   @Nullable ProcessInstance<S, E> take(String process) {
-    ProcessInstance<S, E> known = cached.remove(process);
-    if (known != null) {
-      bytes -= known.bytes();
+    ProcessInstance<S, E> removed = cached.remove(process);
+    if (removed != null) {
+      bytes -= removed.bytes();
     }
-    return known;
+    return removed;
   }
 
   void put(String process, ProcessInstance<S, E> instance) {

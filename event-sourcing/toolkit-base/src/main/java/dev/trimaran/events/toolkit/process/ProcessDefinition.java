@@ -83,16 +83,16 @@ public final class ProcessDefinition<S, E> {
    */
   public <T extends E> ProcessDefinition<S, E> follows(
       Class<T> event, Function<T, @Nullable String> process) {
-    var more = new ProcessDefinition<>(this);
-    more.followed.put(event, value -> process.apply(event.cast(value)));
-    return more;
+    var copy = new ProcessDefinition<>(this);
+    copy.followed.put(event, value -> process.apply(event.cast(value)));
+    return copy;
   }
 
   /** Sets the decider that handles commands of the given class. */
-  public <C> ProcessDefinition<S, E> commands(Class<C> commands, Decider<C, ?, ?> by) {
-    var more = new ProcessDefinition<>(this);
-    more.deciders.put(commands, by);
-    return more;
+  public <C> ProcessDefinition<S, E> commands(Class<C> commands, Decider<C, ?, ?> commandDecider) {
+    var copy = new ProcessDefinition<>(this);
+    copy.deciders.put(commands, commandDecider);
+    return copy;
   }
 
   /**
@@ -100,16 +100,16 @@ public final class ProcessDefinition<S, E> {
    * Action.Remember}.
    */
   public ProcessDefinition<S, E> remembers(Class<?>... classes) {
-    var more = new ProcessDefinition<>(this);
-    more.facts.addAll(List.of(classes));
-    return more;
+    var copy = new ProcessDefinition<>(this);
+    copy.facts.addAll(List.of(classes));
+    return copy;
   }
 
   /** Declares that a deadline was renamed. Deadlines set under the old name remain pending. */
-  public ProcessDefinition<S, E> renamedDeadline(String old, String now) {
-    var more = new ProcessDefinition<>(this);
-    more.deadlines.put(old, now);
-    return more;
+  public ProcessDefinition<S, E> renamedDeadline(String oldName, String newName) {
+    var copy = new ProcessDefinition<>(this);
+    copy.deadlines.put(oldName, newName);
+    return copy;
   }
 
   /**
@@ -118,9 +118,9 @@ public final class ProcessDefinition<S, E> {
    * for events.
    */
   public ProcessDefinition<S, E> since(UnaryOperator<JsonEvents> changes) {
-    var more = new ProcessDefinition<>(this);
-    more.typeChanges = json -> changes.apply(typeChanges.apply(json));
-    return more;
+    var copy = new ProcessDefinition<>(this);
+    copy.typeChanges = json -> changes.apply(typeChanges.apply(json));
+    return copy;
   }
 
   /**
@@ -128,16 +128,16 @@ public final class ProcessDefinition<S, E> {
    */
   public ProcessDefinition<S, E> lease(Duration duration) {
     Checks.argument(duration.isPositive(), "the lease duration must be positive");
-    var more = new ProcessDefinition<>(this);
-    more.lease = Timeouts.clamp(duration);
-    return more;
+    var copy = new ProcessDefinition<>(this);
+    copy.lease = Timeouts.clamp(duration);
+    return copy;
   }
 
   /** Sets the limits for each process. The default is {@link ProcessLimits#DEFAULT}. */
   public ProcessDefinition<S, E> limits(ProcessLimits processLimits) {
-    var more = new ProcessDefinition<>(this);
-    more.limits = processLimits;
-    return more;
+    var copy = new ProcessDefinition<>(this);
+    copy.limits = processLimits;
+    return copy;
   }
 
   /** Returns the name of this definition. */

@@ -68,9 +68,9 @@ final class ProcessInstance<S, E> {
    * or rewritten, so the state is rebuilt from the start of the stream.
    */
   void catchUp() {
-    RecordedEvent known = newest;
-    continued = known == null;
-    last = log.read(process, known == null ? 0 : known.revision(), this::apply);
+    RecordedEvent lastEvent = newest;
+    continued = lastEvent == null;
+    last = log.read(process, lastEvent == null ? 0 : lastEvent.revision(), this::apply);
     if (!continued) {
       steps.clear();
       deadlines = new OpenDeadlines(definition::currentDeadlineName);
@@ -83,9 +83,9 @@ final class ProcessInstance<S, E> {
   }
 
   private void apply(ProcessStep step, RecordedEvent event) {
-    RecordedEvent known = newest;
+    RecordedEvent lastEvent = newest;
     if (!continued) {
-      continued = known != null && KnownEvent.of(known).is(event);
+      continued = lastEvent != null && KnownEvent.of(lastEvent).is(event);
       return;
     }
     newest = event;
@@ -112,13 +112,13 @@ final class ProcessInstance<S, E> {
 
   /** Returns the steps at or after a position, in order. */
   List<RecordedStep> stepsFrom(long position) {
-    return steps.values().stream().filter(one -> one.position() >= position).toList();
+    return steps.values().stream().filter(recorded -> recorded.position() >= position).toList();
   }
 
   /** Returns the position after the last step. */
   long end() {
-    RecordedEvent known = newest;
-    return known == null ? 0 : known.position() + 1;
+    RecordedEvent lastEvent = newest;
+    return lastEvent == null ? 0 : lastEvent.position() + 1;
   }
 
   /** Returns the estimated memory usage in bytes. */
@@ -130,7 +130,7 @@ final class ProcessInstance<S, E> {
    * Returns whether the input should still be delivered: the process has not ended and, if the
    * input is a deadline, the deadline is still pending.
    */
-  boolean expects(Delivery<E> delivery) {
+  boolean shouldDeliver(Delivery<E> delivery) {
     return last != Page.ENDED
         && !deadlines.isEnded()
         && (!(delivery.input() instanceof Input.Expired<E>)

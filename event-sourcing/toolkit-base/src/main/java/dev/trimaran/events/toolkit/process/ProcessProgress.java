@@ -16,7 +16,7 @@ record ProcessProgress(
 
   static final ProcessProgress START = new ProcessProgress("", 0, 0, 0, List.of());
 
-  ProcessProgress by(String other) {
-    return new ProcessProgress(other, position, deadlinesFrom, undoneFrom, stuck);
+  ProcessProgress withOwner(String newOwner) {
+    return new ProcessProgress(newOwner, position, deadlinesFrom, undoneFrom, stuck);
   }
 }

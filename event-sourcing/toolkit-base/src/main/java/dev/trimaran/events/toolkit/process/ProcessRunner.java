@@ -36,8 +36,10 @@ final class ProcessRunner<S, E> {
   private static final class Rejection extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    Rejection(RuntimeException by) {
-      super(by.getMessage() == null ? by.getClass().getSimpleName() : by.getMessage(), by);
+    Rejection(RuntimeException cause) {
+      super(
+          cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage(),
+          cause);
     }
   }
 
@@ -46,7 +48,7 @@ final class ProcessRunner<S, E> {
   private final StepLog log;
   private final JsonEvents json;
   private final InstanceCache<S, E> instances = new InstanceCache<>();
-  private long doneTo;
+  private long executedUpTo;
 
   ProcessRunner(ProcessDefinition<S, E> definition, EventLog log, CommandHandler handler) {
     this.definition = definition;
@@ -70,7 +72,7 @@ final class ProcessRunner<S, E> {
   Collection<Deadline> handle(String process, Delivery<E> first) {
     ProcessInstance<S, E> instance = instance(process);
     handle(instance, new ArrayDeque<>(List.of(first)));
-    return done(process, instance);
+    return finish(process, instance);
   }
 
   /**
@@ -82,28 +84,28 @@ final class ProcessRunner<S, E> {
   Collection<Deadline> resume(String process, long from) {
     ProcessInstance<S, E> instance = instance(process);
     instance.catchUp();
-    for (ProcessInstance.RecordedStep decided : instance.stepsFrom(from)) {
+    for (ProcessInstance.RecordedStep recordedStep : instance.stepsFrom(from)) {
       Deque<Delivery<E>> rejections = new ArrayDeque<>();
-      execute(instance, decided, rejections);
+      execute(instance, recordedStep, rejections);
       handle(instance, rejections);
     }
-    return done(process, instance);
+    return finish(process, instance);
   }
 
   private ProcessInstance<S, E> instance(String process) {
-    ProcessInstance<S, E> known = instances.take(process);
-    return known == null ? new ProcessInstance<>(definition, json, log, process) : known;
+    ProcessInstance<S, E> cached = instances.take(process);
+    return cached == null ? new ProcessInstance<>(definition, json, log, process) : cached;
   }
 
-  private Collection<Deadline> done(String process, ProcessInstance<S, E> instance) {
+  private Collection<Deadline> finish(String process, ProcessInstance<S, E> instance) {
     instances.put(process, instance);
-    doneTo = Math.max(doneTo, instance.end());
+    executedUpTo = Math.max(executedUpTo, instance.end());
     return instance.deadlines().all();
   }
 
   /** Returns the position after the last step whose commands this runner has executed. */
-  long doneTo() {
-    return doneTo;
+  long executedUpTo() {
+    return executedUpTo;
   }
 
   private void handle(ProcessInstance<S, E> instance, Deque<Delivery<E>> waiting) {
@@ -117,9 +119,9 @@ final class ProcessRunner<S, E> {
                 MAX_REJECTIONS));
       }
       Delivery<E> delivery = waiting.remove();
-      ProcessInstance.RecordedStep decided = decided(instance, delivery);
-      if (decided != null) {
-        execute(instance, decided, waiting);
+      ProcessInstance.RecordedStep recordedStep = recordedStep(instance, delivery);
+      if (recordedStep != null) {
+        execute(instance, recordedStep, waiting);
       }
     }
   }
@@ -128,13 +130,13 @@ final class ProcessRunner<S, E> {
    * Returns the step for an input. If there is no step yet, calls the decider and records one.
    * Returns null if the process has ended or the input is a deadline that is no longer pending.
    */
-  private ProcessInstance.@Nullable RecordedStep decided(
+  private ProcessInstance.@Nullable RecordedStep recordedStep(
       ProcessInstance<S, E> instance, Delivery<E> delivery) {
     for (int attempt = 0; attempt <= ATTEMPTS; attempt++) {
       instance.catchUp();
-      ProcessInstance.RecordedStep decided = instance.stepOf(delivery.id());
-      if (decided != null || !instance.expects(delivery)) {
-        return decided;
+      ProcessInstance.RecordedStep recordedStep = instance.stepOf(delivery.id());
+      if (recordedStep != null || !instance.shouldDeliver(delivery)) {
+        return recordedStep;
       }
       instance.decide(delivery);
     }
@@ -143,12 +145,12 @@ final class ProcessRunner<S, E> {
 
   private void execute(
       ProcessInstance<S, E> instance,
-      ProcessInstance.RecordedStep decided,
+      ProcessInstance.RecordedStep recordedStep,
       Collection<Delivery<E>> rejections) {
-    ProcessStep step = decided.step();
+    ProcessStep step = recordedStep.step();
     for (int i = 0; i < step.entries().size(); i++) {
-      if (step.entries().get(i) instanceof ProcessStep.Entry.Sent(String stream, var kept)) {
-        List<Object> commands = json.fromJson(kept);
+      if (step.entries().get(i) instanceof ProcessStep.Entry.Sent(String stream, var stored)) {
+        List<Object> commands = json.fromJson(stored);
         for (int part = 0; part < commands.size(); part++) {
           Object command = commands.get(part);
           // An upcaster may split a stored command into parts. The first part keeps the original
@@ -160,11 +162,14 @@ final class ProcessRunner<S, E> {
           String reason =
               instance.stepOf(rejection) != null
                   ? "the command was already rejected"
-                  : decided.context().call(() -> executeCommand(stream, command, id));
+                  : recordedStep.context().call(() -> executeCommand(stream, command, id));
           if (reason != null) {
             rejections.add(
                 new Delivery<>(
-                    rejection, new Input.Refused<>(command, reason), step.at(), decided.context()));
+                    rejection,
+                    new Input.Refused<>(command, reason),
+                    step.at(),
+                    recordedStep.context()));
           }
         }
       }

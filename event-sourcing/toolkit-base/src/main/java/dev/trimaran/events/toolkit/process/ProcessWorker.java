@@ -48,7 +48,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   private long end;
 
   private final List<ProcessListener> listeners = new CopyOnWriteArrayList<>();
-  private boolean reports;
+  private boolean hasReported;
 
   /**
    * False if the last iteration did not complete. The next iteration then recovers from the saved
@@ -166,14 +166,14 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * is not retried automatically; call {@link #retry}.
    */
   public Optional<RuntimeException> failure() {
-    RuntimeException own = failure;
-    Stuck one = dispatcher.stuckProcesses().first();
-    return own != null || one == null
-        ? Optional.ofNullable(own)
+    RuntimeException workerFailure = failure;
+    Stuck firstStuck = dispatcher.stuckProcesses().first();
+    return workerFailure != null || firstStuck == null
+        ? Optional.ofNullable(workerFailure)
         : Optional.of(
             new IllegalStateException(
                 "process %s of %s is stuck; fix the cause and retry the process: %s"
-                    .formatted(one.key(), definition.name(), one.reason())));
+                    .formatted(firstStuck.key(), definition.name(), firstStuck.reason())));
   }
 
   /**
@@ -188,7 +188,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   /** Adds a listener, which receives progress and failures. */
   public ProcessWorker<S, E> reportingTo(ProcessListener listener) {
     listeners.add(listener);
-    dispatcher.stuckProcesses().reasons(this::failed);
+    dispatcher.stuckProcesses().failureListener(this::failed);
     return this;
   }
 
@@ -196,16 +196,16 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     report(listener -> listener.failed(definition.name(), reason));
   }
 
-  private void progressed(int events) {
-    reports = true;
+  private void reportProgress(int events) {
+    hasReported = true;
     int stuck = dispatcher.stuckProcesses().all().size();
     long behind = Math.max(0, end - position);
     report(listener -> listener.progressed(definition.name(), events, behind, stuck));
   }
 
-  private void ended() {
-    if (reports) {
-      reports = false;
+  private void reportEnded() {
+    if (hasReported) {
+      hasReported = false;
       report(listener -> listener.ended(definition.name()));
     }
   }
@@ -246,7 +246,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   }
 
   private synchronized void release() {
-    ended();
+    reportEnded();
     try {
       lease.release();
     } catch (EventLogException e) {
@@ -268,7 +268,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     if (!lease.isHeld()) {
       upToDate = false;
       if (!lease.claim()) {
-        ended();
+        reportEnded();
         return false;
       }
     }
@@ -279,7 +279,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
       dispatcher.expire(event.created(), position);
       dispatcher.deliver(event, null);
     }
-    boolean moved = page.next() > position;
+    boolean advanced = page.next() > position;
     position = page.next();
     end = Math.max(end, page.last() + 1);
     boolean expired = page.end() && dispatcher.expire(clock.instant(), position);
@@ -287,8 +287,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
       save();
     }
     upToDate = true;
-    progressed(page.events().size());
-    return moved || expired;
+    reportProgress(page.events().size());
+    return advanced || expired;
   }
 
   /** Returns whether this worker is the active worker rather than a standby. */
@@ -306,8 +306,10 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     if (first == null) {
       return timeout;
     }
-    Duration left = Duration.between(clock.instant(), first);
-    return left.isNegative() ? Duration.ZERO : left.compareTo(timeout) < 0 ? left : timeout;
+    Duration remaining = Duration.between(clock.instant(), first);
+    return remaining.isNegative()
+        ? Duration.ZERO
+        : remaining.compareTo(timeout) < 0 ? remaining : timeout;
   }
 
   /** Recovers from the saved progress, unless this worker's in-memory state is up to date. */

@@ -57,25 +57,25 @@ final class StepLog {
    *
    * @return the last revision of the process's stream, as defined by {@link Page#last}
    */
-  long read(String process, long from, BiConsumer<ProcessStep, RecordedEvent> to) {
-    return read(Read.stream(streamOf(process)), from, to);
+  long read(String process, long from, BiConsumer<ProcessStep, RecordedEvent> consumer) {
+    return read(Read.stream(streamOf(process)), from, consumer);
   }
 
   /**
    * Passes the steps of all processes to the consumer, starting at the log position {@code from}.
    */
-  void readAll(long from, BiConsumer<ProcessStep, RecordedEvent> to) {
+  void readAll(long from, BiConsumer<ProcessStep, RecordedEvent> consumer) {
     var steps = new EventQuery.Item(List.of("ProcessStep"), List.of("process:" + definition));
-    read(Read.matching(new EventQuery(List.of(steps))), from, to);
+    read(Read.matching(new EventQuery(List.of(steps))), from, consumer);
   }
 
-  private long read(Read what, long from, BiConsumer<ProcessStep, RecordedEvent> to) {
+  private long read(Read request, long from, BiConsumer<ProcessStep, RecordedEvent> consumer) {
     Page page;
     long next = from;
     do {
-      page = log.read(what.upToDate().from(next));
+      page = log.read(request.upToDate().from(next));
       for (RecordedEvent event : page.events()) {
-        JSON.read(event).forEach(step -> to.accept((ProcessStep) step, event));
+        JSON.read(event).forEach(step -> consumer.accept((ProcessStep) step, event));
       }
       next = page.next();
     } while (!page.end());

@@ -33,20 +33,20 @@ final class StuckProcesses {
   private volatile @Nullable Stuck first;
 
   private volatile Consumer<? super Stuck> listener = _ -> {};
-  private volatile Consumer<? super RuntimeException> reasons = _ -> {};
+  private volatile Consumer<? super RuntimeException> failureListener = _ -> {};
 
   StuckProcesses(String definition) {
     this.definition = definition;
   }
 
   /** Sets the listener that is called when a process gets stuck. */
-  void listener(Consumer<? super Stuck> to) {
-    listener = to;
+  void listener(Consumer<? super Stuck> consumer) {
+    listener = consumer;
   }
 
   /** Sets the consumer that receives the exception when a process gets stuck. */
-  void reasons(Consumer<? super RuntimeException> to) {
-    reasons = to;
+  void failureListener(Consumer<? super RuntimeException> consumer) {
+    failureListener = consumer;
   }
 
   /** Returns the first stuck process, or null if there is none. */
@@ -54,14 +54,14 @@ final class StuckProcesses {
     return first;
   }
 
-  private void changed() {
+  private void updateFirst() {
     first = stuck.isEmpty() ? null : stuck.values().iterator().next();
   }
 
   void replace(Collection<Stuck> all) {
     stuck.clear();
-    all.forEach(one -> stuck.put(one.key(), one));
-    changed();
+    all.forEach(entry -> stuck.put(entry.key(), entry));
+    updateFirst();
   }
 
   void add(String key, long position, RuntimeException reason) {
@@ -73,18 +73,19 @@ final class StuckProcesses {
               stuck.size()),
           reason);
     }
-    var one = new Stuck(key, position, String.valueOf(reason));
-    stuck.put(key, one);
-    changed();
+    var entry = new Stuck(key, position, String.valueOf(reason));
+    stuck.put(key, entry);
+    updateFirst();
     LOG.log(
         System.Logger.Level.ERROR,
         "process %s of %s is stuck: fix the cause and retry the process".formatted(key, definition),
         reason);
-    reasons.accept(reason);
+    failureListener.accept(reason);
     try {
-      listener.accept(one);
+      listener.accept(entry);
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.WARNING, "the onStuck listener threw an exception for " + one, e);
+      LOG.log(
+          System.Logger.Level.WARNING, "the onStuck listener threw an exception for " + entry, e);
     }
   }
 
@@ -92,9 +93,9 @@ final class StuckProcesses {
    * Returns whether the process is stuck. If it is, also records that the process has missed the
    * event at the given position, so that a retry delivers that event.
    */
-  boolean holds(String key, long position) {
+  boolean deferIfStuck(String key, long position) {
     return stuck.computeIfPresent(
-            key, (_, one) -> new Stuck(key, Math.min(position, one.position()), one.reason()))
+            key, (_, entry) -> new Stuck(key, Math.min(position, entry.position()), entry.reason()))
         != null;
   }
 
@@ -103,14 +104,14 @@ final class StuckProcesses {
   }
 
   /** Puts back a process that is still stuck after a retry. */
-  void restore(Stuck one) {
-    stuck.put(one.key(), one);
-    changed();
+  void restore(Stuck entry) {
+    stuck.put(entry.key(), entry);
+    updateFirst();
   }
 
   @Nullable Stuck remove(String key) {
     Stuck removed = stuck.remove(key);
-    changed();
+    updateFirst();
     return removed;
   }
 

@@ -30,8 +30,8 @@ final class Timers {
   /**
    * Returns the earliest deadline if it is due at or before the given time. Otherwise returns null.
    */
-  @Nullable Deadline due(Instant by) {
-    return ordered.isEmpty() || ordered.getFirst().due().isAfter(by) ? null : ordered.getFirst();
+  @Nullable Deadline due(Instant time) {
+    return ordered.isEmpty() || ordered.getFirst().due().isAfter(time) ? null : ordered.getFirst();
   }
 
   /** Returns the due time of the earliest deadline, or null if there is none. */
@@ -41,9 +41,9 @@ final class Timers {
 
   /**
    * Returns the log position at which the oldest pending deadline was set. Recovery must read from
-   * there to find all deadlines. Returns {@code otherwise} if no deadline is pending.
+   * there to find all deadlines. Returns {@code fallback} if no deadline is pending.
    */
-  long since(long otherwise) {
-    return ordered.stream().mapToLong(Deadline::position).min().orElse(otherwise);
+  long oldestPosition(long fallback) {
+    return ordered.stream().mapToLong(Deadline::position).min().orElse(fallback);
   }
 }

@@ -37,7 +37,7 @@ final class WorkerLease {
   private final String workerId = UUID.randomUUID().toString();
   private ProcessProgress progress = ProcessProgress.START;
   private long revision = UNSEEN;
-  private Instant since = Instant.MIN;
+  private Instant lastWriteTime = Instant.MIN;
   private boolean held;
 
   WorkerLease(EventLog log, String definition, Duration lease, InstantSource clock) {
@@ -57,7 +57,7 @@ final class WorkerLease {
     Page newest = log.read(Read.stream(stream).upToDate().backwards().atMost(1));
     if (newest.last() != revision) {
       revision = newest.last();
-      since = clock.instant();
+      lastWriteTime = clock.instant();
       progress =
           newest.events().isEmpty()
               ? ProcessProgress.START
@@ -66,7 +66,7 @@ final class WorkerLease {
     boolean free =
         progress.owner().isEmpty()
             || progress.owner().equals(workerId)
-            || !clock.instant().isBefore(since.plus(lease));
+            || !clock.instant().isBefore(lastWriteTime.plus(lease));
     return free && write(progress);
   }
 
@@ -77,12 +77,12 @@ final class WorkerLease {
 
   /** Returns whether this worker should write again to renew its lease. */
   boolean isRenewalDue() {
-    return !clock.instant().isBefore(since.plus(lease.dividedBy(3)));
+    return !clock.instant().isBefore(lastWriteTime.plus(lease.dividedBy(3)));
   }
 
   /** Saves the progress. Returns false if another worker has taken over. */
-  boolean write(ProcessProgress now) {
-    return write(now, workerId);
+  boolean write(ProcessProgress newProgress) {
+    return write(newProgress, workerId);
   }
 
   /** Releases the lease, so that another worker can take over immediately. */
@@ -93,16 +93,16 @@ final class WorkerLease {
     }
   }
 
-  private boolean write(ProcessProgress now, String owner) {
+  private boolean write(ProcessProgress newProgress, String owner) {
     var expected =
         revision == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(revision);
-    var event = JSON.write(UUID.randomUUID(), now.by(owner), EventContext.NONE);
+    var event = JSON.write(UUID.randomUUID(), newProgress.withOwner(owner), EventContext.NONE);
     held =
         switch (log.append(Append.to(stream, expected, List.of(event)))) {
           case AppendResult.Written written -> {
             revision = written.revisions().getFirst();
-            since = clock.instant();
-            progress = now.by(owner);
+            lastWriteTime = clock.instant();
+            progress = newProgress.withOwner(owner);
             yield true;
           }
           case AppendResult.Refused _, AppendResult.ConditionFailed _ -> {

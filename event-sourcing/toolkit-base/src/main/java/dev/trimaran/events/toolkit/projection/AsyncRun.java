@@ -50,23 +50,23 @@ final class AsyncRun implements RunningProjection {
   private final int workers;
   private final String id = UUID.randomUUID().toString();
   private final InterruptibleWaits waits = new InterruptibleWaits();
-  private final Thread leader;
+  private final Thread leaseThread;
 
   /** Released when the tables are readable, or when startup gives up waiting for them. */
   private final CountDownLatch started = new CountDownLatch(1);
 
-  private volatile List<PartitionWorker> parts = List.of();
+  private volatile List<PartitionWorker> partitionWorkers = List.of();
 
   /**
-   * The workers from the last time that this run held the lease. Unlike {@link #parts}, this list
-   * is kept after the lease is lost or released.
+   * The workers from the last time that this run held the lease. Unlike {@link #partitionWorkers},
+   * this list is kept after the lease is lost or released.
    */
-  private volatile List<PartitionWorker> lastParts = List.of();
+  private volatile List<PartitionWorker> lastWorkers = List.of();
 
   private volatile boolean standby;
 
   /** The log is known to contain every event before this position. */
-  private volatile long reached;
+  private volatile long verifiedPosition;
 
   private volatile @Nullable Throwable failure;
 
@@ -79,7 +79,7 @@ final class AsyncRun implements RunningProjection {
     this.generations = generations;
     this.projection = projection;
     this.workers = workers;
-    this.leader = thread("lease", this::lead);
+    this.leaseThread = thread("lease", this::runLeaseLoop);
   }
 
   /**
@@ -90,7 +90,7 @@ final class AsyncRun implements RunningProjection {
    * @throws ProjectionException if the schema is invalid, in which case the run has been closed
    */
   RunningProjection start() {
-    leader.start();
+    leaseThread.start();
     try {
       if (!started.await(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         failed(
@@ -101,7 +101,7 @@ final class AsyncRun implements RunningProjection {
       Thread.currentThread().interrupt();
     }
     started.countDown(); // later failures are reported instead of thrown
-    if (failure instanceof ProjectionException reason && reason.isOfSchema()) {
+    if (failure instanceof ProjectionException reason && reason.isSchemaError()) {
       close();
       throw reason;
     }
@@ -109,12 +109,12 @@ final class AsyncRun implements RunningProjection {
   }
 
   /** Creates a platform thread, because the SQLite driver pins the carrier of a virtual thread. */
-  private Thread thread(String what, Runnable work) {
-    String name = "projection-" + projection.name() + "-" + what;
+  private Thread thread(String suffix, Runnable work) {
+    String name = "projection-" + projection.name() + "-" + suffix;
     return Thread.ofPlatform().daemon().name(name).unstarted(work);
   }
 
-  private void lead() {
+  private void runLeaseLoop() {
     int failed = 0;
     try {
       while (true) {
@@ -123,19 +123,19 @@ final class AsyncRun implements RunningProjection {
           standby = owner == null;
           if (owner != null) {
             started.countDown();
-            follow(new ProjectionTask(context, projection, owner, null));
+            runWorkers(new ProjectionTask(context, projection, owner, null));
           } else if (started.getCount() > 0) {
             checkTablesOfOwner();
           }
           failed = 0;
-          waits.sleep(pauseOfStandby());
+          waits.sleep(standbyPause());
         } catch (FencedException _) {
           standby = true; // another process has taken over
-          waits.sleep(pauseOfStandby());
+          waits.sleep(standbyPause());
         } catch (SQLException | RuntimeException | Error e) {
           if (started.getCount() > 0
               && e instanceof ProjectionException reason
-              && reason.isOfSchema()) {
+              && reason.isSchemaError()) {
             failure = reason; // start() throws it
           } else {
             failed(e);
@@ -160,38 +160,38 @@ final class AsyncRun implements RunningProjection {
     }
   }
 
-  private Duration pauseOfStandby() {
+  private Duration standbyPause() {
     return Duration.ofMillis(Math.clamp(context.options().lease().toMillis() / 4, 1, 50));
   }
 
   /** Runs the partition workers until another process takes over or this run is closed. */
-  private void follow(ProjectionTask task) throws SQLException, InterruptedException {
+  private void runWorkers(ProjectionTask task) throws SQLException, InterruptedException {
     generations.repartition(task, workers, waits);
     var workerWaits = new InterruptibleWaits();
     var ended = new CountDownLatch(1);
-    var broken = new AtomicReference<@Nullable Error>();
+    var fatalError = new AtomicReference<@Nullable Error>();
     List<PartitionWorker> owned = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < workers; i++) {
-      var part = new PartitionWorker(task, new Partition(i, workers), workerWaits);
-      owned.add(part);
+      var worker = new PartitionWorker(task, new Partition(i, workers), workerWaits);
+      owned.add(worker);
       threads.add(
           thread(
               Integer.toString(i),
               () -> {
                 try {
-                  work(part, workerWaits);
+                  work(worker, workerWaits);
                   // the error may be local to this process, so let another process take over
                 } catch (Error e) {
                   failed(e);
-                  broken.set(e);
+                  fatalError.set(e);
                 } finally {
                   ended.countDown();
                 }
               }));
     }
-    parts = owned;
-    lastParts = owned;
+    partitionWorkers = owned;
+    lastWorkers = owned;
     threads.forEach(Thread::start);
     try {
       while (ended.getCount() > 0) {
@@ -208,11 +208,11 @@ final class AsyncRun implements RunningProjection {
       for (Thread thread : threads) {
         thread.join();
       }
-      parts = List.of();
+      partitionWorkers = List.of();
       context.reporter().ended(projection.name());
       releaseLease(task.owner());
     }
-    Error error = broken.get();
+    Error error = fatalError.get();
     if (error != null) {
       throw error;
     }
@@ -228,14 +228,14 @@ final class AsyncRun implements RunningProjection {
     }
   }
 
-  private void work(PartitionWorker part, InterruptibleWaits workerWaits) {
-    try (part) {
+  private void work(PartitionWorker worker, InterruptibleWaits workerWaits) {
+    try (worker) {
       int failed = 0;
       while (true) {
         try {
-          int events = part.step(Long.MAX_VALUE, IDLE);
+          int events = worker.step(Long.MAX_VALUE, IDLE);
           failed = 0;
-          moved();
+          onProgress();
           report(events);
         } catch (FencedException _) {
           return;
@@ -254,7 +254,7 @@ final class AsyncRun implements RunningProjection {
 
   private void failed(Throwable reason) {
     if (!failing) {
-      context.reporter().stopped(projection.name(), reason);
+      context.reporter().logFailure(projection.name(), reason);
     }
     context.reporter().failed(projection.name(), reason);
     failure = reason;
@@ -265,11 +265,11 @@ final class AsyncRun implements RunningProjection {
     long position = Long.MAX_VALUE;
     long end = 0;
     int quarantined = 0;
-    for (PartitionWorker part : parts) {
-      if (part.position() >= 0) { // the worker has started
-        position = Math.min(position, part.position());
-        end = Math.max(end, part.end());
-        quarantined += part.quarantined();
+    for (PartitionWorker worker : partitionWorkers) {
+      if (worker.position() >= 0) { // the worker has started
+        position = Math.min(position, worker.position());
+        end = Math.max(end, worker.end());
+        quarantined += worker.quarantined();
       }
     }
     if (position < Long.MAX_VALUE) {
@@ -283,7 +283,7 @@ final class AsyncRun implements RunningProjection {
    * on standby, because only the owner reports.
    */
   Optional<ProjectionReport> status() {
-    List<PartitionWorker> owned = lastParts;
+    List<PartitionWorker> owned = lastWorkers;
     long position = owned.stream().mapToLong(PartitionWorker::position).min().orElse(-1);
     long quarantined = owned.stream().mapToLong(PartitionWorker::quarantined).sum();
     State state = failing ? State.FAILING : State.RUNNING;
@@ -292,7 +292,7 @@ final class AsyncRun implements RunningProjection {
         : Optional.of(new ProjectionReport(projection.name(), state, position, quarantined));
   }
 
-  private synchronized void moved() {
+  private synchronized void onProgress() {
     failing = false;
     if (failure instanceof ProjectionException) {
       failure = null; // the cause has been fixed, for example by a rebuild
@@ -304,11 +304,11 @@ final class AsyncRun implements RunningProjection {
   public synchronized boolean await(long position, Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     while (position() <= position) {
-      long left = deadline - System.nanoTime();
-      if (left <= 0) {
+      long remaining = deadline - System.nanoTime();
+      if (remaining <= 0) {
         return false;
       }
-      wait(Math.clamp(left / 1_000_000, 1, POLL_INTERVAL.toMillis()));
+      wait(Math.clamp(remaining / 1_000_000, 1, POLL_INTERVAL.toMillis()));
     }
     return true;
   }
@@ -320,18 +320,18 @@ final class AsyncRun implements RunningProjection {
    */
   @Override
   public long position() {
-    List<PartitionWorker> owned = parts;
+    List<PartitionWorker> owned = partitionWorkers;
     if (!owned.isEmpty()) {
       return owned.stream().mapToLong(PartitionWorker::position).min().orElseThrow();
     }
     try {
       generations.prepare();
       long positionOfTables = context.database().read(this::positionOfTables);
-      if (positionOfTables > reached) {
-        if (!context.reaches(projection.name(), positionOfTables)) {
+      if (positionOfTables > verifiedPosition) {
+        if (!context.verifyLogReaches(projection.name(), positionOfTables)) {
           return -1;
         }
-        reached = positionOfTables;
+        verifiedPosition = positionOfTables;
       }
       return positionOfTables;
     } catch (SQLException | ProjectionException | EventLogException e) {
@@ -346,11 +346,11 @@ final class AsyncRun implements RunningProjection {
    * @throws ProjectionException if another version of the projection built the tables
    */
   private long positionOfTables(Connection db) throws SQLException {
-    Ownership known = ProjectionRegistry.find(db, projection.name());
-    if (known != null && known.generation() > 0) {
-      projection.requireVersion(known.version());
+    Ownership stored = ProjectionRegistry.find(db, projection.name());
+    if (stored != null && stored.generation() > 0) {
+      projection.requireVersion(stored.version());
     }
-    return ProjectionRegistry.completed(db, projection.name());
+    return ProjectionRegistry.lowestPosition(db, projection.name());
   }
 
   @Override
@@ -358,7 +358,7 @@ final class AsyncRun implements RunningProjection {
     Throwable last = failure;
     return failing
         ? Optional.ofNullable(last)
-        : parts.stream()
+        : partitionWorkers.stream()
             .map(PartitionWorker::firstQuarantined)
             .filter(Objects::nonNull)
             .findFirst()
@@ -370,7 +370,7 @@ final class AsyncRun implements RunningProjection {
   public void close() {
     waits.close();
     try {
-      leader.join();
+      leaseThread.join();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -48,12 +48,12 @@ final class Database {
   }
 
   Dialect dialect(Connection db) throws SQLException {
-    Dialect known = dialect;
-    if (known == null) {
-      known = Dialect.of(db);
-      dialect = known;
+    Dialect detected = dialect;
+    if (detected == null) {
+      detected = Dialect.of(db);
+      dialect = detected;
     }
-    return known;
+    return detected;
   }
 
   /**
@@ -78,12 +78,12 @@ final class Database {
 
   /** Returns whether two open connections see the same tables. */
   private boolean isShared() throws SQLException {
-    try (Connection one = open()) {
-      if (!dialect(one).isInMemory(one)) {
+    try (Connection first = open()) {
+      if (!dialect(first).isInMemory(first)) {
         return true;
       }
-      try (Connection other = open()) {
-        return ProjectionRegistry.exists(other);
+      try (Connection second = open()) {
+        return ProjectionRegistry.exists(second);
       }
     }
   }

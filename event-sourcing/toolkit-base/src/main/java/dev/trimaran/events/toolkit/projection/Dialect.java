@@ -87,9 +87,9 @@ enum Dialect {
    * Sets the lock timeout for the current transaction on PostgreSQL. The other databases always
    * have a lock timeout.
    */
-  void setLockTimeout(Connection db, Duration longest) throws SQLException {
+  void setLockTimeout(Connection db, Duration timeout) throws SQLException {
     if (this == POSTGRESQL) {
-      execute(db, "SET LOCAL lock_timeout = " + longest.toMillis());
+      execute(db, "SET LOCAL lock_timeout = " + timeout.toMillis());
     }
   }
 
@@ -104,7 +104,7 @@ enum Dialect {
   }
 
   /** Returns whether DDL statements implicitly commit the transaction. */
-  boolean schemaCommits() {
+  boolean ddlCommits() {
     return this == H2;
   }
 
@@ -135,7 +135,7 @@ enum Dialect {
   }
 
   /** Points {@code view} at the given table. */
-  void show(Connection db, String view, String table) throws SQLException {
+  void pointView(Connection db, String view, String table) throws SQLException {
     switch (this) {
       case SQLITE -> {
         execute(db, "DROP VIEW IF EXISTS " + view);
@@ -147,8 +147,8 @@ enum Dialect {
     }
   }
 
-  /** Drops the view or synonym that {@link #show} created. */
-  void hide(Connection db, String view) throws SQLException {
+  /** Drops the view or synonym that {@link #pointView} created. */
+  void dropView(Connection db, String view) throws SQLException {
     if (this == H2) {
       execute(db, "DROP SYNONYM IF EXISTS " + view);
       execute(db, "DROP VIEW IF EXISTS " + ViewSwap.viewName(view));
@@ -163,7 +163,7 @@ enum Dialect {
    */
   private void replaceViewKeepingGrants(Connection db, String view, String table)
       throws SQLException {
-    Savepoint before = db.setSavepoint();
+    Savepoint savepoint = db.setSavepoint();
     String created = "VIEW " + view + " AS SELECT * FROM " + table;
     try {
       execute(db, "CREATE OR REPLACE " + created);
@@ -171,7 +171,7 @@ enum Dialect {
       if (!"42P16".equals(e.getSQLState())) { // invalid_table_definition
         throw e;
       }
-      db.rollback(before);
+      db.rollback(savepoint);
       execute(db, "DROP VIEW " + view);
       execute(db, "CREATE " + created);
     }
@@ -191,9 +191,9 @@ enum Dialect {
     return anyCause(failure, Dialect::indicatesRepairNeeded);
   }
 
-  private static boolean anyCause(Throwable failure, Predicate<SQLException> what) {
+  private static boolean anyCause(Throwable failure, Predicate<SQLException> predicate) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof SQLException sql && what.test(sql)) {
+      if (cause instanceof SQLException sql && predicate.test(sql)) {
         return true;
       }
     }
@@ -218,8 +218,8 @@ enum Dialect {
 
   /** Returns SQLite's primary result code without the extended bits, or 0 for other databases. */
   private static int sqliteCode(SQLException failure) {
-    boolean own = failure.getClass().getName().startsWith("org.sqlite.");
-    return own ? failure.getErrorCode() & 0xff : 0;
+    boolean isSqlite = failure.getClass().getName().startsWith("org.sqlite.");
+    return isSqlite ? failure.getErrorCode() & 0xff : 0;
   }
 
   /** Converts a value to one that the driver accepts. */

@@ -22,11 +22,14 @@ final class InlineRun implements RunningProjection {
   private final Projection projection;
   private final String id = UUID.randomUUID().toString();
   private final InterruptibleWaits waits = new InterruptibleWaits();
-  private @Nullable PartitionWorker part;
+  private @Nullable PartitionWorker currentWorker;
   private @Nullable Throwable failure;
 
-  /** The most recently used worker. Unlike {@link #part}, it is kept after the run is closed. */
-  private volatile @Nullable PartitionWorker lastPart;
+  /**
+   * The most recently used worker. Unlike {@link #currentWorker}, it is kept after the run is
+   * closed.
+   */
+  private volatile @Nullable PartitionWorker lastWorker;
 
   /** True from a failure until the next successful step. */
   private volatile boolean failing;
@@ -42,7 +45,7 @@ final class InlineRun implements RunningProjection {
     try {
       generations.current(projection);
     } catch (SQLException | ProjectionException e) {
-      context.reporter().stopped(projection.name(), e);
+      context.reporter().logFailure(projection.name(), e);
     }
     return this;
   }
@@ -50,21 +53,21 @@ final class InlineRun implements RunningProjection {
   @Override
   public synchronized boolean await(long position, Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    int failed = 0;
+    int failures = 0;
     while (true) {
       try {
         PartitionWorker worker = worker();
         while (worker.position() <= position) {
-          long left = deadline - System.nanoTime();
-          if (left <= 0) {
+          long remaining = deadline - System.nanoTime();
+          if (remaining <= 0) {
             return false;
           }
-          report(worker, worker.step(Long.MAX_VALUE, Duration.ofNanos(left)));
+          report(worker, worker.step(Long.MAX_VALUE, Duration.ofNanos(remaining)));
         }
         return true;
       } catch (FencedException _) {
-        part = null; // another process has taken over, so take ownership back
-        lastPart = null;
+        currentWorker = null; // another process has taken over, so take ownership back
+        lastWorker = null;
       } catch (SQLException e) {
         failure = e;
         failing = true;
@@ -73,7 +76,7 @@ final class InlineRun implements RunningProjection {
           throw new ProjectionException(
               "projection %s cannot continue: %s".formatted(projection.name(), e.getMessage()), e);
         }
-        waits.sleep(Backoff.FOREVER.pause(++failed));
+        waits.sleep(Backoff.FOREVER.pause(++failures));
       }
     }
   }
@@ -89,7 +92,7 @@ final class InlineRun implements RunningProjection {
    * another thread is in {@link #await}.
    */
   Optional<ProjectionReport> status() {
-    PartitionWorker worker = lastPart;
+    PartitionWorker worker = lastWorker;
     long position = worker == null ? -1 : worker.position();
     long quarantined = worker == null ? 0 : worker.quarantined();
     State state = failing ? State.FAILING : State.RUNNING;
@@ -99,26 +102,26 @@ final class InlineRun implements RunningProjection {
   }
 
   private PartitionWorker worker() throws SQLException, InterruptedException {
-    PartitionWorker known = part;
-    if (known == null) {
+    PartitionWorker current = currentWorker;
+    if (current == null) {
       Ownership owner = generations.takeByForce(projection, id);
       var task = new ProjectionTask(context, projection, owner, null);
       generations.repartition(task, 1, waits);
-      known = new PartitionWorker(task, Partition.ALL, waits);
-      part = known;
-      lastPart = known;
+      current = new PartitionWorker(task, Partition.ALL, waits);
+      currentWorker = current;
+      lastWorker = current;
     }
-    return known;
+    return current;
   }
 
   @Override
   public synchronized long position() {
-    return part == null ? -1 : part.position();
+    return currentWorker == null ? -1 : currentWorker.position();
   }
 
   @Override
   public synchronized Optional<Throwable> failure() {
-    Quarantined stream = part == null ? null : part.firstQuarantined();
+    Quarantined stream = currentWorker == null ? null : currentWorker.firstQuarantined();
     return stream == null
         ? Optional.ofNullable(failure)
         : Optional.of(new QuarantineException(projection.name(), stream));
@@ -129,13 +132,13 @@ final class InlineRun implements RunningProjection {
     waits.close();
     synchronized (this) {
       try {
-        if (part != null) {
-          part.close();
+        if (currentWorker != null) {
+          currentWorker.close();
         }
       } catch (SQLException e) {
         failure = e;
       }
-      part = null;
+      currentWorker = null;
     }
     context.reporter().ended(projection.name());
   }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record JdbcDatabase(String url) implements DataSource {
 
   /** Matches {@code user:password@} before the host, as used in non-JDBC database URLs. */
-  private static final Pattern LOGIN = Pattern.compile("^(jdbc:\\w+:(?://)?)[^?;]*@");
+  private static final Pattern CREDENTIALS = Pattern.compile("^(jdbc:\\w+:(?://)?)[^?;]*@");
 
   /**
    * Creates a data source for the URL.
@@ -29,25 +29,25 @@ public record JdbcDatabase(String url) implements DataSource {
    * @throws ProjectionException if no driver accepts the URL
    */
   public JdbcDatabase {
-    if (url.startsWith("jdbc:postgresql:") && LOGIN.matcher(url).lookingAt()) {
-      throw refused(url, null); // the driver would log the password
+    if (url.startsWith("jdbc:postgresql:") && CREDENTIALS.matcher(url).lookingAt()) {
+      throw unsupportedUrl(url, null); // the driver would log the password
     }
     try {
       var unused = DriverManager.getDriver(url);
     } catch (SQLException e) {
-      throw refused(url, e);
+      throw unsupportedUrl(url, e);
     }
   }
 
-  private static ProjectionException refused(String url, @Nullable SQLException reason) {
-    String plain = LOGIN.matcher(url.replaceFirst("[?;].*", "")).replaceFirst("$1***@");
+  private static ProjectionException unsupportedUrl(String url, @Nullable SQLException reason) {
+    String redacted = CREDENTIALS.matcher(url.replaceFirst("[?;].*", "")).replaceFirst("$1***@");
     return new ProjectionException(
         """
         no JDBC driver accepts the URL %s: use jdbc:sqlite:FILE, jdbc:h2:FILE or \
         jdbc:postgresql://HOST/DATABASE?user=NAME&password=WORD, and make sure that the \
         driver is on the class path\
         """
-            .formatted(plain),
+            .formatted(redacted),
         reason);
   }
 

@@ -62,21 +62,21 @@ final class LiveRun implements RunningProjection {
   }
 
   private void follow() {
-    int failed = 0;
+    int failures = 0;
     try {
       while (true) {
         try {
           Page page = waits.next(subscription, IDLE);
           page.events().forEach(this::apply);
-          moved(page.next());
+          advanceTo(page.next());
           long behind = Math.max(0, page.last() + 1 - page.next());
           context.reporter().progressed(projection.name(), page.events().size(), behind, 0);
-          failed = 0;
+          failures = 0;
         } catch (RuntimeException | Error e) { // reading failed, so the cursor has not moved
-          context.reporter().stopped(projection.name(), e);
+          context.reporter().logFailure(projection.name(), e);
           context.reporter().failed(projection.name(), e);
           failure = e;
-          waits.sleep(Backoff.FOREVER.pause(++failed));
+          waits.sleep(Backoff.FOREVER.pause(++failures));
         }
       }
     } catch (InterruptedException _) {
@@ -87,7 +87,7 @@ final class LiveRun implements RunningProjection {
   private void apply(RecordedEvent event) {
     try (Connection db = context.database().open()) {
       var model = new ReadModel(db, context.database().dialect(db), NO_OWNER, projection.tables());
-      model.at(event, true);
+      model.beginEvent(event, true);
       projection.apply(event, context.events(), model);
       model.flush();
       db.commit();
@@ -102,20 +102,20 @@ final class LiveRun implements RunningProjection {
     return Optional.of(new ProjectionReport(projection.name(), State.RUNNING, position, 0));
   }
 
-  private synchronized void moved(long next) {
+  private synchronized void advanceTo(long next) {
     position = next;
     notifyAll();
   }
 
   @Override
-  public synchronized boolean await(long wanted, Duration timeout) throws InterruptedException {
+  public synchronized boolean await(long target, Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    while (position <= wanted) {
-      long left = deadline - System.nanoTime();
-      if (left <= 0) {
+    while (position <= target) {
+      long remaining = deadline - System.nanoTime();
+      if (remaining <= 0) {
         return false;
       }
-      wait(left / 1_000_000 + 1);
+      wait(remaining / 1_000_000 + 1);
     }
     return true;
   }

@@ -21,9 +21,9 @@ import java.util.Set;
 final class Outbox {
 
   /** How long a receiver may take before another process redelivers the effect. */
-  private static final Duration CLAIM = Duration.ofMinutes(1);
+  private static final Duration CLAIM_DURATION = Duration.ofMinutes(1);
 
-  private static final Backoff PAUSES =
+  private static final Backoff RETRY_BACKOFF =
       new Backoff(Duration.ofMillis(200), Duration.ofMinutes(5), Integer.MAX_VALUE);
 
   /**
@@ -43,7 +43,7 @@ final class Outbox {
       ORDER BY o.event_position, o.ordinal LIMIT 500\
       """;
 
-  private static final String ONE =
+  private static final String WHERE_KEY =
       " WHERE projection = ? AND generation = ? AND event_position = ? AND ordinal = ?";
 
   private final Database database;
@@ -66,34 +66,35 @@ final class Outbox {
 
   /** Delivers all due effects, and returns how many succeeded. */
   int deliver(Effect.Receiver receiver) throws SQLException {
-    int done = 0;
+    int delivered = 0;
     int before;
     try (Connection db = database.open()) {
       do {
-        before = done;
-        Set<String> waiting = new HashSet<>();
+        before = delivered;
+        Set<String> blockedStreams = new HashSet<>();
         for (Row row : due(db)) {
-          if (interrupted || waiting.contains(row.effect().stream())) {
+          if (interrupted || blockedStreams.contains(row.effect().stream())) {
             continue;
           }
           if (claim(db, row) && deliver(db, row, receiver)) {
-            done++;
+            delivered++;
           } else {
-            waiting.add(row.effect().stream());
+            blockedStreams.add(row.effect().stream());
           }
         }
-      } while (done > before && !interrupted);
+      } while (delivered > before && !interrupted);
     }
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
-    return done;
+    return delivered;
   }
 
   /** Claims an effect. Returns false if another process claimed it first. */
   private boolean claim(Connection db, Row row) throws SQLException {
-    String set = "UPDATE trimaran_outbox SET attempts = attempts + 1, due_ms = ?" + ONE;
-    return change(db, set + " AND due_ms = " + row.due(), row, clock.millis() + CLAIM.toMillis());
+    String set = "UPDATE trimaran_outbox SET attempts = attempts + 1, due_ms = ?" + WHERE_KEY;
+    return updateRow(
+        db, set + " AND due_ms = " + row.due(), row, clock.millis() + CLAIM_DURATION.toMillis());
   }
 
   private boolean deliver(Connection db, Row row, Effect.Receiver receiver) throws SQLException {
@@ -101,15 +102,17 @@ final class Outbox {
       receiver.deliver(row.effect());
     } catch (Exception e) { // record any failure and retry later
       interrupted = e instanceof InterruptedException;
-      long due = clock.millis() + PAUSES.pause(row.effect().attempt()).toMillis();
-      String failure = Quarantine.shortened(e.toString());
-      change(db, "UPDATE trimaran_outbox SET due_ms = ?, failure = ?" + ONE, row, due, failure);
+      long due = clock.millis() + RETRY_BACKOFF.pause(row.effect().attempt()).toMillis();
+      String failure = Quarantine.truncate(e.toString());
+      updateRow(
+          db, "UPDATE trimaran_outbox SET due_ms = ?, failure = ?" + WHERE_KEY, row, due, failure);
       return false;
     }
-    return change(db, "DELETE FROM trimaran_outbox" + ONE, row);
+    return updateRow(db, "DELETE FROM trimaran_outbox" + WHERE_KEY, row);
   }
 
-  private boolean change(Connection db, String sql, Row row, Object... first) throws SQLException {
+  private boolean updateRow(Connection db, String sql, Row row, Object... first)
+      throws SQLException {
     List<Object> values = new ArrayList<>(List.of(first));
     values.addAll(List.of(projection, row.generation(), row.position(), row.ordinal()));
     boolean changed = Database.update(db, sql, values.toArray()) == 1;

@@ -10,7 +10,7 @@ package dev.trimaran.events.toolkit.projection;
  */
 record Ownership(String projection, int generation, int version, long epoch) {
 
-  Ownership of(int other) {
-    return new Ownership(projection, other, version, epoch);
+  Ownership withGeneration(int newGeneration) {
+    return new Ownership(projection, newGeneration, version, epoch);
   }
 }

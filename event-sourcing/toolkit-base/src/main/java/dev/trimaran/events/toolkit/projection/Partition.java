@@ -9,7 +9,7 @@ package dev.trimaran.events.toolkit.projection;
 record Partition(int number, int of) {
 
   /** The maximum number of partitions of a projection. */
-  static final int MAX_PARTS = 64;
+  static final int MAX_PARTITIONS = 64;
 
   static final Partition ALL = new Partition(0, 1);
 
@@ -19,7 +19,7 @@ record Partition(int number, int of) {
     return new Partition(Math.floorMod(hash ^ (hash >>> 16), parts), parts);
   }
 
-  boolean has(String stream) {
+  boolean contains(String stream) {
     return of == 1 || of(stream, of).number == number;
   }
 }

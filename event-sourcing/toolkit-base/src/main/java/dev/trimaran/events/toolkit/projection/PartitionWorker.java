@@ -83,7 +83,7 @@ final class PartitionWorker implements AutoCloseable {
    * @throws SQLException if the database keeps failing after repeated attempts
    */
   void runTo(long until) throws SQLException, InterruptedException {
-    int failed = 0;
+    int failures = 0;
     long saved = -1;
     while (true) {
       try {
@@ -92,7 +92,7 @@ final class PartitionWorker implements AutoCloseable {
           ReadModelWriter open = writer;
           if (open != null && open.position() > saved) {
             saved = open.position();
-            failed = 0;
+            failures = 0;
           }
         } while (position < until);
         save();
@@ -101,10 +101,10 @@ final class PartitionWorker implements AutoCloseable {
         throw e;
       } catch (SQLException e) {
         closeAfter(e); // the outcome of the last save is unknown
-        if (!DATABASE_RETRIES.again(++failed)) {
+        if (!DATABASE_RETRIES.again(++failures)) {
           throw e;
         }
-        waits.sleep(DATABASE_RETRIES.pause(failed));
+        waits.sleep(DATABASE_RETRIES.pause(failures));
       }
     }
   }
@@ -124,11 +124,11 @@ final class PartitionWorker implements AutoCloseable {
       if (writer == null || subscription == null) {
         ReadModelWriter opened = open();
         writer = opened;
-        long known = Math.max(opened.position(), until == Long.MAX_VALUE ? 0 : until);
-        if (task.context().reaches(task.projection().name(), known)) {
-          note(opened);
+        long requiredPosition = Math.max(opened.position(), until == Long.MAX_VALUE ? 0 : until);
+        if (task.context().verifyLogReaches(task.projection().name(), requiredPosition)) {
+          updateQuarantineStatus(opened);
           position = opened.position();
-          subscription = follow(position);
+          subscription = subscribe(position);
         } else {
           close();
           waits.sleep(UNAVAILABLE_DELAY);
@@ -137,9 +137,9 @@ final class PartitionWorker implements AutoCloseable {
         Page page = waits.next(subscription, wait);
         end = Math.max(end, page.last() + 1);
         if (page.next() > until) {
-          subscription = follow(until);
+          subscription = subscribe(until);
         }
-        return take(page, Math.min(page.next(), until));
+        return applyPage(page, Math.min(page.next(), until));
       }
       return 0;
     } catch (SQLException | RuntimeException | InterruptedException e) {
@@ -151,29 +151,29 @@ final class PartitionWorker implements AutoCloseable {
   private void closeAfter(Exception failure) {
     try {
       close();
-    } catch (SQLException gone) {
-      failure.addSuppressed(gone);
+    } catch (SQLException closeFailure) {
+      failure.addSuppressed(closeFailure);
     }
   }
 
-  private int take(Page page, long next) throws SQLException, InterruptedException {
-    List<RecordedEvent> mine =
+  private int applyPage(Page page, long next) throws SQLException, InterruptedException {
+    List<RecordedEvent> relevant =
         page.events().stream()
-            .filter(event -> event.position() < next && partition.has(event.stream()))
+            .filter(event -> event.position() < next && partition.contains(event.stream()))
             .toList();
-    if (!mine.isEmpty() && writer != null) {
-      writer.write(mine, next);
-      note(writer);
+    if (!relevant.isEmpty() && writer != null) {
+      writer.write(relevant, next);
+      updateQuarantineStatus(writer);
     }
     boolean idle = next == position;
     position = next; // the stored checkpoint may lag if this partition had no events
     if (idle || (writer != null && next - writer.position() >= MAX_UNSAVED)) {
       save();
     }
-    return mine.size();
+    return relevant.size();
   }
 
-  private void note(ReadModelWriter open) {
+  private void updateQuarantineStatus(ReadModelWriter open) {
     firstQuarantined = open.leftOut();
     quarantined = open.quarantined();
   }
@@ -195,7 +195,7 @@ final class PartitionWorker implements AutoCloseable {
     }
   }
 
-  private Subscription follow(long from) {
+  private Subscription subscribe(long from) {
     Read first = Read.matching(query).from(from).atMost(task.context().options().batch());
     return new Subscription(task.context().log(), first, Backoff.FOREVER);
   }

@@ -79,11 +79,11 @@ public final class Projection {
    *     long
    */
   public Projection schema(String... statements) {
-    List<String> more = new ArrayList<>(schema);
+    List<String> updated = new ArrayList<>(schema);
     for (String script : statements) {
-      more.addAll(SqlText.statements(script));
+      updated.addAll(SqlText.statements(script));
     }
-    List<String> tables = TableNames.created(more);
+    List<String> tables = TableNames.created(updated);
     for (String table : tables) {
       if (table.length() > TableNames.MAX_LENGTH) {
         throw new ProjectionException(
@@ -94,7 +94,7 @@ public final class Projection {
                 + " characters: shorten it");
       }
     }
-    for (String index : TableNames.indexes(more)) {
+    for (String index : TableNames.indexes(updated)) {
       if (!TableNames.mentions(index, tables)) {
         throw new ProjectionException(
             """
@@ -104,7 +104,7 @@ public final class Projection {
                 .formatted(index));
       }
     }
-    return new Projection(name, version, more, classes, types);
+    return new Projection(name, version, updated, classes, types);
   }
 
   /**
@@ -113,9 +113,9 @@ public final class Projection {
    * Otherwise the first handler that was registered for one of its supertypes is used.
    */
   public <E> Projection on(Class<E> event, Handler<? super E> handler) {
-    Map<Class<?>, Handler<Object>> more = new LinkedHashMap<>(classes);
-    more.put(event, (value, db) -> handler.on(event.cast(value), db));
-    return new Projection(name, version, schema, more, types);
+    Map<Class<?>, Handler<Object>> updated = new LinkedHashMap<>(classes);
+    updated.put(event, (value, db) -> handler.on(event.cast(value), db));
+    return new Projection(name, version, schema, updated, types);
   }
 
   /**
@@ -123,9 +123,9 @@ public final class Projection {
    * recorded events.
    */
   public Projection onType(String type, Handler<RecordedEvent> handler) {
-    Map<String, Handler<RecordedEvent>> more = new LinkedHashMap<>(types);
-    more.put(type, handler);
-    return new Projection(name, version, schema, classes, more);
+    Map<String, Handler<RecordedEvent>> updated = new LinkedHashMap<>(types);
+    updated.put(type, handler);
+    return new Projection(name, version, schema, classes, updated);
   }
 
   /**
@@ -160,16 +160,16 @@ public final class Projection {
    *
    * @throws ProjectionException if the versions differ
    */
-  void requireVersion(int filledBy) {
-    requireNotOlderThan(filledBy);
-    if (version > filledBy) {
+  void requireVersion(int tablesVersion) {
+    requireNotOlderThan(tablesVersion);
+    if (version > tablesVersion) {
       throw new ProjectionException(
           String.format(
               Locale.ROOT,
               "projection %s is at version %d, but its tables were built by version %d: rebuild it",
               name,
               version,
-              filledBy));
+              tablesVersion));
     }
   }
 
@@ -178,8 +178,8 @@ public final class Projection {
    * rolling deployment, old application instances must not modify tables that new instances have
    * built.
    */
-  void requireNotOlderThan(int filledBy) {
-    if (version < filledBy) {
+  void requireNotOlderThan(int tablesVersion) {
+    if (version < tablesVersion) {
       throw new ProjectionException(
           String.format(
               Locale.ROOT,
@@ -188,26 +188,26 @@ public final class Projection {
                   + " roll back deliberately, give the old definition a version above %d",
               version,
               name,
-              filledBy,
-              filledBy));
+              tablesVersion,
+              tablesVersion));
     }
   }
 
   /** Returns the query for the events that this projection handles. */
   EventQuery query(EventSerializer events) {
-    List<String> wanted = new ArrayList<>(types.keySet());
-    classes.keySet().forEach(event -> wanted.addAll(events.typesOf(event)));
+    List<String> typeNames = new ArrayList<>(types.keySet());
+    classes.keySet().forEach(event -> typeNames.addAll(events.typesOf(event)));
     Checks.argument(
-        !wanted.isEmpty(),
+        !typeNames.isEmpty(),
         "projection " + name + " handles no events: add a handler with on or onType");
-    return new EventQuery(List.of(new EventQuery.Item(wanted, List.of())));
+    return new EventQuery(List.of(new EventQuery.Item(typeNames, List.of())));
   }
 
   /** Passes an event to its handler. */
   void apply(RecordedEvent event, EventSerializer events, ReadModel db) throws Exception {
-    Handler<RecordedEvent> plain = types.get(event.type());
-    if (plain != null) {
-      plain.on(event, db);
+    Handler<RecordedEvent> rawHandler = types.get(event.type());
+    if (rawHandler != null) {
+      rawHandler.on(event, db);
     } else {
       for (Object value : events.read(event)) {
         Handler<Object> handler = handlerOf(value);

@@ -34,13 +34,13 @@ record ProjectionContext(
   /**
    * Checks that the log contains all events that a read model has already processed.
    *
-   * @param known the first position that the read model has not processed
+   * @param nextPosition the first position that the read model has not processed
    * @return true if the check passed, or false if the event store is currently unavailable
    * @throws ProjectionException if the log ends before that position, which means that the log was
    *     restored from an older backup or replaced
    */
-  boolean reaches(String projection, long known) {
-    if (known == 0) {
+  boolean verifyLogReaches(String projection, long nextPosition) {
+    if (nextPosition == 0) {
       return true;
     }
     Page end;
@@ -52,14 +52,14 @@ record ProjectionContext(
       }
       return false;
     }
-    if (known > end.last() + 1) {
+    if (nextPosition > end.last() + 1) {
       throw new ProjectionException(
           String.format(
               Locale.ROOT,
               "projection %s has handled all events before position %d, but the log ends before %d:"
                   + " reset the projection, because the log was restored from a backup or replaced",
               projection,
-              known,
+              nextPosition,
               end.last() + 1));
     }
     return true;

@@ -20,7 +20,7 @@ public final class ProjectionException extends RuntimeException {
     return failure;
   }
 
-  boolean isOfSchema() {
+  boolean isSchemaError() {
     return ofSchema;
   }
 

@@ -103,7 +103,7 @@ final class ProjectionRegistry {
         query(db, "SELECT version FROM trimaran_format ORDER BY 1 DESC", row -> row.getInt(1));
     if (format.isEmpty()) {
       try {
-        claim(db, "INSERT INTO trimaran_format VALUES (?)", FORMAT);
+        insertUnique(db, "INSERT INTO trimaran_format VALUES (?)", FORMAT);
       } catch (SQLTransientException _) {
         // another process is starting concurrently and inserts the same row
       }
@@ -142,13 +142,13 @@ final class ProjectionRegistry {
       throws SQLException {
     long now = clock.millis();
     String name = projection.name();
-    String raise =
+    String acquireSql =
         """
         UPDATE trimaran_projections SET epoch = epoch + 1, owner = ?, lease_until_ms = ?
         WHERE name = ? AND (lease_until_ms <= ? OR owner = ?)\
         """;
-    long known = force ? Long.MAX_VALUE : now;
-    if (update(db, raise, owner, now + lease.toMillis(), name, known, owner) == 0) {
+    long expiredBy = force ? Long.MAX_VALUE : now;
+    if (update(db, acquireSql, owner, now + lease.toMillis(), name, expiredBy, owner) == 0) {
       if (find(db, name) != null) {
         return null;
       }
@@ -156,7 +156,7 @@ final class ProjectionRegistry {
       // The initial epoch is random so that it does not collide with the old epoch.
       long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2);
       String insert = "INSERT INTO trimaran_projections VALUES (?, ?, 0, ?, ?, ?)";
-      claim(db, insert, name, projection.version(), epoch, owner, now + lease.toMillis());
+      insertUnique(db, insert, name, projection.version(), epoch, owner, now + lease.toMillis());
     }
     Ownership taken = find(db, name);
     if (taken != null) {
@@ -185,7 +185,8 @@ final class ProjectionRegistry {
    * Inserts a row. Throws a transient exception if another process inserts the same row
    * concurrently.
    */
-  private static void claim(Connection db, String insert, Object... values) throws SQLException {
+  private static void insertUnique(Connection db, String insert, Object... values)
+      throws SQLException {
     try {
       update(db, insert, values);
     } catch (SQLException e) {
@@ -208,15 +209,16 @@ final class ProjectionRegistry {
 
   /** Renews the lease. */
   void renew(Connection db, Ownership owner) throws SQLException {
-    until(db, owner, clock.millis() + lease.toMillis());
+    setLeaseExpiry(db, owner, clock.millis() + lease.toMillis());
   }
 
   /** Releases the lease, so that others can take over immediately. */
   void release(Connection db, Ownership owner) throws SQLException {
-    until(db, owner, 0);
+    setLeaseExpiry(db, owner, 0);
   }
 
-  private static void until(Connection db, Ownership owner, long millis) throws SQLException {
+  private static void setLeaseExpiry(Connection db, Ownership owner, long millis)
+      throws SQLException {
     String sql = "UPDATE trimaran_projections SET lease_until_ms = ? WHERE name = ? AND epoch = ?";
     if (update(db, sql, millis, owner.projection(), owner.epoch()) == 0) {
       throw new FencedException(owner);
@@ -254,7 +256,7 @@ final class ProjectionRegistry {
    * Returns whether the ownership is still valid. The check locks the checkpoints, so the result
    * stays true until the transaction ends.
    */
-  static boolean holds(Connection db, Ownership owner) throws SQLException {
+  static boolean lockIfOwned(Connection db, Ownership owner) throws SQLException {
     String sql =
         """
         UPDATE trimaran_checkpoints SET epoch = epoch
@@ -280,7 +282,7 @@ final class ProjectionRegistry {
   static void createCheckpoints(Connection db, Ownership owner, int parts, long position)
       throws SQLException {
     for (int part = 0; part < parts; part++) {
-      claim(
+      insertUnique(
           db,
           "INSERT INTO trimaran_checkpoints VALUES (?, ?, ?, ?, ?)",
           owner.projection(),
@@ -309,7 +311,7 @@ final class ProjectionRegistry {
    * Returns the lowest checkpoint position of the current generation. Every event before that
    * position has been processed.
    */
-  static long completed(Connection db, String projection) throws SQLException {
+  static long lowestPosition(Connection db, String projection) throws SQLException {
     Ownership owner = find(db, projection);
     List<Long> positions =
         owner == null ? List.of() : positions(db, projection, owner.generation());

@@ -29,19 +29,19 @@ final class ProjectionReporter {
     return new ProjectionReporter(other, listeners);
   }
 
-  ProjectionReporter and(ProjectionListener other) {
+  ProjectionReporter plusListener(ProjectionListener other) {
     return new ProjectionReporter(
         onQuarantine, Stream.concat(listeners.stream(), Stream.of(other)).toList());
   }
 
   void progressed(String projection, int events, long behind, int quarantined) {
-    each(listener -> listener.progressed(projection, events, behind, quarantined));
+    notifyListeners(listener -> listener.progressed(projection, events, behind, quarantined));
   }
 
   /** Reports that a stream has been quarantined (suspended) because one of its events failed. */
   void quarantined(String projection, Quarantined stream, Throwable reason) {
-    var known = new QuarantineException(projection, stream);
-    LOG.log(System.Logger.Level.ERROR, known.getMessage(), reason);
+    var exception = new QuarantineException(projection, stream);
+    LOG.log(System.Logger.Level.ERROR, exception.getMessage(), reason);
     call(() -> onQuarantine.accept(projection, stream));
     failed(projection, reason);
   }
@@ -56,7 +56,7 @@ final class ProjectionReporter {
   }
 
   /** Logs that the whole projection has failed and will be retried. */
-  void stopped(String projection, Throwable reason) {
+  void logFailure(String projection, Throwable reason) {
     String message = "projection " + projection + " failed and will be retried";
     LOG.log(System.Logger.Level.WARNING, message, reason);
   }
@@ -65,7 +65,7 @@ final class ProjectionReporter {
    * Warns that a schema creates a table or trigger whose name is not in braces. A rebuild cannot
    * create a separate copy of such an object.
    */
-  void shared(String projection, String name) {
+  void warnSharedObject(String projection, String name) {
     LOG.log(
         System.Logger.Level.WARNING,
         "projection %s creates %s without braces, so it cannot be rebuilt or reset: write {%s}"
@@ -73,14 +73,14 @@ final class ProjectionReporter {
   }
 
   void failed(String projection, Throwable reason) {
-    each(listener -> listener.failed(projection, reason));
+    notifyListeners(listener -> listener.failed(projection, reason));
   }
 
   void ended(String projection) {
-    each(listener -> listener.ended(projection));
+    notifyListeners(listener -> listener.ended(projection));
   }
 
-  private void each(Consumer<ProjectionListener> call) {
+  private void notifyListeners(Consumer<ProjectionListener> call) {
     listeners.forEach(listener -> call(() -> call.accept(listener)));
   }
 

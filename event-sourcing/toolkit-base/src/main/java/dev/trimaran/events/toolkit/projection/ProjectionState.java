@@ -50,7 +50,7 @@ public record ProjectionState(
               row.version(),
               row.generation(),
               Tables.of(db, row.name(), row.generation()),
-              ProjectionRegistry.completed(db, row.name()),
+              ProjectionRegistry.lowestPosition(db, row.name()),
               ProjectionRegistry.positions(db, row.name(), row.generation()).size(),
               Quarantine.list(db, row.name(), row.generation()),
               effects));

@@ -80,7 +80,7 @@ public final class Projector {
 
   /** Returns a projector that also reports progress and failures to the given listener. */
   public Projector reportingTo(ProjectionListener listener) {
-    return new Projector(context.with(context.reporter().and(listener)), clock, started);
+    return new Projector(context.with(context.reporter().plusListener(listener)), clock, started);
   }
 
   // ---- running
@@ -194,8 +194,8 @@ public final class Projector {
 
   private static int checked(int workers) {
     Checks.argument(
-        workers >= 1 && workers <= Partition.MAX_PARTS,
-        "the number of workers must be between 1 and " + Partition.MAX_PARTS);
+        workers >= 1 && workers <= Partition.MAX_PARTITIONS,
+        "the number of workers must be between 1 and " + Partition.MAX_PARTITIONS);
     return workers;
   }
 
@@ -252,7 +252,7 @@ public final class Projector {
   /** Returns the state of every projection in a database. */
   public static List<ProjectionState> list(DataSource database) {
     try {
-      return known(database).read(ProjectionState::all);
+      return preparedDatabase(database).read(ProjectionState::all);
     } catch (SQLException e) {
       throw failed("list", "projections", e);
     }
@@ -266,21 +266,22 @@ public final class Projector {
    */
   public static boolean reset(DataSource database, String projection) {
     try {
-      Database known = known(database);
-      return known.transaction(db -> TableGenerations.delete(db, known.dialect(db), projection));
+      Database preparedDatabase = preparedDatabase(database);
+      return preparedDatabase.transaction(
+          db -> TableGenerations.delete(db, preparedDatabase.dialect(db), projection));
     } catch (SQLException e) {
       throw failed("reset", projection, e);
     }
   }
 
-  private static Database known(DataSource source) throws SQLException {
+  private static Database preparedDatabase(DataSource source) throws SQLException {
     var database = new Database(source);
     database.prepare();
     return database;
   }
 
-  private static ProjectionException failed(String what, String projection, SQLException cause) {
+  private static ProjectionException failed(String action, String projection, SQLException cause) {
     return new ProjectionException(
-        "cannot %s %s: %s".formatted(what, projection, cause.getMessage()), cause);
+        "cannot %s %s: %s".formatted(action, projection, cause.getMessage()), cause);
   }
 }

@@ -64,7 +64,7 @@ final class Quarantine {
   /**
    * Updates the row of a quarantined stream with its first unapplied event and the failure text.
    */
-  static void change(Connection db, Ownership owner, Quarantined event) throws SQLException {
+  static void update(Connection db, Ownership owner, Quarantined event) throws SQLException {
     Database.update(
         db,
         """
@@ -110,7 +110,7 @@ final class Quarantine {
 
   /** Describes an event and its failure. */
   static String describe(RecordedEvent event, Throwable failure) {
-    return shortened(
+    return truncate(
         String.format(
             Locale.ROOT,
             "%s, event %d of %s: %s",
@@ -120,7 +120,7 @@ final class Quarantine {
             failure));
   }
 
-  static String shortened(String text) {
+  static String truncate(String text) {
     return text.length() <= MAX_FAILURE_LENGTH ? text : text.substring(0, MAX_FAILURE_LENGTH);
   }
 }

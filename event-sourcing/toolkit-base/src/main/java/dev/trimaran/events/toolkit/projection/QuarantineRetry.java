@@ -45,25 +45,25 @@ final class QuarantineRetry {
     var task = new ProjectionTask(context, projection, owner, null);
     try (Connection db = context.database().open()) {
       int parts = ProjectionRegistry.positions(db, owner.projection(), owner.generation()).size();
-      Quarantined waits = find(db, owner);
+      Quarantined firstWaiting = find(db, owner);
       db.commit();
-      if (skip && waits.error().equals(Quarantine.NOT_ATTEMPTED)) {
+      if (skip && firstWaiting.error().equals(Quarantine.NOT_ATTEMPTED)) {
         throw new ProjectionException(
             String.format(
                 Locale.ROOT,
                 "event %d of %s has not failed and is waiting only because a retry was interrupted:"
                     + " retry the stream instead of skipping the event",
-                waits.revision(),
+                firstWaiting.revision(),
                 stream));
       }
       if (skip) {
-        Quarantine.skip(db, owner, new Quarantine.Skipped(stream, waits.revision()));
+        Quarantine.skip(db, owner, new Quarantine.Skipped(stream, firstWaiting.revision()));
         db.commit();
       }
       Partition partition = Partition.of(stream, parts);
       var writer = new ReadModelWriter(task, partition, new InterruptibleWaits(), db);
       writer.resumeStream(stream);
-      replay(writer, owner, waits);
+      replay(writer, owner, firstWaiting);
     } finally {
       generations.releaseIfOwned(owner);
     }
@@ -83,30 +83,32 @@ final class QuarantineRetry {
    * Applies the waiting events, one per transaction. Each transaction also records where to resume,
    * so the replay can be interrupted at any point.
    */
-  private void replay(ReadModelWriter writer, Ownership owner, Quarantined waits)
+  private void replay(ReadModelWriter writer, Ownership owner, Quarantined firstWaiting)
       throws SQLException {
     var waiting =
-        new WaitingEvents(context, projection.query(context.events()), waits, writer.position());
+        new WaitingEvents(
+            context, projection.query(context.events()), firstWaiting, writer.position());
     Instant renewal = context.registry().nextRenewal();
     while (!waiting.isDone()) {
       List<RecordedEvent> events = waiting.next();
-      renewal = renewed(owner, renewal); // many pages may have no event of this stream
+      renewal = renewIfDue(owner, renewal); // many pages may have no event of this stream
       for (RecordedEvent event : events) {
-        renewal = renewed(owner, renewal);
+        renewal = renewIfDue(owner, renewal);
         replayOne(writer, owner, event);
       }
     }
-    Exception refused = settle(writer, List.of(), db -> Quarantine.remove(db, owner, stream));
-    if (refused != null) {
+    Exception removalFailure =
+        attemptAtCheckpoint(writer, List.of(), db -> Quarantine.remove(db, owner, stream));
+    if (removalFailure != null) {
       throw new ProjectionException(
           "all events of %s were handled, but the stream could not be removed from quarantine: retry it"
               .formatted(stream),
-          refused);
+          removalFailure);
     }
   }
 
   /** Renews the lease if a renewal is due, and returns the time of the next renewal. */
-  private Instant renewed(Ownership owner, Instant due) throws SQLException {
+  private Instant renewIfDue(Ownership owner, Instant due) throws SQLException {
     if (!context.registry().isDue(due)) {
       return due;
     }
@@ -118,20 +120,22 @@ final class QuarantineRetry {
   private void replayOne(ReadModelWriter writer, Ownership owner, RecordedEvent event)
       throws SQLException {
     long next = event.position() + 1;
-    var rest = new Quarantined(stream, event.revision() + 1, next, Quarantine.NOT_ATTEMPTED);
-    Exception failure = settle(writer, List.of(event), db -> Quarantine.change(db, owner, rest));
+    var nextEntry = new Quarantined(stream, event.revision() + 1, next, Quarantine.NOT_ATTEMPTED);
+    Exception failure =
+        attemptAtCheckpoint(writer, List.of(event), db -> Quarantine.update(db, owner, nextEntry));
     if (failure != null) {
       String text = Quarantine.describe(event, failure);
-      var still = new Quarantined(stream, event.revision(), event.position(), text);
-      Exception unnoted = settle(writer, List.of(), db -> Quarantine.change(db, owner, still));
-      if (unnoted != null) {
-        failure.addSuppressed(unnoted);
+      var failedEntry = new Quarantined(stream, event.revision(), event.position(), text);
+      Exception updateFailure =
+          attemptAtCheckpoint(writer, List.of(), db -> Quarantine.update(db, owner, failedEntry));
+      if (updateFailure != null) {
+        failure.addSuppressed(updateFailure);
       }
       throw new ProjectionException("stream " + stream + " stays in quarantine: " + text, failure);
     }
   }
 
-  private static @Nullable Exception settle(
+  private static @Nullable Exception attemptAtCheckpoint(
       ReadModelWriter writer, List<RecordedEvent> events, ReadModelWriter.TransactionStep step)
       throws SQLException {
     return writer.attempt(events, writer.position(), step);

@@ -40,7 +40,7 @@ public final class ReadModel {
   private @Nullable PreparedStatement queue;
   private int queued;
   private @Nullable RecordedEvent event;
-  private boolean silent;
+  private boolean effectsSuppressed;
   private int ordinal;
 
   ReadModel(Connection db, Dialect dialect, Ownership owner, List<String> tables) {
@@ -51,12 +51,12 @@ public final class ReadModel {
   }
 
   /**
-   * Sets the event that the next changes belong to. If {@code quietly} is true, calls to {@link
-   * #effect} are ignored for this event.
+   * Sets the event that the next changes belong to. If {@code suppressEffects} is true, calls to
+   * {@link #effect} are ignored for this event.
    */
-  void at(RecordedEvent next, boolean quietly) {
+  void beginEvent(RecordedEvent next, boolean suppressEffects) {
     event = next;
-    silent = quietly;
+    effectsSuppressed = suppressEffects;
     ordinal = 0;
   }
 
@@ -124,7 +124,7 @@ public final class ReadModel {
           "a live projection cannot have effects, because every process that runs it would deliver"
               + " them: run it async or inline");
     }
-    if (silent) {
+    if (effectsSuppressed) {
       return;
     }
     RecordedEvent cause = event();
@@ -177,9 +177,9 @@ public final class ReadModel {
   }
 
   private PreparedStatement prepared(String sql) throws SQLException {
-    PreparedStatement known = statements.get(sql);
-    if (known != null) {
-      return known;
+    PreparedStatement cached = statements.get(sql);
+    if (cached != null) {
+      return cached;
     }
     if (statements.size() == MAX_STATEMENTS) {
       send();
@@ -206,18 +206,18 @@ public final class ReadModel {
 
   private void bind(PreparedStatement statement, @Nullable Object[] values) throws SQLException {
     for (int i = 0; i < values.length; i++) {
-      Object value = plain(values[i]);
+      Object value = unwrap(values[i]);
       statement.setObject(i + 1, value == null ? null : dialect.argument(value));
     }
   }
 
   /** Unwraps an {@code Optional}, returning null if it is empty. */
-  private static @Nullable Object plain(@Nullable Object value) {
+  private static @Nullable Object unwrap(@Nullable Object value) {
     return switch (value) {
-      case Optional<?> some -> plain(some.orElse(null));
-      case OptionalInt some -> some.isPresent() ? some.getAsInt() : null;
-      case OptionalLong some -> some.isPresent() ? some.getAsLong() : null;
-      case OptionalDouble some -> some.isPresent() ? some.getAsDouble() : null;
+      case Optional<?> optional -> unwrap(optional.orElse(null));
+      case OptionalInt optional -> optional.isPresent() ? optional.getAsInt() : null;
+      case OptionalLong optional -> optional.isPresent() ? optional.getAsLong() : null;
+      case OptionalDouble optional -> optional.isPresent() ? optional.getAsDouble() : null;
       case null, default -> value;
     };
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadModelWriter implements AutoCloseable {
 
-  private static final String MOVE =
+  private static final String ADVANCE_CHECKPOINT =
       """
       UPDATE trimaran_checkpoints SET next_position = ?
       WHERE projection = ? AND generation = ? AND part = ? AND epoch = ?
@@ -59,7 +59,7 @@ final class ReadModelWriter implements AutoCloseable {
     }
     position = positions.get(partition.number());
     Quarantine.list(db, owner.projection(), owner.generation()).stream()
-        .filter(stream -> partition.has(stream.stream()))
+        .filter(stream -> partition.contains(stream.stream()))
         .forEach(stream -> quarantined.put(stream.stream(), stream));
     skipped.addAll(Quarantine.skipped(db, owner.projection()));
     db.commit();
@@ -82,12 +82,12 @@ final class ReadModelWriter implements AutoCloseable {
       write(events.subList(0, half), events.get(half).position());
       write(events.subList(half, events.size()), next);
     } else if (failure != null) {
-      retryAlone(events.getFirst(), next, failure);
+      retrySingleEvent(events.getFirst(), next, failure);
     }
   }
 
   /** Retries a failed event on its own, and quarantines its stream if every attempt fails. */
-  private void retryAlone(RecordedEvent event, long next, Exception first)
+  private void retrySingleEvent(RecordedEvent event, long next, Exception first)
       throws SQLException, InterruptedException {
     if (task.handledElsewhere(event.stream(), event.position())) {
       throw new ProjectionException(Quarantine.describe(event, first), first);
@@ -107,10 +107,10 @@ final class ReadModelWriter implements AutoCloseable {
             event.revision(),
             event.position(),
             Quarantine.describe(event, failure));
-    Exception refused =
+    Exception insertFailure =
         attempt(List.of(), next, connection -> Quarantine.add(connection, task.owner(), entry));
-    if (refused != null) {
-      throw new SQLTransientException("cannot quarantine " + entry, refused);
+    if (insertFailure != null) {
+      throw new SQLTransientException("cannot quarantine " + entry, insertFailure);
     }
     quarantined.put(event.stream(), entry);
     task.context().reporter().quarantined(task.projection().name(), entry, failure);
@@ -167,21 +167,21 @@ final class ReadModelWriter implements AutoCloseable {
       throws Exception {
     Ownership owner = task.owner();
     task.context().database().dialect(db).setIdleTimeout(db, task.context().options().lease());
-    int moved =
+    int updatedRows =
         model.execute(
-            MOVE,
+            ADVANCE_CHECKPOINT,
             next,
             owner.projection(),
             owner.generation(),
             partition.number(),
             owner.epoch(),
             position);
-    if (moved == 0) {
+    if (updatedRows == 0) {
       throw new FencedException(owner);
     }
     for (RecordedEvent event : events) {
       if (!quarantined.containsKey(event.stream()) && !leftOut(event)) {
-        model.at(event, task.handledElsewhere(event.stream(), event.position()));
+        model.beginEvent(event, task.handledElsewhere(event.stream(), event.position()));
         apply(event);
       }
     }

@@ -39,16 +39,16 @@ final class Rebuild {
    * The rebuild takes ownership once it lags by at most this many log positions. The remaining
    * events can be processed quickly, so updates to the read model pause only briefly.
    */
-  private static final long CLOSE = 2000;
+  private static final long MAX_TAKEOVER_LAG = 2000;
 
   /** The retry schedule for a swap that is blocked by readers' locks. */
-  private static final Backoff SWAPS =
+  private static final Backoff SWAP_BACKOFF =
       new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1), 100);
 
   /** How long the rebuild may run without reducing its lag before it is aborted. */
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(10);
 
-  private static final Duration REPORT = Duration.ofMillis(200);
+  private static final Duration REPORT_INTERVAL = Duration.ofMillis(200);
 
   private final ProjectionContext context;
   private final InstantSource clock;
@@ -84,12 +84,12 @@ final class Rebuild {
     }
     Ownership current = generations.current(projection);
     projection.requireNotOlderThan(current.version());
-    Ownership next = generations.begin(projection, current, workers);
+    Ownership next = generations.createNext(projection, current, workers);
     try {
-      int failed = 0;
+      int failures = 0;
       catchUp(current, next);
       while (!swap(current, next)) {
-        if (!SWAPS.again(++failed)) {
+        if (!SWAP_BACKOFF.again(++failures)) {
           throw new ProjectionException(
               """
               the rebuild of %s is complete, but readers hold locks on the old tables: end \
@@ -97,7 +97,7 @@ final class Rebuild {
               """
                   .formatted(projection.name()));
         }
-        waits.sleep(SWAPS.pause(failed));
+        waits.sleep(SWAP_BACKOFF.pause(failures));
         catchUp(current, next);
       }
     } catch (SQLException | RuntimeException | InterruptedException e) {
@@ -112,8 +112,9 @@ final class Rebuild {
   }
 
   /**
-   * Advances the new generation until it is within {@link #CLOSE} positions of the current
-   * generation. This can take several rounds, because the current generation keeps advancing.
+   * Advances the new generation until it is within {@link #MAX_TAKEOVER_LAG} positions of the
+   * current generation. This can take several rounds, because the current generation keeps
+   * advancing.
    */
   private void catchUp(Ownership current, Ownership next)
       throws SQLException, InterruptedException {
@@ -123,7 +124,7 @@ final class Rebuild {
       long head = Collections.min(generations.positions(current));
       List<Long> positions = checkpointsOf(next);
       long distance = head - Collections.min(positions);
-      if (distance <= CLOSE) {
+      if (distance <= MAX_TAKEOVER_LAG) {
         return;
       }
       if (distance < closest) {
@@ -198,12 +199,12 @@ final class Rebuild {
     List<PartitionWorker> parts = new ArrayList<>();
     var workerWaits = new InterruptibleWaits();
     try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
-      var ended = new ExecutorCompletionService<Boolean>(threads);
+      var completions = new ExecutorCompletionService<Boolean>(threads);
       for (int i = 0; i < until.size(); i++) {
         var part = new PartitionWorker(task, new Partition(i, until.size()), workerWaits);
         long end = until.get(i);
         parts.add(part);
-        ended.submit(() -> {
+        completions.submit(() -> {
           try (part) {
             part.runTo(end);
           }
@@ -212,12 +213,13 @@ final class Rebuild {
       }
       try {
         for (int left = parts.size(); left > 0; ) {
-          Future<Boolean> one = ended.poll(REPORT.toMillis(), TimeUnit.MILLISECONDS);
+          Future<Boolean> finished =
+              completions.poll(REPORT_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
           report(
               parts.stream().mapToLong(PartitionWorker::position).min().orElse(0),
               Collections.max(until));
-          if (one != null) {
-            check(one);
+          if (finished != null) {
+            check(finished);
             left--;
           }
         }

@@ -26,7 +26,7 @@ final class ReportingRun implements RunningProjection {
   private static final long MAX_PAUSE_MS = 2_000;
 
   /** How long {@link #close} waits for the final report. */
-  private static final Duration LAST_REPORT = Duration.ofSeconds(1);
+  private static final Duration FINAL_REPORT_TIMEOUT = Duration.ofSeconds(1);
 
   private final RunningProjection run;
   private final Supplier<Optional<ProjectionReport>> status;
@@ -101,7 +101,7 @@ final class ReportingRun implements RunningProjection {
     run.close();
     closed.countDown();
     try {
-      var unused = thread.join(LAST_REPORT);
+      var unused = thread.join(FINAL_REPORT_TIMEOUT);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -173,7 +173,7 @@ is an ordinary comment, start it with a different word\
     for (Section section : sections) {
       List<Statement> statements = statements(section.sql());
       for (Statement statement : statements) {
-        requireHandler(statement.sql());
+        checkHandlerStatement(statement.sql());
       }
       for (String type : section.types()) {
         byType.computeIfAbsent(type, _ -> new ArrayList<>()).addAll(statements);
@@ -182,7 +182,7 @@ is an ordinary comment, start it with a different word\
     return byType;
   }
 
-  private static void requireHandler(String sql) {
+  private static void checkHandlerStatement(String sql) {
     if (TRANSACTION_CONTROL.matcher(sql).lookingAt()) {
       throw new ProjectionException(
           "remove '%s': the projector commits each event together with its checkpoint"

@@ -95,16 +95,16 @@ final class TableGenerations {
     var first = new Ownership(projection.name(), last + 1, projection.version(), taken.epoch());
     create(db, projection, first, 1);
     TableNames.shared(projection.schema())
-        .forEach(name -> context.reporter().shared(projection.name(), name));
+        .forEach(name -> context.reporter().warnSharedObject(projection.name(), name));
     ProjectionRegistry.activate(db, first, projection);
-    show(db, projection, first.generation());
+    exposeToReaders(db, projection, first.generation());
     return first;
   }
 
   /** Completes an interrupted swap in databases where a swap takes several transactions. */
   private void completeSwap(Connection db, Projection projection) throws SQLException {
     Dialect dialect = context.database().dialect(db);
-    if (dialect.schemaCommits()) {
+    if (dialect.ddlCommits()) {
       ViewSwap.end(db, dialect, projection.name());
     }
   }
@@ -112,9 +112,9 @@ final class TableGenerations {
   /**
    * Drops the temporary views of a swap, because they depend on tables that are no longer in use.
    */
-  private void detach(Connection db, Projection projection) throws SQLException {
+  private void dropSwapViews(Connection db, Projection projection) throws SQLException {
     completeSwap(db, projection);
-    if (context.database().dialect(db).schemaCommits()) {
+    if (context.database().dialect(db).ddlCommits()) {
       ViewSwap.clear(db, projection.name());
     }
   }
@@ -133,12 +133,12 @@ final class TableGenerations {
    * there is none.
    */
   Ownership current(Projection projection) throws SQLException {
-    Ownership known = find(projection);
-    if (known == null) {
-      known = takeAnyVersion(projection, "first");
-      release(known);
+    Ownership stored = find(projection);
+    if (stored == null) {
+      stored = takeAnyVersion(projection, "first");
+      release(stored);
     }
-    return known;
+    return stored;
   }
 
   /**
@@ -147,11 +147,11 @@ final class TableGenerations {
    */
   @Nullable Ownership find(Projection projection) throws SQLException {
     prepare();
-    Ownership known =
+    Ownership stored =
         context
             .database()
             .<@Nullable Ownership>read(db -> ProjectionRegistry.find(db, projection.name()));
-    return known == null || known.generation() == 0 ? null : known;
+    return stored == null || stored.generation() == 0 ? null : stored;
   }
 
   /**
@@ -245,7 +245,7 @@ final class TableGenerations {
    * an earlier rebuild left behind. If the earlier rebuild is still running, it will fail because
    * its checkpoints no longer exist.
    */
-  Ownership begin(Projection projection, Ownership current, int parts) throws SQLException {
+  Ownership createNext(Projection projection, Ownership current, int parts) throws SQLException {
     return context
         .database()
         .transaction(db -> {
@@ -255,7 +255,7 @@ final class TableGenerations {
             throw new ProjectionException(
                 "another rebuild of " + projection.name() + " finished first");
           }
-          detach(db, projection);
+          dropSwapViews(db, projection);
           for (int generation : ProjectionRegistry.generations(db, projection.name())) {
             last = Math.max(last, generation);
             if (generation != current.generation()) {
@@ -281,11 +281,11 @@ final class TableGenerations {
         .transaction(db -> {
           Dialect dialect = context.database().dialect(db);
           dialect.lockSchema(db);
-          if (dialect.schemaCommits()) {
+          if (dialect.ddlCommits()) {
             ViewSwap.begin(db, dialect, projection, taken.generation(), next.generation());
           }
           context.registry().renew(db, taken);
-          if (!ProjectionRegistry.holds(
+          if (!ProjectionRegistry.lockIfOwned(
               db, next)) { // another rebuild may have removed the new generation
             throw new FencedException(next);
           }
@@ -301,16 +301,16 @@ final class TableGenerations {
               next.projection(),
               next.generation(),
               taken.generation());
-          ProjectionRegistry.activate(db, taken.of(next.generation()), projection);
+          ProjectionRegistry.activate(db, taken.withGeneration(next.generation()), projection);
           context.registry().release(db, taken);
-          show(db, projection, next.generation()); // must be last, because it may commit
+          exposeToReaders(db, projection, next.generation()); // must be last, because it may commit
           return true;
         });
   }
 
   private static boolean inUse(Connection db, Ownership generation) throws SQLException {
-    Ownership now = ProjectionRegistry.find(db, generation.projection());
-    return now != null && now.generation() == generation.generation();
+    Ownership active = ProjectionRegistry.find(db, generation.projection());
+    return active != null && active.generation() == generation.generation();
   }
 
   /**
@@ -322,9 +322,9 @@ final class TableGenerations {
         .database()
         .transaction(db -> {
           context.database().dialect(db).setLockTimeout(db, DROP_LOCK_TIMEOUT);
-          Ownership now = ProjectionRegistry.find(db, projection.name());
-          if (now == null || now.generation() != generation) {
-            detach(db, projection);
+          Ownership active = ProjectionRegistry.find(db, projection.name());
+          if (active == null || active.generation() != generation) {
+            dropSwapViews(db, projection);
             drop(db, projection.name(), generation);
           }
           return true;
@@ -338,7 +338,7 @@ final class TableGenerations {
   void retire(Projection projection, int generation, InterruptibleWaits waits)
       throws SQLException, InterruptedException {
     try {
-      if (context.database().read(db -> context.database().dialect(db).schemaCommits())) {
+      if (context.database().read(db -> context.database().dialect(db).ddlCommits())) {
         waits.sleep(GRACE);
       }
       remove(projection, generation);
@@ -356,7 +356,7 @@ final class TableGenerations {
     if (ProjectionRegistry.find(db, projection) == null) {
       return false;
     }
-    Tables.hide(db, dialect, projection);
+    Tables.dropViews(db, dialect, projection);
     for (int generation : ProjectionRegistry.generations(db, projection)) {
       Tables.drop(db, projection, generation);
     }
@@ -375,7 +375,7 @@ final class TableGenerations {
     try {
       Tables.create(db, projection, owner.generation());
     } catch (ProjectionException e) {
-      if (context.database().dialect(db).schemaCommits()) {
+      if (context.database().dialect(db).ddlCommits()) {
         discard(db, owner);
       }
       throw ProjectionException.ofSchema(projection.name(), e);
@@ -398,13 +398,14 @@ final class TableGenerations {
   }
 
   /** Makes the current generation visible to readers. */
-  private void show(Connection db, Projection projection, int generation) throws SQLException {
+  private void exposeToReaders(Connection db, Projection projection, int generation)
+      throws SQLException {
     Dialect dialect = context.database().dialect(db);
-    if (dialect.schemaCommits()) {
+    if (dialect.ddlCommits()) {
       ViewSwap.end(db, dialect, projection.name());
       return;
     }
-    Tables.show(db, dialect, projection.name(), generation);
+    Tables.pointViews(db, dialect, projection.name(), generation);
   }
 
   private static void drop(Connection db, String projection, int generation) throws SQLException {

@@ -99,7 +99,7 @@ final class TableNames {
   static String physical(String sql, List<String> tables, int generation) {
     String code = SqlText.withoutLiterals(sql);
     for (Matcher bare = BARE.matcher(code); bare.find(); ) {
-      Optional<String> table = among(tables, bare.group(1));
+      Optional<String> table = findIgnoringCase(tables, bare.group(1));
       if (table.isPresent()) {
         throw new ProjectionException(
             "write {%s} instead of %s in: %s; without braces, the name refers to the view for readers"
@@ -113,7 +113,7 @@ final class TableNames {
         .forEach(it -> searched.replace(it.start(), it.end(), it.group()));
     var result = new StringBuilder(sql);
     for (MatchResult found : PLACEHOLDER.matcher(searched).results().toList().reversed()) {
-      among(tables, found.group("name"))
+      findIgnoringCase(tables, found.group("name"))
           .ifPresent(
               table -> result.replace(found.start(), found.end(), table + "_g" + generation));
     }
@@ -126,15 +126,15 @@ final class TableNames {
    * @throws ProjectionException if an unresolved name remains
    */
   static void requireResolved(String physical, List<String> tables) {
-    Matcher left = PLACEHOLDER.matcher(SqlText.withoutQuotes(physical));
-    if (left.find()) {
+    Matcher unresolved = PLACEHOLDER.matcher(SqlText.withoutQuotes(physical));
+    if (unresolved.find()) {
       throw new ProjectionException(
           """
           %s is not one of the projection's tables %s in: %s; braces are only for permanent tables \
           that its schema creates with CREATE TABLE {name}, and a new table needs a new version and \
           a rebuild\
           """
-              .formatted(left.group(), tables, physical));
+              .formatted(unresolved.group(), tables, physical));
     }
   }
 
@@ -143,11 +143,11 @@ final class TableNames {
     return PLACEHOLDER
         .matcher(name)
         .results()
-        .anyMatch(it -> among(tables, it.group("name")).isPresent());
+        .anyMatch(it -> findIgnoringCase(tables, it.group("name")).isPresent());
   }
 
   /** Finds a table by name, ignoring case, and returns it as spelled in the list. */
-  static Optional<String> among(List<String> tables, String name) {
+  static Optional<String> findIgnoringCase(List<String> tables, String name) {
     return tables.stream().filter(name::equalsIgnoreCase).findFirst();
   }
 }

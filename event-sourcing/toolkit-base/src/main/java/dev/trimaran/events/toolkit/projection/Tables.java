@@ -129,13 +129,13 @@ final class Tables {
    * Points the views at the tables of a generation, and drops the views of tables that only earlier
    * generations had.
    */
-  static void show(Connection db, Dialect dialect, String projection, int generation)
+  static void pointViews(Connection db, Dialect dialect, String projection, int generation)
       throws SQLException {
     dialect.setLockTimeout(db, SWAP_LOCK_TIMEOUT);
     for (String table : of(db, projection, generation)) {
-      dialect.show(db, table, table + "_g" + generation);
+      dialect.pointView(db, table, table + "_g" + generation);
     }
-    List<String> former =
+    List<String> obsolete =
         query(
             db,
             """
@@ -148,13 +148,13 @@ final class Tables {
             projection,
             generation,
             generation);
-    for (String table : former) {
-      dialect.hide(db, table);
+    for (String table : obsolete) {
+      dialect.dropView(db, table);
     }
   }
 
   /** Drops the views for readers. */
-  static void hide(Connection db, Dialect dialect, String projection) throws SQLException {
+  static void dropViews(Connection db, Dialect dialect, String projection) throws SQLException {
     List<String> all =
         query(
             db,
@@ -162,7 +162,7 @@ final class Tables {
             row -> row.getString(1),
             projection);
     for (String table : all) {
-      dialect.hide(db, table);
+      dialect.dropView(db, table);
     }
   }
 

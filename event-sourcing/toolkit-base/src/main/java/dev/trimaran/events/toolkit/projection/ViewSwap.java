@@ -49,7 +49,7 @@ final class ViewSwap {
             "CREATE VIEW %s AS %s UNION ALL %s"
                 .formatted(
                     viewName(table), rows(projection, table, from), rows(projection, table, to)));
-        dialect.show(db, table, viewName(table));
+        dialect.pointView(db, table, viewName(table));
       }
     }
   }
@@ -83,11 +83,11 @@ final class ViewSwap {
    */
   static void end(Connection db, Dialect dialect, String projection) throws SQLException {
     Ownership shown = null;
-    for (Ownership now = inUse(db, projection);
-        now != null && (shown == null || now.generation() != shown.generation());
-        now = inUse(db, projection)) {
-      Tables.show(db, dialect, projection, now.generation());
-      shown = now;
+    for (Ownership current = inUse(db, projection);
+        current != null && (shown == null || current.generation() != shown.generation());
+        current = inUse(db, projection)) {
+      Tables.pointViews(db, dialect, projection, current.generation());
+      shown = current;
     }
   }
 
@@ -96,16 +96,16 @@ final class ViewSwap {
    * has resolved a view's name but has not started reading yet.
    */
   static void clear(Connection db, String projection) throws SQLException {
-    Ownership now = inUse(db, projection);
-    if (now != null) {
-      for (String table : Tables.of(db, projection, now.generation())) {
+    Ownership current = inUse(db, projection);
+    if (current != null) {
+      for (String table : Tables.of(db, projection, current.generation())) {
         Dialect.execute(db, "DROP VIEW IF EXISTS " + viewName(table));
       }
     }
   }
 
   private static @Nullable Ownership inUse(Connection db, String projection) throws SQLException {
-    Ownership known = ProjectionRegistry.find(db, projection);
-    return known == null || known.generation() == 0 ? null : known;
+    Ownership stored = ProjectionRegistry.find(db, projection);
+    return stored == null || stored.generation() == 0 ? null : stored;
   }
 }

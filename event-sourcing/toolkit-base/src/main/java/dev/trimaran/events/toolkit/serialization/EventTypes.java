@@ -32,7 +32,8 @@ final class EventTypes {
       throw new SerializationException(
           "cannot name " + event.getName() + " because it is not a registered event class");
     }
-    names.forEach((known, old) -> types.add(known.equals(event) ? name : old, known));
+    names.forEach(
+        (eventClass, old) -> types.add(eventClass.equals(event) ? name : old, eventClass));
     return types;
   }
 
@@ -53,7 +54,7 @@ final class EventTypes {
    * Returns whether every value of the class survives a JSON round trip unchanged. If the result is
    * false, each value must be checked when it is written.
    */
-  boolean areExact(Class<?> event) {
+  boolean isExact(Class<?> event) {
     return exact.contains(event);
   }
 

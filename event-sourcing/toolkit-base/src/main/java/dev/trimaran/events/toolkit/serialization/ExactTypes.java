@@ -70,11 +70,11 @@ final class ExactTypes {
           OptionalLong.class,
           OptionalDouble.class);
 
-  private static final Set<Class<?>> FORMERLY_WRONG =
+  private static final Set<Class<?>> INEXACT_IN_VERSION_1 =
       Set.of(BigDecimal.class, OffsetDateTime.class, ZonedDateTime.class, Path.class, File.class);
 
   /** The map key types that version 1 of the mapper read exactly. */
-  private static final Set<Type> FORMER_KEYS =
+  private static final Set<Type> VERSION_1_KEYS =
       Set.of(String.class, Integer.class, Long.class, UUID.class, LocalDate.class, Instant.class);
 
   private final Class<?> event;
@@ -82,7 +82,7 @@ final class ExactTypes {
   private boolean exact = true;
 
   /** Whether the type was also exact with version 1 of the mapper. */
-  private boolean formerly = true;
+  private boolean exactInVersion1 = true;
 
   private ExactTypes(Class<?> event) {
     this.event = event;
@@ -104,44 +104,46 @@ final class ExactTypes {
   static boolean wereExact(Class<?> type) {
     var components = new ExactTypes(type);
     components.visit(type, type.getSimpleName());
-    return components.exact && components.formerly;
+    return components.exact && components.exactInVersion1;
   }
 
-  private void visit(Type type, String where) {
+  private void visit(Type type, String location) {
     switch (type) {
       case ParameterizedType generic -> {
         if (generic.getRawType() instanceof Class<?> raw && Map.class.isAssignableFrom(raw)) {
           Type key = generic.getActualTypeArguments()[0];
-          formerly &= FORMER_KEYS.contains(key) || (key instanceof Class<?> of && of.isEnum());
+          exactInVersion1 &=
+              VERSION_1_KEYS.contains(key) || (key instanceof Class<?> of && of.isEnum());
         }
-        visit(generic.getRawType(), where);
+        visit(generic.getRawType(), location);
         for (Type argument : generic.getActualTypeArguments()) {
-          visit(argument, where);
+          visit(argument, location);
         }
       }
-      case GenericArrayType array -> visit(array.getGenericComponentType(), where);
-      case WildcardType wildcard -> visit(wildcard.getUpperBounds()[0], where);
+      case GenericArrayType array -> visit(array.getGenericComponentType(), location);
+      case WildcardType wildcard -> visit(wildcard.getUpperBounds()[0], location);
       case TypeVariable<?> variable -> exact &= variable.getGenericDeclaration() != event;
-      case Class<?> known when known.isArray() -> visit(known.getComponentType(), where);
-      case Class<?> known when seen.add(known) -> visit(known, where);
+      case Class<?> known when known.isArray() -> visit(known.getComponentType(), location);
+      case Class<?> known when seen.add(known) -> visit(known, location);
       default -> {}
     }
   }
 
-  private void visit(Class<?> type, String where) {
-    formerly &= !FORMERLY_WRONG.contains(type) && !(type.isEnum() && isOddEnum(type));
+  private void visit(Class<?> type, String location) {
+    exactInVersion1 &=
+        !INEXACT_IN_VERSION_1.contains(type) && !(type.isEnum() && hasAmbiguousConstants(type));
     if (type.isRecord()) {
       for (RecordComponent component : type.getRecordComponents()) {
-        formerly &= !component.getName().equals(PlainTypes.KIND);
+        exactInVersion1 &= !component.getName().equals(PlainTypes.KIND);
         visit(component.getGenericType(), type.getSimpleName() + "." + component.getName());
       }
     } else if (PlainTypes.hasKindField(type)) {
       for (Class<?> kind : type.getPermittedSubclasses()) {
-        visit(kind, where);
+        visit(kind, location);
       }
     } else if (!isExact(type)) {
       exact = false;
-      rejectFunctionType(type, where);
+      rejectFunctionType(type, location);
     }
   }
 
@@ -149,7 +151,7 @@ final class ExactTypes {
    * Returns whether the enum has constants with class bodies, or constants with the same {@code
    * toString}.
    */
-  private static boolean isOddEnum(Class<?> type) {
+  private static boolean hasAmbiguousConstants(Class<?> type) {
     Object[] constants = type.getEnumConstants();
     return type.isSealed()
         || Arrays.stream(constants).map(Object::toString).distinct().count() < constants.length;
@@ -171,11 +173,11 @@ final class ExactTypes {
    * exact are allowed, because an annotation or a custom mapper may make them readable. Their
    * values are checked individually when they are written.
    */
-  private static void rejectFunctionType(Class<?> type, String where) {
+  private static void rejectFunctionType(Class<?> type, String location) {
     if (type == Runnable.class || type.getName().startsWith("java.util.function.")) {
       throw new SerializationException(
           "%s is a %s, which could be written but never read back: store plain values instead"
-              .formatted(where, type.getName()));
+              .formatted(location, type.getName()));
     }
   }
 }

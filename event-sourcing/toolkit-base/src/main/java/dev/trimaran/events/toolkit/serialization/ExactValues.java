@@ -129,14 +129,14 @@ final class ExactValues extends SimpleModule {
 
     private final Class<?> type;
 
-    Primitive(ValueDeserializer<?> plain, Class<?> type) {
-      super(plain);
+    Primitive(ValueDeserializer<?> delegate, Class<?> type) {
+      super(delegate);
       this.type = type;
     }
 
     @Override
-    protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
-      return new Primitive(plain, type);
+    protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> delegate) {
+      return new Primitive(delegate, type);
     }
 
     @Override
@@ -158,11 +158,11 @@ final class ExactValues extends SimpleModule {
         JsonToken token,
         JsonParser parser,
         String failure) {
-      boolean former =
+      boolean hasLegacyFormat =
           type.isEnumType()
               || type.hasRawClass(ZoneId.class)
               || InetAddress.class.isAssignableFrom(type.getRawClass());
-      if (!former
+      if (!hasLegacyFormat
           || token != JsonToken.START_ARRAY
           || parser.nextToken() != JsonToken.VALUE_STRING) {
         return NOT_HANDLED;
@@ -186,9 +186,9 @@ final class ExactValues extends SimpleModule {
         TypeIdResolver resolver,
         String failure) {
       return PlainTypes.kinds(base.getRawClass())
-          .filter(one -> one.getSimpleName().equals(kind))
+          .filter(candidate -> candidate.getSimpleName().equals(kind))
           .reduce((_, last) -> last)
-          .map(one -> context.constructSpecializedType(base, one))
+          .map(candidate -> context.constructSpecializedType(base, candidate))
           .orElse(null);
     }
   }

@@ -87,14 +87,14 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
    * the record gained more components.
    *
    * @param present the fields that the JSON contains
-   * @param foreign whether the event's metadata names a different Java class
+   * @param fromOtherClass whether the event's metadata names a different Java class
    */
-  @Nullable String missing(Set<String> present, boolean foreign) {
+  @Nullable String missing(Set<String> present, boolean fromOtherClass) {
     if (all.isEmpty()) {
       return null; // the class has a custom serializer
     }
     boolean unrelated = without(present, all).equals(present);
-    if (!foreign && !unrelated) {
+    if (!fromOtherClass && !unrelated) {
       return null; // the record may have lost one component and gained another
     }
     boolean others = !all.containsAll(present);
@@ -102,11 +102,11 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
     if (missing.isEmpty() && others) {
       missing = without(values, present);
     }
-    return missing.isEmpty() || !(others || foreign) ? null : String.join(", ", missing);
+    return missing.isEmpty() || !(others || fromOtherClass) ? null : String.join(", ", missing);
   }
 
-  private static Set<String> without(Set<String> some, Set<String> others) {
-    return some.stream().filter(one -> !others.contains(one)).collect(Collectors.toSet());
+  private static Set<String> without(Set<String> names, Set<String> others) {
+    return names.stream().filter(name -> !others.contains(name)).collect(Collectors.toSet());
   }
 
   /** Returns the field names of a JSON object. */

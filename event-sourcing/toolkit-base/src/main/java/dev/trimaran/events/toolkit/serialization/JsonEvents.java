@@ -79,12 +79,12 @@ public final class JsonEvents implements EventSerializer {
    * Sets the function that computes the tags for events of a class. Queries select events by these
    * tags.
    */
-  public <E> JsonEvents tagged(Class<E> event, Function<E, List<String>> by) {
-    var more = new HashMap<>(tags);
+  public <E> JsonEvents tagged(Class<E> event, Function<E, List<String>> tagger) {
+    var updatedTags = new HashMap<>(tags);
     for (String name : types.namesOf(event)) {
-      more.put(types.classOf(name), value -> by.apply(event.cast(value)));
+      updatedTags.put(types.classOf(name), value -> tagger.apply(event.cast(value)));
     }
-    return new JsonEvents(mapper, types, more, upcasters, strict);
+    return new JsonEvents(mapper, types, updatedTags, upcasters, strict);
   }
 
   /**
@@ -99,8 +99,8 @@ public final class JsonEvents implements EventSerializer {
    * Uses a custom mapper. To keep the toolkit's JSON conventions, derive it from {@code
    * mapper().rebuild()}.
    */
-  public JsonEvents with(JsonMapper own) {
-    return new JsonEvents(own, types, tags, upcasters, strict);
+  public JsonEvents with(JsonMapper customMapper) {
+    return new JsonEvents(customMapper, types, tags, upcasters, strict);
   }
 
   /** Returns the mapper that converts records to and from JSON. */
@@ -117,18 +117,18 @@ public final class JsonEvents implements EventSerializer {
    *
    * @param from the last version with the old structure; versions start at 1 and must be declared
    *     in order
-   * @param how a function that converts an event's JSON to the next version, in place
+   * @param transform a function that converts an event's JSON to the next version, in place
    */
-  public JsonEvents changed(String type, int from, Consumer<ObjectNode> how) {
+  public JsonEvents changed(String type, int from, Consumer<ObjectNode> transform) {
     String name = upcasters.currentName(type);
     return since(
         upcasters.step(
             name,
             from,
             List.of(name),
-            old -> {
-              how.accept(old.data());
-              return List.of(new VersionedEvent(name, from + 1, old.data()));
+            previous -> {
+              transform.accept(previous.data());
+              return List.of(new VersionedEvent(name, from + 1, previous.data()));
             }));
   }
 
@@ -139,26 +139,26 @@ public final class JsonEvents implements EventSerializer {
    * @param from the last version that is replaced; versions start at 1
    * @param into the type names of the replacement events, so that queries for those types also find
    *     the old events
-   * @param how a function that converts an old event to its replacements, which may then be upcast
-   *     further
+   * @param transform a function that converts an old event to its replacements, which may then be
+   *     upcast further
    */
   public JsonEvents split(
       String type,
       int from,
       List<String> into,
-      Function<VersionedEvent, List<VersionedEvent>> how) {
-    return since(upcasters.step(type, from, List.copyOf(into), how));
+      Function<VersionedEvent, List<VersionedEvent>> transform) {
+    return since(upcasters.step(type, from, List.copyOf(into), transform));
   }
 
   /** Declares that an event type was renamed. Version numbers carry over to the new name. */
-  public JsonEvents renamed(String old, String now) {
-    return since(upcasters.renamed(old, now));
+  public JsonEvents renamed(String previous, String current) {
+    return since(upcasters.renamed(previous, current));
   }
 
   /** Declares that event types were removed. Events of these types are skipped when reading. */
-  public JsonEvents removed(String... old) {
+  public JsonEvents removed(String... previous) {
     Upcasters since = upcasters;
-    for (String type : old) {
+    for (String type : previous) {
       since = since.removed(type);
     }
     return since(since);
@@ -168,12 +168,14 @@ public final class JsonEvents implements EventSerializer {
    * Sets the replacement for erased events of a class. An event is erased when the personal data of
    * its {@linkplain Subject data subject} is erased. By default, such events are skipped.
    *
-   * @param as a function that creates the replacement from the recorded event, whose data is empty
+   * @param replacement a function that creates the replacement from the recorded event, whose data
+   *     is empty
    */
-  public <E> JsonEvents forgotten(Class<E> event, Function<RecordedEvent, ? extends E> as) {
+  public <E> JsonEvents forgotten(
+      Class<E> event, Function<RecordedEvent, ? extends E> replacement) {
     Upcasters since = upcasters;
     for (String name : types.namesOf(event)) {
-      since = since.forgotten(Objects.requireNonNull(types.classOf(name)), as);
+      since = since.erasedReplacements(Objects.requireNonNull(types.classOf(name)), replacement);
     }
     return since(since);
   }
@@ -202,7 +204,7 @@ public final class JsonEvents implements EventSerializer {
     String type = types.nameOf(event.getClass());
     try {
       byte[] data = mapper.writeValueAsBytes(event);
-      if (!types.areExact(event.getClass())) {
+      if (!types.isExact(event.getClass())) {
         checkRoundTrip(event, data);
       }
       return new ProposedEvent(
@@ -274,14 +276,14 @@ public final class JsonEvents implements EventSerializer {
    */
   private List<Object> upcast(@Nullable RecordedEvent recorded, VersionedEvent event) {
     List<Object> upcast = new ArrayList<>();
-    for (VersionedEvent now : upcasters.upcast(event)) {
+    for (VersionedEvent current : upcasters.upcast(event)) {
       String where = recorded == null ? "a stored value" : where(recorded);
-      Class<?> known = known(where, now.type(), now.version());
+      Class<?> known = known(where, current.type(), current.version());
       if (known != null) {
         if (recorded != null) {
-          checkOwnEvent(recorded, known, Set.copyOf(now.data().propertyNames()));
+          checkOwnEvent(recorded, known, Set.copyOf(current.data().propertyNames()));
         }
-        upcast.add(mapper.treeToValue((JsonNode) now.data(), known));
+        upcast.add(mapper.treeToValue((JsonNode) current.data(), known));
       }
     }
     return upcast;
@@ -300,9 +302,12 @@ public final class JsonEvents implements EventSerializer {
       return;
     }
     String writer = EventMetadata.classOf(mapper, metadata);
-    Set<String> has = present == null ? Fields.present(mapper, event.event().data()) : present;
+    Set<String> presentFields =
+        present == null ? Fields.present(mapper, event.event().data()) : present;
     String missing =
-        fields.computeIfAbsent(known, _ -> Fields.of(mapper, known)).missing(has, writer != null);
+        fields
+            .computeIfAbsent(known, _ -> Fields.of(mapper, known))
+            .missing(presentFields, writer != null);
     if (missing != null) {
       throw new SerializationException(
 """
@@ -314,7 +319,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
                   where(event),
                   known.getName(),
                   missing,
-                  has,
+                  presentFields,
                   writer == null ? "" : " (" + writer + ")"));
     }
   }
@@ -345,7 +350,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
   public VersionedEvent toJson(Object value) {
     String type = types.nameOf(value.getClass());
     byte[] json = mapper.writeValueAsBytes(value);
-    if (!types.areExact(value.getClass())) {
+    if (!types.isExact(value.getClass())) {
       checkRoundTrip(value, json);
     }
     if (ExactTree.of(mapper, json) instanceof ObjectNode data) {
@@ -361,12 +366,13 @@ older version of your event, supply the missing fields with JsonEvents.changed\
    *
    * @throws SerializationException if the type is unknown or the data does not match the type
    */
-  public List<Object> fromJson(VersionedEvent kept) {
+  public List<Object> fromJson(VersionedEvent stored) {
     try {
-      return upcast(null, kept);
+      return upcast(null, stored);
     } catch (JacksonException e) {
       throw new SerializationException(
-          "a stored value cannot be read as %s: %s".formatted(kept.type(), e.getOriginalMessage()),
+          "a stored value cannot be read as %s: %s"
+              .formatted(stored.type(), e.getOriginalMessage()),
           e);
     }
   }

@@ -67,16 +67,17 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   public @Nullable String findTypeName(MapperConfig<?> config, AnnotatedClass type) {
     String annotation = super.findTypeName(config, type);
     Class<?> raw = type.getRawType();
-    Class<?> around = raw.getEnclosingClass();
-    return annotation == null && around != null && sharesNameWithLaterRecord(raw)
-        ? around.getSimpleName() + "." + raw.getSimpleName()
+    Class<?> enclosing = raw.getEnclosingClass();
+    return annotation == null && enclosing != null && sharesNameWithLaterRecord(raw)
+        ? enclosing.getSimpleName() + "." + raw.getSimpleName()
         : annotation;
   }
 
   private static boolean sharesNameWithLaterRecord(Class<?> kind) {
-    return families(kind)
-        .map(family -> kinds(family).filter(one -> hasName(one, kind.getSimpleName())).toList())
-        .anyMatch(called -> called.contains(kind) && called.getLast() != kind);
+    return sealedRoots(kind)
+        .map(family ->
+            kinds(family).filter(candidate -> hasName(candidate, kind.getSimpleName())).toList())
+        .anyMatch(sameName -> sameName.contains(kind) && sameName.getLast() != kind);
   }
 
   private static boolean hasName(Class<?> kind, String name) {
@@ -84,12 +85,14 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   }
 
   /** Returns the roots of the sealed hierarchies that a type belongs to. */
-  private static Stream<Class<?>> families(Class<?> type) {
-    List<Class<?>> above =
+  private static Stream<Class<?>> sealedRoots(Class<?> type) {
+    List<Class<?>> supertypes =
         Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
             .filter(PlainTypes::hasKindField)
             .toList();
-    return above.isEmpty() ? Stream.of(type) : above.stream().flatMap(PlainTypes::families);
+    return supertypes.isEmpty()
+        ? Stream.of(type)
+        : supertypes.stream().flatMap(PlainTypes::sealedRoots);
   }
 
   /** Returns all records of a sealed type, or the type itself if it is not sealed. */
@@ -103,7 +106,7 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   public @Nullable List<PropertyName> findPropertyAliases(
       MapperConfig<?> config, Annotated annotated) {
     List<PropertyName> aliases = super.findPropertyAliases(config, annotated);
-    boolean named =
+    boolean isKindComponent =
         annotated instanceof AnnotatedParameter parameter
             && parameter.getDeclaringClass().isRecord()
             && parameter.getIndex() < parameter.getDeclaringClass().getRecordComponents().length
@@ -112,7 +115,7 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
                 .getRecordComponents()[parameter.getIndex()]
                 .getName()
                 .equals(KIND);
-    return aliases == null && named ? List.of(PropertyName.construct(OWN_KIND)) : aliases;
+    return aliases == null && isKindComponent ? List.of(PropertyName.construct(OWN_KIND)) : aliases;
   }
 
   // ---- enums
@@ -124,7 +127,8 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
     for (int i = 0; i < constants.length; i++) {
       String text = constants[i].toString();
       if (found[i] == null
-          && Arrays.stream(constants).filter(one -> text.equals(one.toString())).count() > 1) {
+          && Arrays.stream(constants).filter(candidate -> text.equals(candidate.toString())).count()
+              > 1) {
         found[i] = constants[i].name();
       }
     }

@@ -39,7 +39,7 @@ final class RecordKeys {
   private RecordKeys() {}
 
   /** Classes of the JDK that Jackson writes as keys but cannot read. */
-  private static final Set<Class<?>> UNREAD =
+  private static final Set<Class<?>> UNREADABLE_KEY_TYPES =
       Set.of(
           Path.class,
           Charset.class,
@@ -49,9 +49,10 @@ final class RecordKeys {
           OptionalDouble.class);
 
   /** Returns whether this class must handle the key type because Jackson cannot parse it. */
-  private static boolean isOurs(JavaType type, BeanDescription.Supplier description) {
+  private static boolean needsCustomHandling(JavaType type, BeanDescription.Supplier description) {
     Class<?> raw = type.getRawClass();
-    boolean plain = raw.isRecord() || UNREAD.contains(raw) || PlainTypes.hasKindField(raw);
+    boolean plain =
+        raw.isRecord() || UNREADABLE_KEY_TYPES.contains(raw) || PlainTypes.hasKindField(raw);
     return (plain || type.isContainerType() || type.isReferenceType())
         && description.get().findJsonKeyAccessor() == null
         && description.get().findJsonValueAccessor() == null;
@@ -64,7 +65,7 @@ final class RecordKeys {
         JavaType type,
         BeanDescription.Supplier description,
         JsonFormat.@Nullable Value format) {
-      return isOurs(type, description) ? new Writer(type) : null;
+      return needsCustomHandling(type, description) ? new Writer(type) : null;
     }
   }
 
@@ -72,7 +73,7 @@ final class RecordKeys {
     @Override
     public @Nullable KeyDeserializer findKeyDeserializer(
         JavaType type, DeserializationConfig config, BeanDescription.Supplier description) {
-      return isOurs(type, description) ? new Reader(type) : null;
+      return needsCustomHandling(type, description) ? new Reader(type) : null;
     }
   }
 
@@ -88,14 +89,15 @@ final class RecordKeys {
     @Override
     public void serialize(Object key, JsonGenerator json, SerializationContext context) {
       String text = key.toString();
-      boolean own = key instanceof Record && !text.startsWith(key.getClass().getSimpleName() + "[");
+      boolean custom =
+          key instanceof Record && !text.startsWith(key.getClass().getSimpleName() + "[");
       json.writeName(
-          own && isRead(text, key)
+          custom && roundTrips(text, key)
               ? text
               : PlainJson.MAPPER.writerFor(type).writeValueAsString(key));
     }
 
-    private boolean isRead(String text, Object key) {
+    private boolean roundTrips(String text, Object key) {
       var map = types().constructMapType(Map.class, type, types().constructType(Object.class));
       try {
         String json = PlainJson.MAPPER.writeValueAsString(Map.of(text, 0));
@@ -128,14 +130,14 @@ final class RecordKeys {
           // The key only looks like JSON. Parse it as the output of toString() below.
         }
       }
-      Object former = RecordText.read(type.getRawClass(), key, context);
-      if (former != null) {
-        return former;
+      Object legacy = RecordText.read(type.getRawClass(), key, context);
+      if (legacy != null) {
+        return legacy;
       }
-      KeyDeserializer own = JDKKeyDeserializers.findStringBasedKeyDeserializer(context, type);
-      return own == null
+      KeyDeserializer custom = JDKKeyDeserializers.findStringBasedKeyDeserializer(context, type);
+      return custom == null
           ? context.handleWeirdKey(type.getRawClass(), key, "not a valid map key of this type")
-          : own.deserializeKey(key, context);
+          : custom.deserializeKey(key, context);
     }
   }
 }

@@ -16,10 +16,13 @@ final class RecordText {
   /** Parses the text, or returns null if it does not represent a record of the given type. */
   static @Nullable Object read(Class<?> type, String text, DeserializationContext context) {
     return PlainTypes.kinds(type)
-        .filter(one ->
-            one.isRecord() && text.startsWith(one.getSimpleName() + "[") && text.endsWith("]"))
+        .filter(candidate ->
+            candidate.isRecord()
+                && text.startsWith(candidate.getSimpleName() + "[")
+                && text.endsWith("]"))
         .findFirst()
-        .map(one -> record(one, text.substring(text.indexOf('[') + 1, text.length() - 1), context))
+        .map(candidate ->
+            record(candidate, text.substring(text.indexOf('[') + 1, text.length() - 1), context))
         .orElse(null);
   }
 
@@ -39,11 +42,11 @@ final class RecordText {
       from = to + 2;
     }
     try {
-      var maker =
+      var constructor =
           type.getDeclaredConstructor(
               components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
-      maker.setAccessible(true);
-      return maker.newInstance(values);
+      constructor.setAccessible(true);
+      return constructor.newInstance(values);
     } catch (ReflectiveOperationException e) {
       return null;
     }

@@ -28,37 +28,40 @@ final class RoundTripDifference {
     return new RoundTripDifference(mapper).find(written.getClass().getSimpleName(), written, read);
   }
 
-  private @Nullable String find(String where, @Nullable Object written, @Nullable Object read) {
+  private @Nullable String find(String location, @Nullable Object written, @Nullable Object read) {
     if (Objects.equals(written, read)) {
       return null;
     }
     if (written == null || read == null) {
-      return written == null && read instanceof Optional<?> ? null : describe(where, written, read);
+      return written == null && read instanceof Optional<?>
+          ? null
+          : describe(location, written, read);
     }
     if (written instanceof Record && written.getClass() == read.getClass()) {
-      return ofRecords(written, read);
+      return compareRecords(written, read);
     }
-    if (written instanceof Optional<?> one && read instanceof Optional<?> other) {
-      return find(where, one.orElse(null), other.orElse(null));
+    if (written instanceof Optional<?> first && read instanceof Optional<?> second) {
+      return find(location, first.orElse(null), second.orElse(null));
     }
-    if (written instanceof Map<?, ?> one && read instanceof Map<?, ?> other) {
-      return ofMaps(where, one, other);
+    if (written instanceof Map<?, ?> first && read instanceof Map<?, ?> second) {
+      return compareMaps(location, first, second);
     }
-    if (written instanceof Collection<?> one && read instanceof Collection<?> other) {
-      boolean sets = one instanceof Set<?> && other instanceof Set<?> && one.size() != other.size();
-      return sets ? describe(where, written, read) : ofSequences(where, one, other);
+    if (written instanceof Collection<?> first && read instanceof Collection<?> second) {
+      boolean sets =
+          first instanceof Set<?> && second instanceof Set<?> && first.size() != second.size();
+      return sets ? describe(location, written, read) : compareSequences(location, first, second);
     }
     if (written.getClass().isArray() && written.getClass() == read.getClass()) {
-      return ofArrays(where, written, read);
+      return compareArrays(location, written, read);
     }
     boolean same = written.getClass() == read.getClass() && !hasEquality(written.getClass());
     return same && mapper.writeValueAsString(written).equals(mapper.writeValueAsString(read))
         ? null
-        : describe(where, written, read);
+        : describe(location, written, read);
   }
 
-  private static String describe(String where, @Nullable Object written, @Nullable Object read) {
-    return "%s was %s and would be read as %s".formatted(where, name(written), name(read));
+  private static String describe(String location, @Nullable Object written, @Nullable Object read) {
+    return "%s was %s and would be read as %s".formatted(location, name(written), name(read));
   }
 
   private static String name(@Nullable Object value) {
@@ -73,10 +76,10 @@ final class RoundTripDifference {
     }
   }
 
-  private @Nullable String ofRecords(Object written, Object read) {
+  private @Nullable String compareRecords(Object written, Object read) {
     for (RecordComponent component : written.getClass().getRecordComponents()) {
-      String where = written.getClass().getSimpleName() + "." + component.getName();
-      String difference = find(where, valueOf(component, written), valueOf(component, read));
+      String location = written.getClass().getSimpleName() + "." + component.getName();
+      String difference = find(location, valueOf(component, written), valueOf(component, read));
       if (difference != null) {
         return difference;
       }
@@ -93,12 +96,12 @@ final class RoundTripDifference {
     }
   }
 
-  private @Nullable String ofMaps(String where, Map<?, ?> written, Map<?, ?> read) {
+  private @Nullable String compareMaps(String location, Map<?, ?> written, Map<?, ?> read) {
     if (!written.keySet().equals(read.keySet())) {
-      return describe(where, written, read);
+      return describe(location, written, read);
     }
     for (Map.Entry<?, ?> entry : written.entrySet()) {
-      String difference = find(where, entry.getValue(), read.get(entry.getKey()));
+      String difference = find(location, entry.getValue(), read.get(entry.getKey()));
       if (difference != null) {
         return difference;
       }
@@ -106,25 +109,26 @@ final class RoundTripDifference {
     return null;
   }
 
-  private @Nullable String ofSequences(String where, Collection<?> written, Collection<?> read) {
-    Iterator<?> one = written.iterator();
-    Iterator<?> other = read.iterator();
-    while (one.hasNext() && other.hasNext()) {
-      String difference = find(where, one.next(), other.next());
+  private @Nullable String compareSequences(
+      String location, Collection<?> written, Collection<?> read) {
+    Iterator<?> first = written.iterator();
+    Iterator<?> second = read.iterator();
+    while (first.hasNext() && second.hasNext()) {
+      String difference = find(location, first.next(), second.next());
       if (difference != null) {
         return difference;
       }
     }
-    return one.hasNext() || other.hasNext() ? describe(where, written, read) : null;
+    return first.hasNext() || second.hasNext() ? describe(location, written, read) : null;
   }
 
-  private @Nullable String ofArrays(String where, Object written, Object read) {
+  private @Nullable String compareArrays(String location, Object written, Object read) {
     int length = Array.getLength(written);
     if (length != Array.getLength(read)) {
-      return describe(where, written, read);
+      return describe(location, written, read);
     }
     for (int i = 0; i < length; i++) {
-      String difference = find(where, Array.get(written, i), Array.get(read, i));
+      String difference = find(location, Array.get(written, i), Array.get(read, i));
       if (difference != null) {
         return difference;
       }

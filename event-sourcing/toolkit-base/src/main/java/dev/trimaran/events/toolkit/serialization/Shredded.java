@@ -12,7 +12,7 @@ import tools.jackson.core.JacksonException;
 public final class Shredded {
 
   /** The marker that the store adds to the metadata of such an event. */
-  private static final String WORD = "$shredded";
+  private static final String METADATA_FIELD = "$shredded";
 
   private Shredded() {}
 
@@ -20,11 +20,11 @@ public final class Shredded {
   public static boolean is(RecordedEvent event) {
     byte[] metadata = event.event().metadata();
     if (event.event().data().length > 0
-        || !new String(metadata, StandardCharsets.ISO_8859_1).contains(WORD)) {
+        || !new String(metadata, StandardCharsets.ISO_8859_1).contains(METADATA_FIELD)) {
       return false;
     }
     try {
-      return PlainJson.MAPPER.readTree(metadata).path(WORD).asBoolean(false);
+      return PlainJson.MAPPER.readTree(metadata).path(METADATA_FIELD).asBoolean(false);
     } catch (JacksonException _) {
       return false; // another client wrote metadata that is not JSON
     }

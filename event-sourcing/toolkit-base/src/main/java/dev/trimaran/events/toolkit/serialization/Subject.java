@@ -13,18 +13,19 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Subject {
 
-  private static final String WORD = "$subject";
+  private static final String METADATA_FIELD = "$subject";
 
   private Subject() {}
 
   /** Returns the event's data subject, or null if it has none or the subject has been erased. */
   public static @Nullable String of(RecordedEvent event) {
     byte[] metadata = event.event().metadata();
-    if (!new String(metadata, StandardCharsets.ISO_8859_1).contains(WORD) || Shredded.is(event)) {
+    if (!new String(metadata, StandardCharsets.ISO_8859_1).contains(METADATA_FIELD)
+        || Shredded.is(event)) {
       return null;
     }
     try {
-      JsonNode subject = PlainJson.MAPPER.readTree(metadata).path(WORD);
+      JsonNode subject = PlainJson.MAPPER.readTree(metadata).path(METADATA_FIELD);
       return subject.isString() ? subject.stringValue() : null;
     } catch (JacksonException _) {
       return null; // another client wrote metadata that is not JSON
@@ -38,6 +39,6 @@ public final class Subject {
     return subject == null
         ? new byte[0]
         : PlainJson.MAPPER.writeValueAsBytes(
-            PlainJson.MAPPER.createObjectNode().put(WORD, subject));
+            PlainJson.MAPPER.createObjectNode().put(METADATA_FIELD, subject));
   }
 }

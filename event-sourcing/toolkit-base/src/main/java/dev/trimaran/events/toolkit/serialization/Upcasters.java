@@ -32,17 +32,17 @@ final class Upcasters {
   private final Map<String, List<Step>> steps;
   private final Map<String, String> renamed;
   private final Set<String> removed;
-  private final Map<Class<?>, Function<RecordedEvent, ?>> forgotten;
+  private final Map<Class<?>, Function<RecordedEvent, ?>> erasedReplacements;
 
   private Upcasters(
       Map<String, List<Step>> steps,
       Map<String, String> renamed,
       Set<String> removed,
-      Map<Class<?>, Function<RecordedEvent, ?>> forgotten) {
+      Map<Class<?>, Function<RecordedEvent, ?>> erasedReplacements) {
     this.steps = steps;
     this.renamed = renamed;
     this.removed = removed;
-    this.forgotten = forgotten;
+    this.erasedReplacements = erasedReplacements;
   }
 
   /** Returns a copy with an additional step that converts version {@code from} of a type. */
@@ -62,52 +62,55 @@ final class Upcasters {
               version(name),
               from));
     }
-    var more = new HashMap<>(steps);
+    var updated = new HashMap<>(steps);
     var chain = new ArrayList<>(steps.getOrDefault(name, List.of()));
     chain.add(new Step(into, transform));
-    more.put(name, chain);
-    return new Upcasters(more, renamed, removed, forgotten);
+    updated.put(name, chain);
+    return new Upcasters(updated, renamed, removed, erasedReplacements);
   }
 
   /** Returns a copy in which a type is renamed. */
-  Upcasters renamed(String old, String now) {
-    if (old.equals(currentName(now)) || (steps.containsKey(old) && steps.containsKey(now))) {
+  Upcasters renamed(String oldName, String newName) {
+    if (oldName.equals(currentName(newName))
+        || (steps.containsKey(oldName) && steps.containsKey(newName))) {
       throw new SerializationException(
-          "cannot rename %s to %s, which already has its own version history".formatted(old, now));
+          "cannot rename %s to %s, which already has its own version history"
+              .formatted(oldName, newName));
     }
     var names = new HashMap<>(renamed);
-    names.put(old, now);
+    names.put(oldName, newName);
     var chains = new HashMap<>(steps);
-    List<Step> chain = chains.remove(old);
+    List<Step> chain = chains.remove(oldName);
     if (chain != null) {
-      chains.put(now, chain);
+      chains.put(newName, chain);
     }
-    return new Upcasters(chains, names, removed, forgotten);
+    return new Upcasters(chains, names, removed, erasedReplacements);
   }
 
   /** Returns a copy in which a type is marked as removed. */
   Upcasters removed(String type) {
-    var more = new LinkedHashSet<>(removed);
-    more.add(type);
-    return new Upcasters(steps, renamed, more, forgotten);
+    var updated = new LinkedHashSet<>(removed);
+    updated.add(type);
+    return new Upcasters(steps, renamed, updated, erasedReplacements);
   }
 
   /**
    * Returns a copy with a replacement for events of a class whose personal data has been erased.
    */
-  Upcasters forgotten(Class<?> event, Function<RecordedEvent, ?> as) {
-    var more = new HashMap<>(forgotten);
-    more.put(event, as);
-    return new Upcasters(steps, renamed, removed, more);
+  Upcasters erasedReplacements(Class<?> event, Function<RecordedEvent, ?> factory) {
+    var updated = new HashMap<>(erasedReplacements);
+    updated.put(event, factory);
+    return new Upcasters(steps, renamed, removed, updated);
   }
 
   /**
    * Returns the replacement for an event whose personal data has been erased, or an empty list if
    * no replacement is declared.
    */
-  List<Object> replacement(RecordedEvent event, @Nullable Class<?> known) {
-    Function<RecordedEvent, ?> as = known == null ? null : forgotten.get(known);
-    return as == null ? List.of() : List.of(as.apply(event));
+  List<Object> replacement(RecordedEvent event, @Nullable Class<?> eventClass) {
+    Function<RecordedEvent, ?> factory =
+        eventClass == null ? null : erasedReplacements.get(eventClass);
+    return factory == null ? List.of() : List.of(factory.apply(event));
   }
 
   /** Returns the current name of a type, following all renames. */
@@ -177,9 +180,9 @@ final class Upcasters {
     int before;
     do {
       before = origins.size();
-      renamed.forEach((old, now) -> {
-        if (origins.contains(now)) {
-          origins.add(old);
+      renamed.forEach((oldName, newName) -> {
+        if (origins.contains(newName)) {
+          origins.add(oldName);
         }
       });
       steps.forEach((from, chain) -> {

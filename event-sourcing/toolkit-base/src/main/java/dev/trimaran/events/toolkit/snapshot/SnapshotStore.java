@@ -85,13 +85,13 @@ public final class SnapshotStore {
    */
   public <S> @Nullable Snapshot<S> loadFormer(String stream, S initial) {
     Snapshots.Kind kind = snapshots.of(initial);
-    String key = kind == null ? null : kind.formerKey();
+    String key = kind == null ? null : kind.legacyKey();
     return kind == null || key == null ? null : load(kind, streamOf(key, stream));
   }
 
   @SuppressWarnings("unchecked") // The stream contains only snapshots of this type.
-  private <S> @Nullable Snapshot<S> load(Snapshots.Kind kind, String kept) {
-    Page newest = log.read(Read.stream(kept).backwards().atMost(1));
+  private <S> @Nullable Snapshot<S> load(Snapshots.Kind kind, String snapshotStream) {
+    Page newest = log.read(Read.stream(snapshotStream).backwards().atMost(1));
     if (newest.events().isEmpty() || Shredded.is(newest.events().getFirst())) {
       return null;
     }
@@ -100,11 +100,11 @@ public final class SnapshotStore {
       byte[] data = event.event().data();
       Saved saved = PlainJson.MAPPER.readValue(data, Saved.class);
       if (saved.format() > FORMAT) {
-        return failed(
+        return logFailure(
             String.format(
                 Locale.ROOT,
                 "%s has a snapshot of format %d, but this release supports formats up to %d",
-                kept,
+                snapshotStream,
                 saved.format(),
                 FORMAT));
       }
@@ -116,7 +116,7 @@ public final class SnapshotStore {
           new KnownCommands(saved.commands(), saved.all()),
           Subject.of(event));
     } catch (JacksonException | NullPointerException e) {
-      return failed("a snapshot in " + kept + " is damaged: " + e.getMessage());
+      return logFailure("a snapshot in " + snapshotStream + " is damaged: " + e.getMessage());
     }
   }
 
@@ -124,7 +124,7 @@ public final class SnapshotStore {
    * Logs a snapshot failure and returns null. The failure is not fatal, because reading the events
    * yields the same state, only more slowly.
    */
-  private <S> @Nullable Snapshot<S> failed(String reason) {
+  private <S> @Nullable Snapshot<S> logFailure(String reason) {
     var level =
         failures.getAndIncrement() == 0 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
     LOG.log(level, "reading all events instead of a snapshot because {0}", reason);
@@ -150,7 +150,7 @@ public final class SnapshotStore {
       String difference =
           PlainJson.difference(snapshot.state(), PlainJson.MAPPER.treeToValue(state, kind.type()));
       if (difference != null) {
-        failed("a snapshot would change the state: " + difference);
+        logFailure("a snapshot would change the state: " + difference);
         return false;
       }
       var saved =
@@ -168,7 +168,7 @@ public final class SnapshotStore {
       }
       return true;
     } catch (RuntimeException e) { // from the store, the mapper or the state's own code
-      failed("the snapshot could not be saved: " + e.getMessage());
+      logFailure("the snapshot could not be saved: " + e.getMessage());
       return false;
     }
   }

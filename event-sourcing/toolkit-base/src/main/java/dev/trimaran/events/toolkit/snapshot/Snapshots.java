@@ -22,11 +22,11 @@ public final class Snapshots {
    * identifies the state type and its schema.
    *
    * @param key the key of snapshots written with the current schema and JSON mapper
-   * @param formerKey the key of snapshots written by version 1 of the mapper, which may have
+   * @param legacyKey the key of snapshots written by version 1 of the mapper, which may have
    *     altered values. Null if version 1 preserved this type exactly, in which case both versions
    *     use the same key
    */
-  record Kind(Class<?> type, String key, @Nullable String formerKey, SnapshotPolicy policy) {}
+  record Kind(Class<?> type, String key, @Nullable String legacyKey, SnapshotPolicy policy) {}
 
   private final List<Kind> kinds;
 
@@ -47,13 +47,13 @@ public final class Snapshots {
    *     snapshots automatically
    */
   public Snapshots and(Class<?> state, SnapshotPolicy policy, int version) {
-    List<Kind> more = new ArrayList<>(kinds);
+    List<Kind> updated = new ArrayList<>(kinds);
     String key = state.getSimpleName() + "." + StateSchema.hash(state, version);
-    more.add(
+    updated.add(
         PlainJson.wasExact(state)
             ? new Kind(state, key, null, policy)
             : new Kind(state, key + "." + PlainJson.VERSION, key, policy));
-    return new Snapshots(more);
+    return new Snapshots(updated);
   }
 
   @Nullable Kind of(Object state) {

@@ -48,21 +48,21 @@ final class StateSchema {
           describe(argument);
         }
       }
-      case GenericArrayType array -> list(array.getGenericComponentType());
+      case GenericArrayType array -> describeArray(array.getGenericComponentType());
       case WildcardType wildcard -> {
         for (Type bound : wildcard.getUpperBounds()) {
           describe(bound);
         }
       }
-      case Class<?> known when known.isArray() -> list(known.getComponentType());
+      case Class<?> known when known.isArray() -> describeArray(known.getComponentType());
       case Class<?> known -> describe(known);
       default -> description.append(type.getTypeName()).append(';');
     }
   }
 
-  private void list(Type of) {
+  private void describeArray(Type elementType) {
     description.append("[]");
-    describe(of);
+    describe(elementType);
   }
 
   private void describe(Class<?> type) {

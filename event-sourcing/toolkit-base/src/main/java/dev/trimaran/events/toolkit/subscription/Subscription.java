@@ -72,26 +72,26 @@ public final class Subscription {
    */
   public Page next(Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    for (int failed = 0; ; ) {
-      long left;
+    for (int failures = 0; ; ) {
+      long remaining;
       try {
         Page page = advance(log.read(read));
-        left = deadline - System.nanoTime();
-        if (page.next() > read.from() || left <= 0) {
+        remaining = deadline - System.nanoTime();
+        if (page.next() > read.from() || remaining <= 0) {
           read = read.from(page.next());
           return page;
         }
-        failed = 0;
-        log.awaitBeyond(read.from() - 1, Duration.ofNanos(left));
+        failures = 0;
+        log.awaitBeyond(read.from() - 1, Duration.ofNanos(remaining));
       } catch (EventLogException e) {
-        if (e.kind() != EventLogException.Kind.UNAVAILABLE || !backoff.again(++failed)) {
+        if (e.kind() != EventLogException.Kind.UNAVAILABLE || !backoff.again(++failures)) {
           throw e;
         }
-        left = deadline - System.nanoTime();
-        if (left <= 0) {
+        remaining = deadline - System.nanoTime();
+        if (remaining <= 0) {
           return new Page(List.of(), read.from(), false, Page.NONE);
         }
-        Thread.sleep(Duration.ofNanos(Math.min(left, backoff.pause(failed).toNanos())));
+        Thread.sleep(Duration.ofNanos(Math.min(remaining, backoff.pause(failures).toNanos())));
       }
     }
   }

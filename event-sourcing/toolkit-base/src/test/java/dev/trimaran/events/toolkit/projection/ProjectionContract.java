@@ -367,14 +367,14 @@ abstract class ProjectionContract {
     Ownership before = generations.current(Bank.BALANCES);
     projector().rebuild(Bank.BALANCES, 1, _ -> {});
 
-    assertThatThrownBy(() -> generations.begin(Bank.BALANCES, before, 1))
+    assertThatThrownBy(() -> generations.createNext(Bank.BALANCES, before, 1))
         .isInstanceOf(ProjectionException.class)
         .hasMessageContaining("another rebuild of balances finished first");
     Ownership current = generations.current(Bank.BALANCES);
     generations.remove(
         Bank.BALANCES, current.generation()); // as after a swap whose answer was lost
-    Ownership removed = generations.begin(Bank.BALANCES, current, 1);
-    generations.begin(Bank.BALANCES, current, 1);
+    Ownership removed = generations.createNext(Bank.BALANCES, current, 1);
+    generations.createNext(Bank.BALANCES, current, 1);
     Ownership taken = generations.takeAnyVersion(Bank.BALANCES, "rebuild");
     assertThatThrownBy(() -> generations.swap(Bank.BALANCES, taken, removed))
         .isInstanceOf(FencedException.class);

@@ -55,15 +55,15 @@ final class Deletions {
     long start = System.nanoTime();
     ExpectedRevision found = ExpectedRevision.NO_STREAM;
     while (true) {
-      Duration left = timeout.minusNanos(System.nanoTime() - start);
-      if (!left.isPositive()) {
+      Duration remaining = timeout.minusNanos(System.nanoTime() - start);
+      if (!remaining.isPositive()) {
         throw new EventLogException(
             Kind.UNAVAILABLE,
             "nothing was deleted because concurrent writes to "
                 + stream
                 + " continued until the timeout");
       }
-      AppendResult result = request(stream, found, left);
+      AppendResult result = request(stream, found, remaining);
       if (!(result instanceof AppendResult.Refused refused)) {
         boolean missing =
             found.equals(ExpectedRevision.NO_STREAM)
@@ -89,9 +89,10 @@ final class Deletions {
     if (expected.equals(ExpectedRevision.NO_STREAM)) {
       return LogMessages.result(guard, calls.call(PROBE, request, timeout));
     }
-    RetryingCalls.Answer<AppendEventsResponse> answer = calls.answer(DELETE, request, timeout);
-    AppendResult result = LogMessages.result(guard, answer.response());
-    if (result instanceof AppendResult.Refused && !answer.certain()) {
+    RetryingCalls.CallResult<AppendEventsResponse> reply =
+        calls.callWithOutcome(DELETE, request, timeout);
+    AppendResult result = LogMessages.result(guard, reply.response());
+    if (result instanceof AppendResult.Refused && !reply.certain()) {
       throw new EventLogException(
           Kind.INDEFINITE,
           "%s is no longer at the expected revision, and an earlier response was lost; %s"

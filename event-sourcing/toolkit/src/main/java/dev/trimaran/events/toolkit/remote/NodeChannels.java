@@ -21,13 +21,13 @@ final class NodeChannels implements AutoCloseable {
   private static final long PING_SECONDS = 10;
 
   private final List<ManagedChannel> channels;
-  private final List<Channel> calls;
-  private final AtomicInteger turn = new AtomicInteger();
+  private final List<Channel> interceptedChannels;
+  private final AtomicInteger currentIndex = new AtomicInteger();
   private volatile boolean closed;
 
   private NodeChannels(List<ManagedChannel> channels, Metadata headers) {
     this.channels = List.copyOf(channels);
-    this.calls =
+    this.interceptedChannels =
         channels.stream()
             .map(channel ->
                 ClientInterceptors.intercept(
@@ -46,10 +46,10 @@ final class NodeChannels implements AutoCloseable {
     config
         .login()
         .ifPresent(login -> {
-          byte[] words = (login.user() + ":" + login.password()).getBytes(UTF_8);
+          byte[] credentials = (login.user() + ":" + login.password()).getBytes(UTF_8);
           headers.put(
               Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
-              "Basic " + Base64.getEncoder().encodeToString(words));
+              "Basic " + Base64.getEncoder().encodeToString(credentials));
         });
     return new NodeChannels(
         config.nodes().stream().map(node -> channel(config, node)).toList(), headers);
@@ -69,12 +69,12 @@ final class NodeChannels implements AutoCloseable {
 
   /** Returns the index of the node that currently receives calls. */
   int current() {
-    return turn.get();
+    return currentIndex.get();
   }
 
   /** Directs calls to the next node after a failure, unless another call has already done so. */
-  void failed(int node) {
-    turn.compareAndSet(node, (node + 1) % channels.size());
+  void markFailed(int node) {
+    currentIndex.compareAndSet(node, (node + 1) % channels.size());
   }
 
   /** Returns the channel to a node. If the channel is backing off, it reconnects immediately. */
@@ -83,7 +83,7 @@ final class NodeChannels implements AutoCloseable {
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();
     }
-    return calls.get(node);
+    return interceptedChannels.get(node);
   }
 
   boolean isClosed() {

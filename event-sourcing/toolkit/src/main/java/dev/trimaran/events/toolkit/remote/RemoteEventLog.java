@@ -47,7 +47,7 @@ public final class RemoteEventLog implements EventLog {
   private static final Duration POLL = Duration.ofSeconds(5);
 
   /** The timeout for sending a projection report. */
-  private static final Duration REPORT = Duration.ofSeconds(2);
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Method<AppendEventsRequest, AppendEventsResponse> APPEND =
       new Method<>(
@@ -114,7 +114,7 @@ public final class RemoteEventLog implements EventLog {
         NodeChannels.over(channels), timeout, timeout.dividedBy(channels.size()));
   }
 
-  private void seen(long events) {
+  private void noteApplied(long events) {
     applied.accumulateAndGet(events, Math::max);
   }
 
@@ -123,7 +123,7 @@ public final class RemoteEventLog implements EventLog {
     AppendResult result =
         LogMessages.result(append, calls.call(APPEND, LogMessages.request(append), timeout));
     if (result instanceof AppendResult.Written written) {
-      seen(written.position() + 1);
+      noteApplied(written.position() + 1);
     }
     return result;
   }
@@ -132,7 +132,7 @@ public final class RemoteEventLog implements EventLog {
   public AppendResult delete(String stream, ExpectedRevision expected) {
     AppendResult result = deletions.delete(stream, expected, timeout);
     if (result instanceof AppendResult.Written written) {
-      seen(written.position() + 1);
+      noteApplied(written.position() + 1);
     }
     return result;
   }
@@ -148,12 +148,12 @@ public final class RemoteEventLog implements EventLog {
     Checks.argument(before >= 0, "the revision to truncate before must not be negative");
     long start = System.nanoTime();
     long last = read(Read.stream(stream).backwards().atMost(1).upToDate()).last();
-    Duration left = timeout.minusNanos(System.nanoTime() - start);
+    Duration remaining = timeout.minusNanos(System.nanoTime() - start);
     var request =
         TruncateStreamRequest.newBuilder()
             .setStream(stream)
             .setBefore(last < before ? last + 1 : before);
-    seen(calls.call(TRUNCATE, request.build(), left).getApplied());
+    noteApplied(calls.call(TRUNCATE, request.build(), remaining).getApplied());
   }
 
   @Override
@@ -170,22 +170,22 @@ public final class RemoteEventLog implements EventLog {
       case Selection.Matching(var query) -> request.setMatching(LogMessages.query(query));
     }
     ReadEventsResponse page = calls.call(READ, request.build(), timeout);
-    seen(page.getApplied());
+    noteApplied(page.getApplied());
     return new Page(
         LogMessages.events(page.getEventsList()), page.getNext(), page.getEnd(), page.getLast());
   }
 
   @Override
-  public boolean awaitBeyond(long position, Duration longest) throws InterruptedException {
-    Checks.argument(!longest.isNegative(), "the timeout must not be negative");
+  public boolean awaitBeyond(long position, Duration maxWait) throws InterruptedException {
+    Checks.argument(!maxWait.isNegative(), "the timeout must not be negative");
     long start = System.nanoTime();
     while (true) {
-      Duration left = longest.minusNanos(System.nanoTime() - start);
-      Duration poll = left.compareTo(POLL) < 0 ? left : POLL;
+      Duration remaining = maxWait.minusNanos(System.nanoTime() - start);
+      Duration poll = remaining.compareTo(POLL) < 0 ? remaining : POLL;
       if (awaitOnce(position, poll.isNegative() ? Duration.ZERO : poll)) {
         return true;
       }
-      if (left.compareTo(POLL) <= 0) {
+      if (remaining.compareTo(POLL) <= 0) {
         return false;
       }
     }
@@ -198,9 +198,9 @@ public final class RemoteEventLog implements EventLog {
             .setTimeoutMs((int) poll.toMillis())
             .build();
     try {
-      AwaitEventsResponse answer = calls.call(AWAIT, request, poll.plus(timeout));
-      seen(answer.getApplied());
-      return answer.getApplied() - 1 > position;
+      AwaitEventsResponse response = calls.call(AWAIT, request, poll.plus(timeout));
+      noteApplied(response.getApplied());
+      return response.getApplied() - 1 > position;
     } catch (EventLogException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException("interrupted while waiting for events");
@@ -220,7 +220,7 @@ public final class RemoteEventLog implements EventLog {
             .setState(ReportProjectionRequest.State.valueOf(report.state().name()))
             .setPosition(report.position())
             .setQuarantined(report.quarantined());
-    calls.once(EventLogGrpc.getReportProjectionMethod(), request.build(), REPORT);
+    calls.callOnce(EventLogGrpc.getReportProjectionMethod(), request.build(), REPORT_TIMEOUT);
   }
 
   @Override

@@ -33,10 +33,10 @@ final class RetryingCalls {
    *
    * @param unknownOutcomeAdvice the advice to give the caller if the outcome is unknown; empty for
    *     read-only calls
-   * @param waits how long a node may deliberately delay its response, as in a long poll
+   * @param serverWait how long a node may deliberately delay its response, as in a long poll
    */
   record Method<Q, R>(
-      MethodDescriptor<Q, R> descriptor, String unknownOutcomeAdvice, Duration waits) {
+      MethodDescriptor<Q, R> descriptor, String unknownOutcomeAdvice, Duration serverWait) {
     boolean writes() {
       return !unknownOutcomeAdvice.isEmpty();
     }
@@ -47,11 +47,11 @@ final class RetryingCalls {
    *
    * @param certain whether it is certain that no earlier attempt took effect
    */
-  record Answer<R>(R response, boolean certain) {}
+  record CallResult<R>(R response, boolean certain) {}
 
   /** Calls a method whose response does not depend on whether an earlier attempt took effect. */
   <Q, R> R call(Method<Q, R> method, Q request, Duration timeout) {
-    return answer(method, request, timeout).response();
+    return callWithOutcome(method, request, timeout).response();
   }
 
   /**
@@ -59,7 +59,7 @@ final class RetryingCalls {
    *
    * @throws EventLogException if no node responds in time, or a node rejects the request
    */
-  <Q, R> Answer<R> answer(Method<Q, R> method, Q request, Duration timeout) {
+  <Q, R> CallResult<R> callWithOutcome(Method<Q, R> method, Q request, Duration timeout) {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     boolean certain = true;
     for (int attempt = 1; ; attempt++) {
@@ -72,7 +72,7 @@ final class RetryingCalls {
                 method.descriptor(),
                 options(method, deadline).withStreamTracerFactory(tracer),
                 request);
-        return new Answer<>(response, certain);
+        return new CallResult<>(response, certain);
       } catch (StatusRuntimeException e) {
         Failure failure = Failure.of(e, tracer.isSent());
         certain &= failure.certain();
@@ -83,7 +83,7 @@ final class RetryingCalls {
         if (channels.isClosed()) {
           throw new EventLogException(kind, "the event log was closed", e);
         }
-        channels.failed(node);
+        channels.markFailed(node);
         pause(attempt, deadline);
         if (Thread.currentThread().isInterrupted()) {
           throw new EventLogException(kind, "the thread was interrupted", e);
@@ -100,7 +100,7 @@ final class RetryingCalls {
    *
    * @throws EventLogException if the attempt fails
    */
-  <Q> void once(MethodDescriptor<Q, ?> method, Q request, Duration timeout) {
+  <Q> void callOnce(MethodDescriptor<Q, ?> method, Q request, Duration timeout) {
     try {
       var unused =
           ClientCalls.blockingUnaryCall(
@@ -116,10 +116,10 @@ final class RetryingCalls {
   }
 
   private CallOptions options(Method<?, ?> method, long deadline) {
-    long left = deadline - System.nanoTime();
-    long attemptNanos = method.waits().plus(attemptTimeout).toNanos();
+    long remaining = deadline - System.nanoTime();
+    long attemptNanos = method.serverWait().plus(attemptTimeout).toNanos();
     return CallOptions.DEFAULT.withDeadlineAfter(
-        channels.size() > 1 ? Math.min(left, attemptNanos) : left, TimeUnit.NANOSECONDS);
+        channels.size() > 1 ? Math.min(remaining, attemptNanos) : remaining, TimeUnit.NANOSECONDS);
   }
 
   /**

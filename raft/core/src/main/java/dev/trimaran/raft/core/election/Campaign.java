@@ -30,7 +30,7 @@ public final class Campaign {
       startElection(state, false);
       return;
     }
-    request(state, state.term() + 1, true, false);
+    requestVotes(state, state.term() + 1, true, false);
   }
 
   /**
@@ -48,9 +48,9 @@ public final class Campaign {
     Transitions.toCandidate(state);
     // The node's vote for itself must be durable before it is counted or other votes are requested.
     // Otherwise the node could crash, restart and vote again in the same term.
-    var own = new Message.VoteResponse(state.term(), false, true);
-    state.sendDurable(state.self(), own);
-    request(state, state.term(), false, transfer);
+    var ownVote = new Message.VoteResponse(state.term(), false, true);
+    state.sendDurable(state.self(), ownVote);
+    requestVotes(state, state.term(), false, transfer);
   }
 
   private static boolean mayCampaign(CoreState state) {
@@ -58,7 +58,7 @@ public final class Campaign {
         && !state.incomingSnapshot().isInstalling();
   }
 
-  private static void request(CoreState state, long term, boolean pre, boolean transfer) {
+  private static void requestVotes(CoreState state, long term, boolean pre, boolean transfer) {
     var log = state.log();
     var voteRequest = new Message.VoteRequest(term, pre, transfer, log.lastIndex(), log.lastTerm());
     for (NodeId voter : state.membership().current().members()) {

@@ -21,8 +21,8 @@ public final class LeadershipTransfer {
 
   public static void requested(CoreState state, Input.TransferRequested request) {
     Refusal failure = refusal(state, request);
-    boolean leadsAlready = state.leading() != null && request.target().equals(state.self());
-    if (failure != null || leadsAlready) {
+    boolean alreadyLeader = state.leading() != null && request.target().equals(state.self());
+    if (failure != null || alreadyLeader) {
       state.out().emit(new Effect.TransferEnded(request.id(), failure));
       return;
     }
@@ -36,8 +36,8 @@ public final class LeadershipTransfer {
     if (state.transfer() != null) {
       return Refusal.TRANSFERRING;
     }
-    boolean votes = state.membership().current().isVoter(request.target());
-    return votes ? null : Refusal.TRANSFER_FAILED;
+    boolean isVoter = state.membership().current().isVoter(request.target());
+    return isVoter ? null : Refusal.TRANSFER_FAILED;
   }
 
   /**

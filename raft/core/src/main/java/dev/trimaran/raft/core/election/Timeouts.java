@@ -56,7 +56,7 @@ public final class Timeouts {
   private static boolean isActive(CoreState state, Leader leader, NodeId node) {
     Progress progress = leader.follower(node);
     return node.equals(state.self())
-        || (progress != null && progress.isActive() && leader.counts(node));
+        || (progress != null && progress.isActive() && leader.countsTowardQuorum(node));
   }
 
   /**
@@ -67,7 +67,7 @@ public final class Timeouts {
     switch (state.role()) {
       case Follower follower -> {
         if (peer.equals(follower.leader())) {
-          follower.suspect(state.randomShortTimeout());
+          follower.suspectLeader(state.randomShortTimeout());
         }
       }
       case Leader leader -> {

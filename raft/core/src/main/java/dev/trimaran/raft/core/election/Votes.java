@@ -22,7 +22,7 @@ public final class Votes {
    * been partitioned from that leader, and must not disrupt the group (dissertation, section
    * 4.2.3).
    */
-  public static boolean ignores(CoreState state, Message.VoteRequest request) {
+  public static boolean shouldIgnore(CoreState state, Message.VoteRequest request) {
     if (request.transfer() || request.term() <= state.term()) {
       return false;
     }
@@ -45,8 +45,8 @@ public final class Votes {
       state.out().send(from, new Message.VoteResponse(term, true, granted));
       return;
     }
-    boolean free = state.vote() == null || from.equals(state.vote());
-    boolean granted = request.term() == state.term() && free && isUpToDate(state, request);
+    boolean canVote = state.vote() == null || from.equals(state.vote());
+    boolean granted = request.term() == state.term() && canVote && isUpToDate(state, request);
     if (!granted) {
       state.out().send(from, new Message.VoteResponse(state.term(), false, false));
       return;
@@ -67,9 +67,9 @@ public final class Votes {
   public static boolean onResponse(CoreState state, NodeId from, Message.VoteResponse vote) {
     switch (state.role()) {
       case PreCandidate pre -> {
-        boolean ours = !vote.granted() || vote.term() == state.term() + 1;
-        if (vote.pre() && ours) {
-          preCounted(state, pre.count(from, vote.granted(), state.quorum()));
+        boolean isForThisRound = !vote.granted() || vote.term() == state.term() + 1;
+        if (vote.pre() && isForThisRound) {
+          onPreVoteResult(state, pre.count(from, vote.granted(), state.quorum()));
         }
         return false;
       }
@@ -89,7 +89,7 @@ public final class Votes {
     }
   }
 
-  private static void preCounted(CoreState state, VoteResult result) {
+  private static void onPreVoteResult(CoreState state, VoteResult result) {
     switch (result) {
       case WON -> Campaign.startElection(state, false);
       case LOST -> Transitions.follow(state, null);

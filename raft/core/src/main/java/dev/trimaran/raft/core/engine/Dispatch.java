@@ -29,7 +29,7 @@ final class Dispatch {
   private Dispatch() {}
 
   static void message(CoreState state, NodeId from, Message message) {
-    if (message instanceof Message.VoteRequest request && Votes.ignores(state, request)) {
+    if (message instanceof Message.VoteRequest request && Votes.shouldIgnore(state, request)) {
       return;
     }
     if (message.term() > state.term() && !isPreVote(message)) {
@@ -38,12 +38,12 @@ final class Dispatch {
     boolean current = message.term() == state.term();
     switch (message) {
       case Message.VoteRequest m -> Votes.onRequest(state, from, m);
-      case Message.VoteResponse m -> voted(state, from, m);
-      case Message.AppendRequest m -> appended(state, from, m);
-      case Message.AppendResponse m when current -> acknowledged(state, from, m);
+      case Message.VoteResponse m -> onVoteResponse(state, from, m);
+      case Message.AppendRequest m -> onAppendRequest(state, from, m);
+      case Message.AppendResponse m when current -> onAppendResponse(state, from, m);
       case Message.SnapshotChunk m -> chunk(state, from, m);
       case Message.SnapshotResponse m when current -> SnapshotSending.onResponse(state, from, m);
-      case Message.TimeoutNow _ when current -> timeoutNow(state);
+      case Message.TimeoutNow _ when current -> onTimeoutNow(state);
       case Message.ForwardedProposals m -> ProposalHandler.forwarded(state, from, m);
       case Message.ProposalsRefused m -> ProposalHandler.refused(state, m);
       case Message.ReadIndexRequest m -> LeaderReads.onRequest(state, from, m);
@@ -67,24 +67,25 @@ final class Dispatch {
         || (message instanceof Message.VoteResponse vote && vote.pre() && vote.granted());
   }
 
-  private static void voted(CoreState state, NodeId from, Message.VoteResponse vote) {
+  private static void onVoteResponse(CoreState state, NodeId from, Message.VoteResponse vote) {
     if (Votes.onResponse(state, from, vote)) {
       Replication.becomeLeader(state);
     }
   }
 
-  private static void appended(CoreState state, NodeId from, Message.AppendRequest request) {
+  private static void onAppendRequest(CoreState state, NodeId from, Message.AppendRequest request) {
     if (request.term() < state.term()) {
-      AppendHandler.stale(state, from, request);
+      AppendHandler.rejectStale(state, from, request);
       return;
     }
     onLeaderMessage(state, from);
     AppendHandler.received(state, from, request);
   }
 
-  private static void acknowledged(CoreState state, NodeId from, Message.AppendResponse response) {
+  private static void onAppendResponse(
+      CoreState state, NodeId from, Message.AppendResponse response) {
     Replication.onResponse(state, from, response);
-    LeaderReads.echoed(state, from, response.readContext());
+    LeaderReads.onEcho(state, from, response.readContext());
   }
 
   private static void chunk(CoreState state, NodeId from, Message.SnapshotChunk chunk) {
@@ -97,7 +98,7 @@ final class Dispatch {
     SnapshotReceiving.received(state, from, chunk);
   }
 
-  private static void timeoutNow(CoreState state) {
+  private static void onTimeoutNow(CoreState state) {
     if (state.role() instanceof Follower) {
       Campaign.startTransferElection(state);
     }

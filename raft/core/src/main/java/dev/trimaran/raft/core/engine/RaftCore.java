@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
 public final class RaftCore implements Consensus {
 
   private final CoreState state;
-  private Role shownRole = Role.FOLLOWER;
-  private long shownTerm;
-  private @Nullable NodeId shownLeader;
+  private Role reportedRole = Role.FOLLOWER;
+  private long reportedTerm;
+  private @Nullable NodeId reportedLeader;
 
   public RaftCore(
       NodeId self,
@@ -63,7 +63,7 @@ public final class RaftCore implements Consensus {
       Restored restored,
       Randomness randomness) {
     state = new CoreState(self, settings, initial, restored, randomness);
-    shownTerm = state.term();
+    reportedTerm = state.term();
   }
 
   @Override
@@ -117,7 +117,7 @@ public final class RaftCore implements Consensus {
     SnapshotReceiving.flush(state);
     state.issueWrite();
     apply();
-    showRole();
+    reportRoleChange();
     state.check();
   }
 
@@ -131,14 +131,16 @@ public final class RaftCore implements Consensus {
     }
   }
 
-  private void showRole() {
+  private void reportRoleChange() {
     Role role = state.role().role();
     NodeId leader = state.role().leader();
-    if (role != shownRole || state.term() != shownTerm || !Objects.equals(leader, shownLeader)) {
-      shownRole = role;
-      shownTerm = state.term();
-      shownLeader = leader;
-      state.out().emit(new Effect.RoleChanged(role, shownTerm, leader));
+    if (role != reportedRole
+        || state.term() != reportedTerm
+        || !Objects.equals(leader, reportedLeader)) {
+      reportedRole = role;
+      reportedTerm = state.term();
+      reportedLeader = leader;
+      state.out().emit(new Effect.RoleChanged(role, reportedTerm, leader));
     }
   }
 

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * The in-memory log and its indexes. Invariant: {@code firstIndex - 1 <= snapshot <= applied <=
  * committed <= durable <= last}.
  *
- * <p>There are two commit indexes. The field {@code known} is the commit index of the Raft paper.
- * It can be greater than this node's durable index, because other nodes may form a quorum before
- * this node's disk write completes. {@link #committed} is the smaller of {@code known} and the
- * durable index. Entries are applied only up to {@link #committed}.
+ * <p>There are two commit indexes. The field {@code knownCommit} is the commit index of the Raft
+ * paper. It can be greater than this node's durable index, because other nodes may form a quorum
+ * before this node's disk write completes. {@link #committed} is the smaller of {@code knownCommit}
+ * and the durable index. Entries are applied only up to {@link #committed}.
  */
 public final class RaftLog {
 
@@ -35,7 +35,7 @@ public final class RaftLog {
   private long applying;
 
   /** The highest index known to be committed, whether or not it is durable locally. */
-  private long known;
+  private long knownCommit;
 
   private long durable;
 
@@ -51,7 +51,7 @@ public final class RaftLog {
     snapshotTerm = meta == null ? 0 : meta.term();
     long first = stored.isEmpty() ? snapshotIndex + 1 : stored.getFirst().index();
     Checks.that(first <= snapshotIndex + 1, "the stored log has a gap", first, snapshotIndex);
-    if (!continues(stored, first)) {
+    if (!continuesSnapshot(stored, first)) {
       Checks.that(
           !isKept(), "a log that is never compacted must contain the entries of its snapshot");
       stored = List.of(); // the node crashed while installing the snapshot
@@ -65,12 +65,12 @@ public final class RaftLog {
     }
     applied = snapshotIndex;
     applying = snapshotIndex;
-    known = snapshotIndex;
+    knownCommit = snapshotIndex;
     durable = lastIndex();
     issued = lastIndex();
   }
 
-  private boolean continues(List<Entry> stored, long first) {
+  private boolean continuesSnapshot(List<Entry> stored, long first) {
     if (stored.isEmpty() || first == snapshotIndex + 1) {
       return true;
     }
@@ -117,14 +117,14 @@ public final class RaftLog {
 
   /** Returns the highest index that is both committed and durable on this node. */
   public long committed() {
-    return Math.min(known, durable);
+    return Math.min(knownCommit, durable);
   }
 
   /**
    * Returns the highest index known to be committed, even if it is not yet durable on this node.
    */
   public long knownCommit() {
-    return known;
+    return knownCommit;
   }
 
   public long durable() {
@@ -169,10 +169,10 @@ public final class RaftLog {
    */
   public long lastPossibleMatch(long index, long term) {
     long candidate = Math.min(index, lastIndex());
-    while (candidate > known && termAt(candidate) > term) {
+    while (candidate > knownCommit && termAt(candidate) > term) {
       candidate--;
     }
-    return Math.max(candidate, Math.min(index, known));
+    return Math.max(candidate, Math.min(index, knownCommit));
   }
 
   /**
@@ -211,7 +211,8 @@ public final class RaftLog {
    * removed.
    */
   public void truncateFrom(long index) {
-    Checks.that(index > known, "a committed entry must never be truncated", index, known);
+    Checks.that(
+        index > knownCommit, "a committed entry must never be truncated", index, knownCommit);
     entries.truncateFrom(index);
     writes.truncateFrom(index);
     durable = Math.min(durable, index - 1);
@@ -260,7 +261,7 @@ public final class RaftLog {
   public void commitTo(long index) {
     Checks.that(
         index <= lastIndex(), "the commit index must be within the log", index, lastIndex());
-    known = Math.max(known, index);
+    knownCommit = Math.max(knownCommit, index);
   }
 
   /**
@@ -317,10 +318,10 @@ public final class RaftLog {
   public void reset(SnapshotMeta meta) {
     Checks.that(!isKept(), "a log that is never compacted must not be reset");
     Checks.that(
-        meta.index() > known,
+        meta.index() > knownCommit,
         "an installed snapshot must be beyond the commit index",
         meta.index(),
-        known);
+        knownCommit);
     writes.truncateFrom(1);
     entries.reset(meta.index() + 1);
     termBeforeFirst = meta.term();
@@ -329,7 +330,7 @@ public final class RaftLog {
     snapshotTerm = meta.term();
     applied = snapshotIndex;
     applying = snapshotIndex;
-    known = snapshotIndex;
+    knownCommit = snapshotIndex;
     durable = snapshotIndex;
     issued = snapshotIndex;
   }

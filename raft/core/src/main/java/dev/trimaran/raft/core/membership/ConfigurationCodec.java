@@ -25,26 +25,26 @@ public final class ConfigurationCodec {
             + configuration.learners().size();
     var buffer = ByteBuffer.allocate(1 + 3 * Integer.BYTES + ids * Long.BYTES);
     buffer.put(VERSION);
-    put(buffer, configuration.voters());
-    put(buffer, configuration.outgoing());
-    put(buffer, configuration.learners());
+    writeNodes(buffer, configuration.voters());
+    writeNodes(buffer, configuration.outgoing());
+    writeNodes(buffer, configuration.learners());
     return buffer.array();
   }
 
   public static Configuration decode(byte[] data) {
     var buffer = ByteBuffer.wrap(data);
     Checks.that(buffer.get() == VERSION, "a configuration entry must have a known version");
-    return new Configuration(take(buffer), take(buffer), take(buffer));
+    return new Configuration(readNodes(buffer), readNodes(buffer), readNodes(buffer));
   }
 
-  private static void put(ByteBuffer buffer, Set<NodeId> nodes) {
+  private static void writeNodes(ByteBuffer buffer, Set<NodeId> nodes) {
     buffer.putInt(nodes.size());
     nodes.forEach(node -> buffer.putLong(node.value()));
   }
 
-  private static Set<NodeId> take(ByteBuffer buffer) {
+  private static Set<NodeId> readNodes(ByteBuffer buffer) {
     var nodes = new TreeSet<NodeId>();
-    for (int left = buffer.getInt(); left > 0; left--) {
+    for (int remaining = buffer.getInt(); remaining > 0; remaining--) {
       nodes.add(new NodeId(buffer.getLong()));
     }
     return nodes;

@@ -15,9 +15,9 @@ import java.util.ArrayDeque;
 public final class Membership {
 
   /** A configuration and the index of the entry or snapshot that contains it. */
-  private record Placed(long index, Configuration configuration) {}
+  private record IndexedConfiguration(long index, Configuration configuration) {}
 
-  private final ArrayDeque<Placed> placed = new ArrayDeque<>();
+  private final ArrayDeque<IndexedConfiguration> configurations = new ArrayDeque<>();
   private Quorum quorum;
 
   /**
@@ -26,12 +26,12 @@ public final class Membership {
    * @param index the log index from which {@code base} is in effect
    */
   public Membership(long index, Configuration base) {
-    placed.addLast(new Placed(index, base));
+    configurations.addLast(new IndexedConfiguration(index, base));
     quorum = Quorum.of(base);
   }
 
   public Configuration current() {
-    return placed.getLast().configuration();
+    return configurations.getLast().configuration();
   }
 
   public Quorum quorum() {
@@ -43,15 +43,16 @@ public final class Membership {
     if (entry.kind() != EntryKind.CONFIGURATION) {
       return false;
     }
-    placed.addLast(new Placed(entry.index(), ConfigurationCodec.decode(entry.data())));
+    configurations.addLast(
+        new IndexedConfiguration(entry.index(), ConfigurationCodec.decode(entry.data())));
     quorum = Quorum.of(current());
     return true;
   }
 
   /** Discards the configurations at {@code index} and later, after the log has been truncated. */
   public void truncatedFrom(long index) {
-    while (placed.size() > 1 && placed.getLast().index() >= index) {
-      placed.removeLast();
+    while (configurations.size() > 1 && configurations.getLast().index() >= index) {
+      configurations.removeLast();
       quorum = Quorum.of(current());
     }
   }
@@ -61,11 +62,11 @@ public final class Membership {
    * are committed and cannot be truncated, so only the latest configuration among them is still
    * needed.
    */
-  public void settledUpTo(long index) {
-    while (placed.size() > 1) {
-      Placed oldest = placed.removeFirst();
-      if (placed.getFirst().index() > index) {
-        placed.addFirst(oldest);
+  public void compactUpTo(long index) {
+    while (configurations.size() > 1) {
+      IndexedConfiguration oldest = configurations.removeFirst();
+      if (configurations.getFirst().index() > index) {
+        configurations.addFirst(oldest);
         return;
       }
     }
@@ -73,14 +74,14 @@ public final class Membership {
 
   /** Checks that the log contains the current configuration. Called after every input. */
   public void check(long lastIndex) {
-    long index = placed.getLast().index();
+    long index = configurations.getLast().index();
     Checks.that(index <= lastIndex, "configuration <= last", index, lastIndex);
   }
 
   /** Replaces all configurations with the configuration of an installed snapshot. */
   public void reset(long index, Configuration configuration) {
-    placed.clear();
-    placed.addLast(new Placed(index, configuration));
+    configurations.clear();
+    configurations.addLast(new IndexedConfiguration(index, configuration));
     quorum = Quorum.of(configuration);
   }
 }

@@ -102,17 +102,17 @@ public final class Progress {
    * Records that the follower rejected a request, and moves {@code next} back.
    *
    * @param prevIndex the {@code prevIndex} of the rejected request
-   * @param possible the largest index at which the logs may match
+   * @param lastPossibleMatch the largest index at which the logs may match
    * @return false if the rejection is stale and was ignored
    */
-  public boolean rejected(long prevIndex, long possible) {
+  public boolean rejected(long prevIndex, long lastPossibleMatch) {
     if (state == ProgressState.SNAPSHOT || prevIndex <= match) {
       return false;
     }
     if (state == ProgressState.PROBE && prevIndex != next - 1) {
       return false;
     }
-    becomeProbe(Math.min(prevIndex, possible + 1));
+    becomeProbe(Math.min(prevIndex, lastPossibleMatch + 1));
     return true;
   }
 
@@ -150,11 +150,11 @@ public final class Progress {
    * entries are still needed.
    */
   public boolean fetched(long from) {
-    boolean wanted = fetching == from && next == from && isReady();
+    boolean stillNeeded = fetching == from && next == from && isReady();
     if (fetching == from) {
       fetching = 0;
     }
-    return wanted;
+    return stillNeeded;
   }
 
   /** Records the last entry that was read from disk and sent. */

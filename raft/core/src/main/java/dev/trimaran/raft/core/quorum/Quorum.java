@@ -42,8 +42,8 @@ public final class Quorum {
   }
 
   /** Returns whether the voters that satisfy the predicate form a quorum. */
-  public boolean reached(Predicate<NodeId> holds) {
-    return majority(incoming, holds) && (outgoing.length == 0 || majority(outgoing, holds));
+  public boolean reached(Predicate<NodeId> predicate) {
+    return majority(incoming, predicate) && (outgoing.length == 0 || majority(outgoing, predicate));
   }
 
   /** Returns the state of an election, given the votes received so far (true if granted). */
@@ -63,10 +63,10 @@ public final class Quorum {
     return scratch[(voters.length - 1) / 2];
   }
 
-  private static boolean majority(NodeId[] voters, Predicate<NodeId> holds) {
+  private static boolean majority(NodeId[] voters, Predicate<NodeId> predicate) {
     int count = 0;
     for (NodeId voter : voters) {
-      if (holds.test(voter)) {
+      if (predicate.test(voter)) {
         count++;
       }
     }

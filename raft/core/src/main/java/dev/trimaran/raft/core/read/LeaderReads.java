@@ -24,8 +24,8 @@ public final class LeaderReads {
   public static void onRequest(CoreState state, NodeId from, Message.ReadIndexRequest request) {
     Leader leader = state.leading();
     if (leader == null) {
-      var answer = new Message.ReadIndexResponse(state.term(), request.context(), -1);
-      state.out().send(from, answer);
+      var respond = new Message.ReadIndexResponse(state.term(), request.context(), -1);
+      state.out().send(from, respond);
       return;
     }
     leader.reads().add(new Read(from, request.context()));
@@ -43,19 +43,19 @@ public final class LeaderReads {
     long commit = state.log().knownCommit();
     // A new leader's commit index may be out of date until it commits an entry of its own term.
     boolean ready =
-        commit >= leader.openingIndex() || state.has(PlantedBug.READ_BEFORE_OWN_TERM_COMMIT);
+        commit >= leader.termStartIndex() || state.has(PlantedBug.READ_BEFORE_OWN_TERM_COMMIT);
     if (!ready) {
       return;
     }
     leader.reads().start(commit);
-    if (needsNoRound(state, leader)) {
-      answer(state, leader.reads());
+    if (canSkipRound(state, leader)) {
+      respond(state, leader.reads());
     } else {
       leader.requestHeartbeat();
     }
   }
 
-  private static boolean needsNoRound(CoreState state, Leader leader) {
+  private static boolean canSkipRound(CoreState state, Leader leader) {
     boolean lease =
         state.has(PlantedBug.LEASE_READ_BY_LOCAL_TICKS)
             && leader.quorumTicks() < state.limits().electionTicks();
@@ -68,7 +68,7 @@ public final class LeaderReads {
    * Records that a follower has echoed a round number. Once a quorum has echoed the current round,
    * completes the reads of that round.
    */
-  public static void echoed(CoreState state, NodeId from, long context) {
+  public static void onEcho(CoreState state, NodeId from, long context) {
     Leader leader = state.leading();
     if (leader == null || !leader.reads().echo(from, context)) {
       return;
@@ -78,13 +78,14 @@ public final class LeaderReads {
         state
             .quorum()
             .reached(node ->
-                node.equals(state.self()) || (reads.hasEchoed(node) && leader.counts(node)));
+                node.equals(state.self())
+                    || (reads.hasEchoed(node) && leader.countsTowardQuorum(node)));
     if (confirmed) {
-      answer(state, reads);
+      respond(state, reads);
     }
   }
 
-  private static void answer(CoreState state, ReadRounds reads) {
+  private static void respond(CoreState state, ReadRounds reads) {
     long index = reads.index();
     List<Read> round = reads.takeRound();
     for (Read read : round) {

@@ -19,7 +19,7 @@ public final class AppendHandler {
   public static void received(CoreState state, NodeId from, Message.AppendRequest request) {
     RaftLog log = state.log();
     if (state.incomingSnapshot().isInstalling()) {
-      duringInstall(state, from, request);
+      respondDuringInstall(state, from, request);
       return;
     }
     if (!matches(state, request)) {
@@ -47,7 +47,8 @@ public final class AppendHandler {
    * appended during the installation. The follower acknowledges only its committed entries, which
    * always match the leader's log.
    */
-  private static void duringInstall(CoreState state, NodeId from, Message.AppendRequest request) {
+  private static void respondDuringInstall(
+      CoreState state, NodeId from, Message.AppendRequest request) {
     long committed = state.log().committed();
     if (request.prevIndex() <= committed) {
       var response =
@@ -76,8 +77,8 @@ public final class AppendHandler {
     boolean alwaysTruncate = state.has(PlantedBug.APPEND_WITHOUT_LOG_CHECK);
     for (Entry entry : request.entries()) {
       if (entry.index() <= log.lastIndex()) {
-        boolean settled = entry.index() <= log.knownCommit();
-        if (settled || (!alwaysTruncate && log.matches(entry.index(), entry.term()))) {
+        boolean committed = entry.index() <= log.knownCommit();
+        if (committed || (!alwaysTruncate && log.matches(entry.index(), entry.term()))) {
           continue;
         }
         state.truncateFrom(entry.index());
@@ -104,7 +105,7 @@ public final class AppendHandler {
    * Rejects a request from an earlier term. The sender learns the current term from the response
    * and steps down.
    */
-  public static void stale(CoreState state, NodeId from, Message.AppendRequest request) {
+  public static void rejectStale(CoreState state, NodeId from, Message.AppendRequest request) {
     var response = new Message.AppendResponse(state.term(), false, request.prevIndex(), 0, 0, 0);
     state.out().send(from, response);
   }

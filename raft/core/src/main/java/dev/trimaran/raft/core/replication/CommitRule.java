@@ -42,7 +42,7 @@ public final class CommitRule {
     long durable = log.durable();
     long index = state.quorum().reachedIndex(node -> leader.match(node, durable));
     boolean ownTerm =
-        index >= leader.openingIndex() || state.has(PlantedBug.COMMIT_EARLIER_TERM_BY_COUNTING);
+        index >= leader.termStartIndex() || state.has(PlantedBug.COMMIT_EARLIER_TERM_BY_COUNTING);
     if (index <= log.knownCommit() || !ownTerm) {
       return;
     }

@@ -26,12 +26,12 @@ public final class ProposalHandler {
       state.out().send(leader, forward);
       return;
     }
-    take(state, state.self(), proposals);
+    appendOrReject(state, state.self(), proposals);
   }
 
   /** Handles proposals that another node has forwarded. */
   public static void forwarded(CoreState state, NodeId from, Message.ForwardedProposals forwarded) {
-    take(state, from, forwarded.proposals());
+    appendOrReject(state, from, forwarded.proposals());
   }
 
   /** Handles the rejection of proposals that this node forwarded. */
@@ -40,7 +40,7 @@ public final class ProposalHandler {
     state.out().emit(effect);
   }
 
-  private static void take(CoreState state, NodeId origin, List<Proposal> proposals) {
+  private static void appendOrReject(CoreState state, NodeId origin, List<Proposal> proposals) {
     Leader leader = state.leading();
     if (leader == null) {
       reject(state, origin, proposals, Refusal.NO_LEADER);
@@ -50,7 +50,7 @@ public final class ProposalHandler {
       reject(state, origin, proposals, Refusal.TRANSFERRING);
       return;
     }
-    int taken = 0;
+    int appendedCount = 0;
     for (Proposal proposal : proposals) {
       int bytes = proposal.data().length;
       long total = leader.uncommittedBytes() + bytes;
@@ -62,21 +62,21 @@ public final class ProposalHandler {
       leader.addUncommittedBytes(bytes);
       long index = state.log().lastIndex() + 1;
       state.append(new Entry(index, state.term(), EntryKind.COMMAND, proposal.data()));
-      taken++;
+      appendedCount++;
     }
-    if (taken < proposals.size()) {
-      reject(state, origin, proposals.subList(taken, proposals.size()), Refusal.OVERLOADED);
+    if (appendedCount < proposals.size()) {
+      reject(state, origin, proposals.subList(appendedCount, proposals.size()), Refusal.OVERLOADED);
     }
   }
 
   private static void reject(
-      CoreState state, NodeId origin, List<Proposal> proposals, Refusal why) {
+      CoreState state, NodeId origin, List<Proposal> proposals, Refusal reason) {
     List<Long> ids = proposals.stream().map(Proposal::id).toList();
     NodeId leader = state.role().leader();
     if (origin.equals(state.self())) {
-      state.out().emit(new Effect.ProposalsRefused(ids, why, leader));
+      state.out().emit(new Effect.ProposalsRefused(ids, reason, leader));
     } else {
-      state.out().send(origin, new Message.ProposalsRefused(state.term(), ids, why, leader));
+      state.out().send(origin, new Message.ProposalsRefused(state.term(), ids, reason, leader));
     }
   }
 }

@@ -28,7 +28,7 @@ public final class Replication {
    */
   public static void becomeLeader(CoreState state) {
     Leader leader = Transitions.toLeader(state);
-    state.append(Entry.noop(leader.openingIndex(), state.term()));
+    state.append(Entry.noop(leader.termStartIndex(), state.term()));
   }
 
   public static void tick(CoreState state) {
@@ -48,7 +48,7 @@ public final class Replication {
         .followers()
         .forEach((id, progress) -> {
           if (progress.snapshotTick(timeout)) {
-            askForChunk(state, id, progress);
+            requestChunk(state, id, progress);
           }
         });
   }
@@ -63,8 +63,8 @@ public final class Replication {
     progress.markActive();
     RaftLog log = state.log();
     if (!response.success()) {
-      long possible = log.lastPossibleMatchFor(response.hintIndex(), response.hintTerm());
-      progress.rejected(response.matchIndex(), possible);
+      long lastPossibleMatch = log.lastPossibleMatchFor(response.hintIndex(), response.hintTerm());
+      progress.rejected(response.matchIndex(), lastPossibleMatch);
       return;
     }
     if (response.matchIndex() > log.lastIndex()) {
@@ -140,7 +140,7 @@ public final class Replication {
         return;
       }
       if (!canContinue(log, progress.next())) {
-        fromDisk(state, to, progress);
+        sendFromDisk(state, to, progress);
         return;
       }
       long prev = progress.next() - 1;
@@ -157,11 +157,11 @@ public final class Replication {
    * Serves a follower that needs an entry that is no longer in memory, by reading the entry from
    * disk or by sending a snapshot.
    */
-  private static void fromDisk(CoreState state, NodeId to, Progress progress) {
+  private static void sendFromDisk(CoreState state, NodeId to, Progress progress) {
     RaftLog log = state.log();
     if (!log.isKept()) {
       progress.becomeSnapshot(log.snapshotIndex());
-      askForChunk(state, to, progress);
+      requestChunk(state, to, progress);
     } else if (progress.mayFetch()) {
       int max = progress.isEmptyProbe() ? 0 : state.limits().maxBatchEntries();
       progress.fetch();
@@ -234,7 +234,7 @@ public final class Replication {
     return next >= log.firstIndex() && log.termAt(next - 1) != RaftLog.UNKNOWN_TERM;
   }
 
-  private static void askForChunk(CoreState state, NodeId to, Progress progress) {
+  private static void requestChunk(CoreState state, NodeId to, Progress progress) {
     state
         .out()
         .emit(

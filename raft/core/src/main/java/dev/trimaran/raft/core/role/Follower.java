@@ -12,7 +12,7 @@ public final class Follower implements RoleState {
   private final @Nullable NodeId leader;
   private final ElectionTimer timer;
   private final ForwardedReads reads = new ForwardedReads();
-  private boolean suspicious;
+  private boolean leaderSuspected;
 
   public Follower(@Nullable NodeId leader, int timeout) {
     this.leader = leader;
@@ -39,13 +39,13 @@ public final class Follower implements RoleState {
 
   /** Restarts the election timer after a message from the leader. */
   public void heardFromLeader(int newTimeout) {
-    suspicious = false;
+    leaderSuspected = false;
     timer.restart(newTimeout);
   }
 
   /** Shortens the election timeout after the connection to the leader was lost. */
-  public void suspect(int ticks) {
-    suspicious = true;
+  public void suspectLeader(int ticks) {
+    leaderSuspected = true;
     timer.shorten(ticks);
   }
 
@@ -54,6 +54,6 @@ public final class Follower implements RoleState {
    * still connected to that leader. While this is true, the node ignores vote requests.
    */
   public boolean hasActiveLeader(int electionTicks) {
-    return leader != null && !suspicious && timer.elapsed() < electionTicks;
+    return leader != null && !leaderSuspected && timer.elapsed() < electionTicks;
   }
 }

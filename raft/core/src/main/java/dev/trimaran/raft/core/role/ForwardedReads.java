@@ -38,8 +38,8 @@ public final class ForwardedReads {
   }
 
   /** Returns whether a response with this context ID belongs to the currently forwarded batch. */
-  public boolean isForwarded(long answeredContext) {
-    return !forwarded.isEmpty() && context == answeredContext;
+  public boolean isForwarded(long responseContext) {
+    return !forwarded.isEmpty() && context == responseContext;
   }
 
   /** Removes and returns the forwarded batch. */

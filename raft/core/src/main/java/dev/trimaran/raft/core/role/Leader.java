@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Leader implements RoleState {
 
   private final NodeId self;
-  private final long openingIndex;
+  private final long termStartIndex;
   private final Map<NodeId, Progress> followers = new TreeMap<>();
   private final Map<NodeId, Long> barriers = new TreeMap<>();
   private final ReadRounds reads = new ReadRounds();
@@ -36,13 +36,13 @@ public final class Leader implements RoleState {
   /**
    * Creates the state for a new term.
    *
-   * @param openingIndex the index of the leader's first entry in this term; all later entries are
+   * @param termStartIndex the index of the leader's first entry in this term; all later entries are
    *     in this term too
    */
-  public Leader(NodeId self, long openingIndex) {
+  public Leader(NodeId self, long termStartIndex) {
     this.self = self;
-    this.openingIndex = openingIndex;
-    this.settled = openingIndex - 1;
+    this.termStartIndex = termStartIndex;
+    this.settled = termStartIndex - 1;
   }
 
   @Override
@@ -77,8 +77,13 @@ public final class Leader implements RoleState {
     var all = new View.FollowerProgress[followers.size()];
     int count = 0;
     for (Map.Entry<NodeId, Progress> each : followers.entrySet()) {
-      Progress own = each.getValue();
-      all[count++] = new View.FollowerProgress(each.getKey(), own.match(), own.next(), own.state());
+      Progress followerProgress = each.getValue();
+      all[count++] =
+          new View.FollowerProgress(
+              each.getKey(),
+              followerProgress.match(),
+              followerProgress.next(),
+              followerProgress.state());
     }
     return List.of(all);
   }
@@ -96,14 +101,14 @@ public final class Leader implements RoleState {
       return durable;
     }
     Progress progress = followers.get(node);
-    return progress == null || !counts(node) ? 0 : progress.match();
+    return progress == null || !countsTowardQuorum(node) ? 0 : progress.match();
   }
 
   /**
    * Returns whether {@code node} counts toward a quorum. A rejoining voter does not count until its
    * barrier is committed.
    */
-  public boolean counts(NodeId node) {
+  public boolean countsTowardQuorum(NodeId node) {
     return !barriers.containsKey(node);
   }
 
@@ -126,8 +131,8 @@ public final class Leader implements RoleState {
     barriers.values().removeIf(barrier -> barrier <= index);
   }
 
-  public long openingIndex() {
-    return openingIndex;
+  public long termStartIndex() {
+    return termStartIndex;
   }
 
   public ReadRounds reads() {

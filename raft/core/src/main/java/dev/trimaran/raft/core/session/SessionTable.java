@@ -53,28 +53,28 @@ public final class SessionTable<R> {
     Checks.argument(
         seq >= 1 && lowestUnacknowledged >= 1 && lowestUnacknowledged <= seq,
         "lowestUnacknowledged must be between 1 and seq");
-    Session<R> known = sessions.get(session);
-    if (known == null) {
-      known = open(session, lowestUnacknowledged);
+    Session<R> existing = sessions.get(session);
+    if (existing == null) {
+      existing = open(session, lowestUnacknowledged);
     }
-    known.touch(index);
-    known.acknowledgeBelow(lowestUnacknowledged);
-    if (seq < known.lowest()) {
+    existing.touch(index);
+    existing.acknowledgeBelow(lowestUnacknowledged);
+    if (seq < existing.lowest()) {
       return stale;
     }
-    R previous = known.result(seq);
+    R previous = existing.result(seq);
     if (previous != null) {
       return new Lookup.Previous<>(previous);
     }
-    return seq - known.lowest() >= limits.maxWindow() ? full : fresh;
+    return seq - existing.lowest() >= limits.maxWindow() ? full : fresh;
   }
 
   /** Stores the result of a command for which {@link #lookup} has just returned {@code Fresh}. */
   public void record(long session, long seq, R result) {
-    Session<R> known = sessions.get(session);
-    Checks.that(known != null, "lookup() must be called before record()");
-    if (known != null) {
-      known.record(seq, result);
+    Session<R> existing = sessions.get(session);
+    Checks.that(existing != null, "lookup() must be called before record()");
+    if (existing != null) {
+      existing.record(seq, result);
     }
   }
 
@@ -138,7 +138,7 @@ public final class SessionTable<R> {
     var in = ByteBuffer.wrap(encoded);
     Checks.that(in.get() == VERSION, "a session table must have a known version");
     var table = new SessionTable<R>(limits);
-    for (int left = in.getInt(); left > 0; left--) {
+    for (int remaining = in.getInt(); remaining > 0; remaining--) {
       long id = in.getLong();
       long lastApplied = in.getLong();
       Session<R> session = table.open(id, in.getLong());

@@ -17,7 +17,7 @@ public final class LogCompaction {
     }
     long first = log.firstIndex();
     log.compact(taken.meta(), taken.retainFrom(), taken.retainedBytes());
-    state.membership().settledUpTo(taken.meta().index());
+    state.membership().compactUpTo(taken.meta().index());
     if (log.firstIndex() > first && !log.isKept()) {
       state.out().emit(new Effect.CompactLog(log.firstIndex()));
     }

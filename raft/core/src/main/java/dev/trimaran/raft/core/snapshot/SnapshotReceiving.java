@@ -61,11 +61,11 @@ public final class SnapshotReceiving {
     if (meta == null) {
       return;
     }
-    boolean ours =
+    boolean isExpectedChunk =
         incomingSnapshot.phase() == IncomingSnapshot.Phase.WRITING
             && meta.index() == written.snapshotIndex()
             && incomingSnapshot.nextOffset() == written.nextOffset();
-    if (!ours) {
+    if (!isExpectedChunk) {
       return;
     }
     incomingSnapshot.written();

@@ -18,7 +18,7 @@ public final class SnapshotSending {
   private SnapshotSending() {}
 
   public static void chunkRead(CoreState state, Input.SnapshotChunkRead chunk) {
-    Progress progress = sending(state, chunk.to(), chunk.meta().index());
+    Progress progress = progressIfSending(state, chunk.to(), chunk.meta().index());
     if (progress == null || progress.snapshotOffset() != chunk.offset()) {
       return;
     }
@@ -33,7 +33,7 @@ public final class SnapshotSending {
    * been deleted or cannot be read.
    */
   public static void chunkFailed(CoreState state, Input.SnapshotChunkFailed failed) {
-    Progress progress = sending(state, failed.to(), failed.snapshotIndex());
+    Progress progress = progressIfSending(state, failed.to(), failed.snapshotIndex());
     if (progress != null) {
       progress.becomeSnapshot(state.log().snapshotIndex());
       readChunk(state, failed.to(), progress);
@@ -48,7 +48,7 @@ public final class SnapshotSending {
       return;
     }
     follower.markActive();
-    Progress progress = sending(state, from, response.snapshotIndex());
+    Progress progress = progressIfSending(state, from, response.snapshotIndex());
     if (progress == null) {
       return;
     }
@@ -61,7 +61,7 @@ public final class SnapshotSending {
     }
   }
 
-  private static @Nullable Progress sending(CoreState state, NodeId to, long index) {
+  private static @Nullable Progress progressIfSending(CoreState state, NodeId to, long index) {
     Leader leader = state.leading();
     Progress progress = leader == null ? null : leader.follower(to);
     return progress != null && progress.isSending(index) ? progress : null;

@@ -41,7 +41,7 @@ public final class CoreState {
   private long term;
   private @Nullable NodeId vote;
   private boolean hardStateChanged;
-  private long termWrite;
+  private long hardStateSequence;
   private RoleState role;
   private @Nullable PendingTransfer transfer;
   private long readContext;
@@ -74,14 +74,14 @@ public final class CoreState {
     // Start at a random value, so that a late response to a read request from before a restart
     // cannot match a new request.
     readContext = randomness.nextLong();
-    role = new Follower(null, isAlone() ? 1 : randomTimeout());
+    role = new Follower(null, isOnlyVoter() ? 1 : randomTimeout());
   }
 
   /**
    * Returns whether this node is the only voter, in which case it starts an election on its first
    * tick.
    */
-  private boolean isAlone() {
+  private boolean isOnlyVoter() {
     Configuration current = membership.current();
     return !current.joint() && current.voters().equals(Set.of(self));
   }
@@ -222,7 +222,7 @@ public final class CoreState {
     if (hardStateChanged) {
       sendDurable(to, message);
     } else {
-      out.sendAfter(termWrite, to, message);
+      out.sendAfter(hardStateSequence, to, message);
     }
   }
 
@@ -234,7 +234,7 @@ public final class CoreState {
     long sequence = out.issueNext();
     HardState hardState = hardStateChanged ? new HardState(term, vote) : null;
     if (hardStateChanged) {
-      termWrite = sequence;
+      hardStateSequence = sequence;
     }
     hardStateChanged = false;
     out.emit(new Effect.Persist(sequence, hardState, log.issue(sequence)));

@@ -54,15 +54,18 @@ public final class IncomingSnapshot {
     return nextOffset;
   }
 
-  public boolean isFor(NodeId from, long ofTerm, SnapshotMeta ofMeta) {
-    return phase != Phase.IDLE && from.equals(leader) && term == ofTerm && ofMeta.equals(meta);
+  public boolean isFor(NodeId from, long leaderTerm, SnapshotMeta snapshotMeta) {
+    return phase != Phase.IDLE
+        && from.equals(leader)
+        && term == leaderTerm
+        && snapshotMeta.equals(meta);
   }
 
-  public void begin(NodeId from, long ofTerm, SnapshotMeta ofMeta) {
+  public void begin(NodeId from, long leaderTerm, SnapshotMeta snapshotMeta) {
     phase = Phase.WAITING;
     leader = from;
-    term = ofTerm;
-    meta = ofMeta;
+    term = leaderTerm;
+    meta = snapshotMeta;
     nextOffset = 0;
     last = false;
   }

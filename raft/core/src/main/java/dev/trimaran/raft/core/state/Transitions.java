@@ -42,7 +42,7 @@ public final class Transitions {
       state.clearVote();
     }
     state.role(new Follower(leader, state.randomTimeout()));
-    settleTransfer(state);
+    finishTransferIfLeaderKnown(state);
   }
 
   public static void toPreCandidate(CoreState state) {
@@ -65,7 +65,7 @@ public final class Transitions {
     var leader = new Leader(state.self(), last + 1);
     leader.configure(state.membership().current(), last + 1, state.limits());
     state.role(leader);
-    settleTransfer(state);
+    finishTransferIfLeaderKnown(state);
     return leader;
   }
 
@@ -73,7 +73,7 @@ public final class Transitions {
    * Finishes a pending transfer once a leader is known. The transfer succeeded if that leader is
    * the target.
    */
-  private static void settleTransfer(CoreState state) {
+  private static void finishTransferIfLeaderKnown(CoreState state) {
     PendingTransfer transfer = state.transfer();
     NodeId leader = state.role().leader();
     if (transfer != null && leader != null) {
@@ -97,8 +97,8 @@ public final class Transitions {
           if (read.origin().equals(state.self())) {
             rejectReads(state, List.of(read.id()));
           } else {
-            var answer = new Message.ReadIndexResponse(state.term(), read.id(), -1);
-            state.out().send(read.origin(), answer);
+            var response = new Message.ReadIndexResponse(state.term(), read.id(), -1);
+            state.out().send(read.origin(), response);
           }
         }
       }

@@ -40,7 +40,7 @@ class MembershipTest {
   @Test
   void whatIsSettledIsNotCut() {
     membership.appended(entry(3, JOINT));
-    membership.settledUpTo(4);
+    membership.compactUpTo(4);
     membership.truncatedFrom(1);
     assertThat(membership.current()).isEqualTo(JOINT);
   }

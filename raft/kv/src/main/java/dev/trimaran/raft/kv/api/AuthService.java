@@ -73,9 +73,11 @@ final class AuthService extends AuthGrpc.AuthImplBase {
    * Rejects a request to add a user or role. An empty name gets the same error as in etcd, and any
    * other name gets an "unimplemented" error.
    */
-  private static void add(StreamObserver<?> observer, String name, KvError empty) {
+  private static void rejectAdd(StreamObserver<?> observer, String name, KvError emptyNameError) {
     observer.onError(
-        name.isEmpty() ? Statuses.of(empty) : Statuses.unimplemented(UnsupportedCalls.AUTH));
+        name.isEmpty()
+            ? Statuses.of(emptyNameError)
+            : Statuses.unimplemented(UnsupportedCalls.AUTH));
   }
 
   // ---- authentication
@@ -115,7 +117,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   @Override
   public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> observer) {
-    add(observer, request.getName(), KvError.USER_EMPTY);
+    rejectAdd(observer, request.getName(), KvError.USER_EMPTY);
   }
 
   @Override
@@ -157,7 +159,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   @Override
   public void roleAdd(AuthRoleAddRequest request, StreamObserver<AuthRoleAddResponse> observer) {
-    add(observer, request.getName(), KvError.ROLE_EMPTY);
+    rejectAdd(observer, request.getName(), KvError.ROLE_EMPTY);
   }
 
   @Override

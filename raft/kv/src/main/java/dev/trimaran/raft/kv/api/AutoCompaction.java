@@ -18,7 +18,7 @@ final class AutoCompaction {
   /** Returned by {@link #due} when there is nothing to compact. */
   static final long NOTHING = 0;
 
-  private static final Duration BY_REVISIONS = Duration.ofMinutes(5);
+  private static final Duration REVISION_MODE_INTERVAL = Duration.ofMinutes(5);
   private static final Duration MAX_INTERVAL = Duration.ofHours(1);
 
   /**
@@ -36,7 +36,7 @@ final class AutoCompaction {
   private long nextCompaction;
 
   /** The revision that was current one period ago. */
-  private long old = NOTHING;
+  private long revisionOnePeriodAgo = NOTHING;
 
   /**
    * The target revision of the latest compaction that became due. {@link #due} keeps returning this
@@ -47,7 +47,7 @@ final class AutoCompaction {
   AutoCompaction(HistoryRetention retention, long now) {
     this.retention = retention;
     Duration first =
-        retention instanceof HistoryRetention.Period(var period) ? period : BY_REVISIONS;
+        retention instanceof HistoryRetention.Period(var period) ? period : REVISION_MODE_INTERVAL;
     Duration pause = first.compareTo(MAX_INTERVAL) < 0 ? first : MAX_INTERVAL;
     this.intervalNanos = pause.toNanos();
     this.nextSample = now;
@@ -67,7 +67,7 @@ final class AutoCompaction {
       return NOTHING;
     }
     nextSample = now + intervalNanos / SAMPLES;
-    long wanted =
+    long target =
         switch (retention) {
           case HistoryRetention.All _ -> NOTHING;
           case HistoryRetention.Revisions(long count) -> revision - count;
@@ -76,19 +76,19 @@ final class AutoCompaction {
     if (!isLeader) {
       return NOTHING;
     }
-    long done = Math.max(NOTHING, compacted);
-    if (requested <= done && now - nextCompaction >= 0 && wanted > done) {
+    long compactedUpTo = Math.max(NOTHING, compacted);
+    if (requested <= compactedUpTo && now - nextCompaction >= 0 && target > compactedUpTo) {
       nextCompaction = now + intervalNanos;
-      requested = wanted;
+      requested = target;
     }
-    return requested > done ? requested : NOTHING;
+    return requested > compactedUpTo ? requested : NOTHING;
   }
 
   private long sample(long now, long revision, long periodNanos) {
     samples.add(new Sample(now, revision));
     while (!samples.isEmpty() && now - samples.getFirst().at() >= periodNanos) {
-      old = samples.removeFirst().revision();
+      revisionOnePeriodAgo = samples.removeFirst().revision();
     }
-    return old;
+    return revisionOnePeriodAgo;
   }
 }

@@ -70,7 +70,7 @@ final class BlockingCall<R> {
     } catch (RuntimeException e) {
       Status status = Statuses.of(e).getStatus();
       abort(status);
-      observer.onError(reported(status).asRuntimeException());
+      observer.onError(toClientStatus(status).asRuntimeException());
     }
   }
 
@@ -79,7 +79,7 @@ final class BlockingCall<R> {
    * services report store errors as UNKNOWN with the original text. UNAVAILABLE is preserved so
    * that clients try another node.
    */
-  private static Status reported(Status status) {
+  private static Status toClientStatus(Status status) {
     return status.getCode() == Status.Code.UNAVAILABLE
         ? status
         : Status.UNKNOWN.withDescription(status.getDescription());

@@ -44,17 +44,20 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     calls.start(
         observer,
         call -> {
-          WaitQueue.Ownership won =
+          WaitQueue.Ownership ownership =
               new WaitQueue(store, request.getName())
                   .acquire(call, request.getLease(), request.getValue());
           var leader =
               LeaderKey.newBuilder()
                   .setName(request.getName())
-                  .setKey(won.key().getKey())
-                  .setRev(won.key().getCreateRevision())
-                  .setLease(won.key().getLease());
+                  .setKey(ownership.key().getKey())
+                  .setRev(ownership.key().getCreateRevision())
+                  .setLease(ownership.key().getLease());
           call.reply(
-              CampaignResponse.newBuilder().setHeader(won.header()).setLeader(leader).build());
+              CampaignResponse.newBuilder()
+                  .setHeader(ownership.header())
+                  .setLeader(leader)
+                  .build());
         });
   }
 
@@ -63,7 +66,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     calls.start(
         observer,
         call -> {
-          LeaderKey leader = required(request.hasLeader(), request.getLeader());
+          LeaderKey leader = requireLeaderKey(request.hasLeader(), request.getLeader());
           var put =
               PutRequest.newBuilder()
                   .setKey(leader.getKey())
@@ -87,13 +90,13 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     calls.start(
         observer,
         call -> {
-          LeaderKey leader = required(request.hasLeader(), request.getLeader());
+          LeaderKey leader = requireLeaderKey(request.hasLeader(), request.getLeader());
           TxnResponse result = ifStillLeader(leader, WaitQueue.delete(leader.getKey()));
           call.reply(ResignResponse.newBuilder().setHeader(result.getHeader()).build());
         });
   }
 
-  private static LeaderKey required(boolean present, LeaderKey leader) {
+  private static LeaderKey requireLeaderKey(boolean present, LeaderKey leader) {
     if (!present) {
       throw MISSING_LEADER_KEY.asRuntimeException();
     }

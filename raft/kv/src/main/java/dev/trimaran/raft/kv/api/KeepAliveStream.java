@@ -34,14 +34,14 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   @Override
   public void onNext(LeaseKeepAliveRequest request) {
-    last = last.thenCompose(_ -> answer(request));
+    last = last.thenCompose(_ -> renewAndRespond(request));
   }
 
   /**
    * Renews a lease and sends the response. As in etcd, the response header contains the revision
    * from before the renewal.
    */
-  private CompletableFuture<Void> answer(LeaseKeepAliveRequest request) {
+  private CompletableFuture<Void> renewAndRespond(LeaseKeepAliveRequest request) {
     ResponseHeader header = services.headers().at(services.reader().revision());
     return leases
         .renew(request.getID())
@@ -73,18 +73,18 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   }
 
   /** Closes the stream because this node has had no leader for too long. */
-  void endLeaderless() {
+  void closeWithNoLeader() {
     fail(Statuses.of(KvError.NO_LEADER));
   }
 
   /** Marks the stream as closed after the client has canceled it. */
-  synchronized void cancelled() {
+  synchronized void markCancelled() {
     closed = true;
   }
 
   @Override
   public void onError(Throwable failure) {
-    cancelled();
+    markCancelled();
   }
 
   @Override

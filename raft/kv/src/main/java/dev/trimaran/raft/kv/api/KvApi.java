@@ -69,19 +69,20 @@ public final class KvApi implements AutoCloseable {
             ServerInterceptors.intercept(new AuthService(services), guard),
             ServerInterceptors.intercept(new LockService(store, calls), guard),
             ServerInterceptors.intercept(new ElectionService(store, calls), guard));
-    every(TICK_MS, leases::tick);
-    every(TICK_MS, physicalCompaction::tick);
-    every(TICK_MS, quota::tick);
-    every(Math.min(TICK_MS, limits.progressInterval().toMillis()), watches::tick);
-    every(TICK_MS, () -> leader.tick(clock.nanoTime()));
+    scheduleEvery(TICK_MS, leases::tick);
+    scheduleEvery(TICK_MS, physicalCompaction::tick);
+    scheduleEvery(TICK_MS, quota::tick);
+    scheduleEvery(Math.min(TICK_MS, limits.progressInterval().toMillis()), watches::tick);
+    scheduleEvery(TICK_MS, () -> leader.tick(clock.nanoTime()));
     AutoCompaction compaction = new AutoCompaction(config.retention(), clock.nanoTime());
-    every(TICK_MS, () -> compact(services, compaction, clock.nanoTime()));
+    scheduleEvery(TICK_MS, () -> compact(services, compaction, clock.nanoTime()));
   }
 
   private static void compact(ServiceContext services, AutoCompaction compaction, long now) {
     KvReader reader = services.reader();
-    boolean leads = services.node().view().role() == Role.LEADER && services.alarmError() == null;
-    long revision = compaction.due(now, reader.revision(), reader.compactedRevision(), leads);
+    boolean isLeader =
+        services.node().view().role() == Role.LEADER && services.alarmError() == null;
+    long revision = compaction.due(now, reader.revision(), reader.compactedRevision(), isLeader);
     if (revision != AutoCompaction.NOTHING) {
       LOG.info("automatic compaction: removing history before revision {}", revision);
       services
@@ -90,11 +91,11 @@ public final class KvApi implements AutoCloseable {
     }
   }
 
-  private void every(long ms, Runnable work) {
+  private void scheduleEvery(long ms, Runnable task) {
     Runnable guarded =
         () -> {
           try {
-            work.run();
+            task.run();
           } catch (RuntimeException e) {
             LOG.error("a periodic task of the key-value API failed and will be retried", e);
           }

@@ -39,7 +39,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
-    if (rejected(RequestChecks.range(request), 0, observer)) {
+    if (rejectIfInvalid(RequestChecks.range(request), 0, observer)) {
       return;
     }
     Runnable read = () -> reply(observer, () -> readRange(request));
@@ -47,13 +47,13 @@ final class KvService extends KVGrpc.KVImplBase {
   }
 
   private RangeResponse readRange(RangeRequest request) {
-    KvResult result = found(services.reader().range(request));
+    KvResult result = throwIfError(services.reader().range(request));
     return Proposer.response(result, RangeResponse.getDefaultInstance()).toBuilder()
         .setHeader(services.headers().at(result.revision()))
         .build();
   }
 
-  private static KvResult found(KvResult result) {
+  private static KvResult throwIfError(KvResult result) {
     KvError error = result.error();
     if (error != null) {
       throw Statuses.of(error);
@@ -106,7 +106,7 @@ final class KvService extends KVGrpc.KVImplBase {
   public void put(PutRequest request, StreamObserver<PutResponse> observer) {
     int bytes = request.getSerializedSize();
     KvError error = quota.admits(request) ? RequestChecks.put(request) : KvError.NO_SPACE;
-    if (rejected(error, bytes, observer)) {
+    if (rejectIfInvalid(error, bytes, observer)) {
       return;
     }
     services
@@ -122,7 +122,8 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void deleteRange(
       DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> observer) {
-    if (rejected(RequestChecks.deleteRange(request), request.getSerializedSize(), observer)) {
+    if (rejectIfInvalid(
+        RequestChecks.deleteRange(request), request.getSerializedSize(), observer)) {
       return;
     }
     services
@@ -138,12 +139,12 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void txn(TxnRequest request, StreamObserver<TxnResponse> observer) {
     KvError error = RequestChecks.txn(request, services.limits().maxTxnOps());
-    boolean readsOnly = error == null && RequestChecks.readsOnly(request);
+    boolean readsOnly = error == null && RequestChecks.isReadOnly(request);
     int bytes = request.getSerializedSize();
     if (!readsOnly && !quota.admits(request)) {
       error = KvError.NO_SPACE;
     }
-    if (rejected(error, readsOnly ? 0 : bytes, observer)) {
+    if (rejectIfInvalid(error, readsOnly ? 0 : bytes, observer)) {
       return;
     }
     if (readsOnly) {
@@ -165,7 +166,7 @@ final class KvService extends KVGrpc.KVImplBase {
   }
 
   private TxnResponse readTxn(TxnRequest request) {
-    KvResult result = found(services.reader().readTxn(request));
+    KvResult result = throwIfError(services.reader().readTxn(request));
     return Proposer.response(result, TxnResponse.getDefaultInstance()).toBuilder()
         .setHeader(services.headers().at(result.revision()))
         .build();
@@ -173,20 +174,21 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void compact(CompactionRequest request, StreamObserver<CompactionResponse> observer) {
-    if (rejected(null, 0, observer)) {
+    if (rejectIfInvalid(null, 0, observer)) {
       return;
     }
     services
         .proposals()
         .propose(
             KvCommand.compact(request),
-            request.getPhysical() ? physicalCompaction.before(observer) : observer,
+            request.getPhysical() ? physicalCompaction.delayUntilFreed(observer) : observer,
             CompactionResponse.getDefaultInstance(),
             (response, applied) ->
                 response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
   }
 
-  private <R> boolean rejected(@Nullable KvError error, int bytes, StreamObserver<R> observer) {
+  private <R> boolean rejectIfInvalid(
+      @Nullable KvError error, int bytes, StreamObserver<R> observer) {
     KvError reason = error;
     if (reason == null) {
       reason =

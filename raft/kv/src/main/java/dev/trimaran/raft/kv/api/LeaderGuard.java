@@ -34,8 +34,8 @@ final class LeaderGuard implements ServerInterceptor {
     if (!"true".equals(headers.get(HAS_LEADER))) {
       return next.startCall(call, headers);
     }
-    boolean single = call.getMethodDescriptor().getType().serverSendsOneMessage();
-    if (single ? leader.leaderless() : leader.lost()) {
+    boolean unary = call.getMethodDescriptor().getType().serverSendsOneMessage();
+    if (unary ? leader.leaderless() : leader.lost()) {
       call.close(Statuses.asStatus(KvError.NO_LEADER), new Metadata());
       return new ServerCall.Listener<>() {};
     }

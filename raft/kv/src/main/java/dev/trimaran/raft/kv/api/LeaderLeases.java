@@ -105,7 +105,7 @@ final class LeaderLeases implements LeaseTable.Listener {
   /** Returns the IDs of all leases. On the leader, they are sorted by expiry time. */
   List<Long> all() {
     return leases.primary()
-        ? leases.inOrder()
+        ? leases.idsByExpiry()
         : services.reader().leases().stream().map(LeaseTable.Lease::id).toList();
   }
 
@@ -118,8 +118,8 @@ final class LeaderLeases implements LeaseTable.Listener {
   /** Returns the state of a lease, without a header. The TTL is -1 if the lease does not exist. */
   CompletableFuture<LeaseTimeToLiveResponse> state(LeaseTimeToLiveRequest request) {
     long id = request.getID();
-    LeaseTimeToLiveRequest bare = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-    CompletableFuture<LeaseTimeToLiveResponse> state = fromLeader(STATE, bare, deadline());
+    LeaseTimeToLiveRequest withoutKeys = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+    CompletableFuture<LeaseTimeToLiveResponse> state = fromLeader(STATE, withoutKeys, deadline());
     return request.getKeys() ? state.thenCompose(this::withKeys) : state;
   }
 
@@ -147,9 +147,9 @@ final class LeaderLeases implements LeaseTable.Listener {
 
   private CompletableFuture<LeaseTimeToLiveResponse> fromLeader(
       byte kind, LeaseTimeToLiveRequest request, long deadline) {
-    LeaseTimeToLiveResponse own = own(kind, request);
-    if (own != null) {
-      return confirmNotFound(kind, request, own)
+    LeaseTimeToLiveResponse localState = localState(kind, request);
+    if (localState != null) {
+      return confirmNotFound(kind, request, localState)
           .thenCompose(state ->
               state == null
                   ? retry(kind, request, deadline)
@@ -164,9 +164,9 @@ final class LeaderLeases implements LeaseTable.Listener {
         .node()
         .ask(leader, query(kind, request), ASK_TIMEOUT)
         .handle((answer, failure) -> {
-          LeaseTimeToLiveResponse answered = failure == null ? parse(answer) : null;
-          return answered != null
-              ? CompletableFuture.completedFuture(answered)
+          LeaseTimeToLiveResponse response = failure == null ? parse(answer) : null;
+          return response != null
+              ? CompletableFuture.completedFuture(response)
               : retry(kind, request, deadline);
         })
         .thenCompose(next -> next);
@@ -179,14 +179,14 @@ final class LeaderLeases implements LeaseTable.Listener {
    * result.
    */
   private CompletableFuture<@Nullable LeaseTimeToLiveResponse> confirmNotFound(
-      byte kind, LeaseTimeToLiveRequest request, LeaseTimeToLiveResponse own) {
-    if (own.getTTL() >= 0) {
-      return CompletableFuture.completedFuture(own);
+      byte kind, LeaseTimeToLiveRequest request, LeaseTimeToLiveResponse localState) {
+    if (localState.getTTL() >= 0) {
+      return CompletableFuture.completedFuture(localState);
     }
     return services
         .node()
         .readIndex()
-        .handle((_, failure) -> failure == null ? own(kind, request) : null);
+        .handle((_, failure) -> failure == null ? localState(kind, request) : null);
   }
 
   private CompletableFuture<LeaseTimeToLiveResponse> retry(
@@ -196,15 +196,15 @@ final class LeaderLeases implements LeaseTable.Listener {
       return CompletableFuture.failedFuture(
           Statuses.of(leaderless ? KvError.NO_LEADER : KvError.TIMEOUT));
     }
-    Executor later = CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
-    return CompletableFuture.supplyAsync(() -> fromLeader(kind, request, deadline), later)
+    Executor delayed = CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
+    return CompletableFuture.supplyAsync(() -> fromLeader(kind, request, deadline), delayed)
         .thenCompose(next -> next);
   }
 
   /**
    * Serves the request from the local lease clock, or returns null if this node is not the leader.
    */
-  private @Nullable LeaseTimeToLiveResponse own(byte kind, LeaseTimeToLiveRequest request) {
+  private @Nullable LeaseTimeToLiveResponse localState(byte kind, LeaseTimeToLiveRequest request) {
     if (!leases.primary()) {
       return null;
     }
@@ -212,11 +212,12 @@ final class LeaderLeases implements LeaseTable.Listener {
     long now = clock.nanoTime();
     LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder().setID(id);
     LeaseTable.Lease lease = services.reader().lease(id);
-    OptionalLong left = kind == RENEW ? leases.renew(id, now) : leases.remainingSeconds(id, now);
-    if (lease == null || left.isEmpty()) {
+    OptionalLong remaining =
+        kind == RENEW ? leases.renew(id, now) : leases.remainingSeconds(id, now);
+    if (lease == null || remaining.isEmpty()) {
       return response.setTTL(-1).build();
     }
-    response.setTTL(left.getAsLong()).setGrantedTTL(lease.ttlSeconds());
+    response.setTTL(remaining.getAsLong()).setGrantedTTL(lease.ttlSeconds());
     if (kind == RENEW) {
       services.reader().counters().add(Counter.LEASES_RENEWED, 1);
     }
@@ -240,10 +241,10 @@ final class LeaderLeases implements LeaseTable.Listener {
     try {
       LeaseTimeToLiveRequest request =
           LeaseTimeToLiveRequest.parser().parseFrom(query, 1, query.length - 1);
-      LeaseTimeToLiveResponse own = own(query[0], request);
-      return own == null
+      LeaseTimeToLiveResponse localState = localState(query[0], request);
+      return localState == null
           ? CompletableFuture.completedFuture(NOT_PRIMARY)
-          : confirmNotFound(query[0], request, own)
+          : confirmNotFound(query[0], request, localState)
               .thenApply(
                   state -> state == null ? NOT_PRIMARY : tagged(ANSWERED, state.toByteArray()));
     } catch (InvalidProtocolBufferException e) {

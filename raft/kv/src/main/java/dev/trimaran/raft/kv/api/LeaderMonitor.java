@@ -41,12 +41,12 @@ final class LeaderMonitor {
   /**
    * Registers a callback that runs once this node has had no leader for three election timeouts.
    */
-  void watch(Runnable end) {
-    streams.add(end);
+  void watch(Runnable callback) {
+    streams.add(callback);
   }
 
-  void unwatch(Runnable end) {
-    streams.remove(end);
+  void unwatch(Runnable callback) {
+    streams.remove(callback);
   }
 
   /** Must be called from a single thread, several times per election timeout. */
@@ -56,9 +56,9 @@ final class LeaderMonitor {
     }
     lost = now - lastSeen >= LEADERLESS_ELECTION_TIMEOUTS * electionNanos;
     if (lost) {
-      for (Runnable end : streams) {
-        streams.remove(end);
-        end.run();
+      for (Runnable callback : streams) {
+        streams.remove(callback);
+        callback.run();
       }
     }
   }

@@ -104,14 +104,14 @@ final class LeaseClock {
             lease.id(), lease.ttlSeconds(), now + nanos(seconds) + extraNanos, checkpointAt(now));
     running.put(lease.id(), started);
     expiries.add(new Due(lease.id(), started.expiry));
-    watchCheckpoint(started, now);
+    scheduleCheckpoint(started, now);
   }
 
   private static long checkpointAt(long now) {
     return now + CHECKPOINT_NANOS;
   }
 
-  private void watchCheckpoint(Running lease, long now) {
+  private void scheduleCheckpoint(Running lease, long now) {
     if (lease.expiry - now > CHECKPOINT_NANOS) {
       lease.checkpoint = checkpointAt(now);
       checkpoints.add(new Due(lease.id, lease.checkpoint));
@@ -133,7 +133,7 @@ final class LeaseClock {
       return OptionalLong.empty();
     }
     lease.expiry = now + nanos(lease.ttlSeconds);
-    watchCheckpoint(lease, now);
+    scheduleCheckpoint(lease, now);
     return OptionalLong.of(lease.ttlSeconds);
   }
 
@@ -148,7 +148,7 @@ final class LeaseClock {
   }
 
   /** Returns the IDs of all leases, sorted by expiry time. */
-  synchronized List<Long> inOrder() {
+  synchronized List<Long> idsByExpiry() {
     return running.values().stream()
         .sorted(
             Comparator.<Running>comparingLong(lease -> lease.expiry)
@@ -169,9 +169,9 @@ final class LeaseClock {
       if (lease == null) {
         continue;
       }
-      boolean over = lease.expiry - now <= 0;
-      expiries.add(new Due(id, over ? now + RETRY_NANOS : lease.expiry));
-      if (over) {
+      boolean hasExpired = lease.expiry - now <= 0;
+      expiries.add(new Due(id, hasExpired ? now + RETRY_NANOS : lease.expiry));
+      if (hasExpired) {
         ids.add(id);
       }
     }
@@ -194,7 +194,7 @@ final class LeaseClock {
               .setID(lease.id)
               .setRemainingTTL(Math.max(1, Math.ceilDiv(lease.expiry - now, SECOND)))
               .build());
-      watchCheckpoint(lease, now);
+      scheduleCheckpoint(lease, now);
     }
     return due;
   }

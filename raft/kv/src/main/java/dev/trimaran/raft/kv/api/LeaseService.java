@@ -50,7 +50,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       observer.onError(Statuses.of(KvError.LEASE_TTL_TOO_LARGE));
       return;
     }
-    if (rejected(observer)) {
+    if (rejectIfAlarmed(observer)) {
       return;
     }
     LeaseGrantRequest command =
@@ -68,7 +68,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                 response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
   }
 
-  private boolean rejected(StreamObserver<?> observer) {
+  private boolean rejectIfAlarmed(StreamObserver<?> observer) {
     KvError error = services.alarmError();
     if (error != null) {
       observer.onError(Statuses.of(error));
@@ -88,7 +88,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   @Override
   public void leaseRevoke(
       LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> observer) {
-    if (rejected(observer)) {
+    if (rejectIfAlarmed(observer)) {
       return;
     }
     services
@@ -136,16 +136,16 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     ServerCallStreamObserver<LeaseKeepAliveResponse> call =
         (ServerCallStreamObserver<LeaseKeepAliveResponse>) observer;
     KeepAliveStream stream = new KeepAliveStream(services, leases, call);
-    Runnable end = stream::endLeaderless;
-    Runnable ended =
+    Runnable onLeaderLost = stream::closeWithNoLeader;
+    Runnable onClosed =
         () -> {
-          leader.unwatch(end);
-          stream.cancelled();
+          leader.unwatch(onLeaderLost);
+          stream.markCancelled();
         };
-    call.setOnCancelHandler(ended);
-    call.setOnCloseHandler(ended);
+    call.setOnCancelHandler(onClosed);
+    call.setOnCloseHandler(onClosed);
     if (LeaderGuard.required()) {
-      leader.watch(end);
+      leader.watch(onLeaderLost);
     }
     return stream;
   }

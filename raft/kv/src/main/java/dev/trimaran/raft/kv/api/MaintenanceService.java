@@ -70,7 +70,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
    */
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> observer) {
-    hashed(
+    replyWithHash(
         request.getRevision(),
         observer,
         hash ->
@@ -84,7 +84,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   /** Hashes the current contents of the store, because there is no database file to hash. */
   @Override
   public void hash(HashRequest request, StreamObserver<HashResponse> observer) {
-    hashed(
+    replyWithHash(
         0,
         observer,
         hash ->
@@ -94,7 +94,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 .build());
   }
 
-  private <R> void hashed(
+  private <R> void replyWithHash(
       long revision, StreamObserver<R> observer, Function<KvReader.Hash, R> reply) {
     Thread.startVirtualThread(() -> {
       KvReader.Hash hash = services.reader().hashKv(revision);

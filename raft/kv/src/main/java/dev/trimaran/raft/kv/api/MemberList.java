@@ -51,13 +51,13 @@ public final class MemberList {
     if (reader.members().contains(self)) {
       return CompletableFuture.completedFuture(null);
     }
-    Executor later = CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
+    Executor delayed = CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
     return node.propose(KvCommand.publishMember(self))
         .handle((_, failure) -> {
           if (failure == null || node.stopped().isDone()) {
             return CompletableFuture.<Void>completedFuture(null);
           }
-          return CompletableFuture.supplyAsync(() -> publish(node, self), later)
+          return CompletableFuture.supplyAsync(() -> publish(node, self), delayed)
               .thenCompose(next -> next);
         })
         .thenCompose(next -> next);

@@ -31,7 +31,7 @@ final class PhysicalCompaction {
       KvCommand.leaseCheckpoint(LeaseCheckpointRequest.getDefaultInstance());
 
   private final ServiceContext services;
-  private final AtomicBoolean busy = new AtomicBoolean();
+  private final AtomicBoolean proposing = new AtomicBoolean();
 
   PhysicalCompaction(ServiceContext services) {
     this.services = services;
@@ -39,35 +39,35 @@ final class PhysicalCompaction {
 
   /** Called several times per second. */
   void tick() {
-    boolean leads = services.node().view().role() == Role.LEADER;
-    if (leads && !services.reader().isCompacted() && busy.compareAndSet(false, true)) {
+    boolean isLeader = services.node().view().role() == Role.LEADER;
+    if (isLeader && !services.reader().isCompacted() && proposing.compareAndSet(false, true)) {
       proposeNoOps(MAX_NO_OPS);
     }
   }
 
-  private void proposeNoOps(int left) {
-    if (left == 0 || services.reader().isCompacted()) {
-      busy.set(false);
+  private void proposeNoOps(int remaining) {
+    if (remaining == 0 || services.reader().isCompacted()) {
+      proposing.set(false);
       return;
     }
     services
         .node()
         .propose(NO_OP)
-        .whenComplete((_, failure) -> proposeNoOps(failure == null ? left - 1 : 0));
+        .whenComplete((_, failure) -> proposeNoOps(failure == null ? remaining - 1 : 0));
   }
 
   /**
    * Returns an observer that delays the reply until this node has freed all compacted versions or
    * the request timeout has elapsed.
    */
-  <R extends MessageLite> StreamObserver<R> before(StreamObserver<R> client) {
+  <R extends MessageLite> StreamObserver<R> delayUntilFreed(StreamObserver<R> client) {
     long deadline = System.nanoTime() + services.limits().requestTimeout().toNanos();
     return new StreamObserver<>() {
-      private @Nullable R answer;
+      private @Nullable R pendingResponse;
 
       @Override
       public void onNext(R response) {
-        answer = response;
+        pendingResponse = response;
       }
 
       @Override
@@ -78,11 +78,11 @@ final class PhysicalCompaction {
       @Override
       public void onCompleted() {
         if (!services.reader().isCompacted() && System.nanoTime() - deadline < 0) {
-          Executor later = CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS);
-          later.execute(this::onCompleted);
+          Executor delayed = CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS);
+          delayed.execute(this::onCompleted);
           return;
         }
-        client.onNext(Objects.requireNonNull(answer));
+        client.onNext(Objects.requireNonNull(pendingResponse));
         client.onCompleted();
       }
     };

@@ -22,7 +22,7 @@ final class Quota {
   private static final int PUT_BYTES = 256;
 
   private final ServiceContext services;
-  private final AtomicBoolean raising = new AtomicBoolean();
+  private final AtomicBoolean alarmPending = new AtomicBoolean();
 
   Quota(ServiceContext services) {
     this.services = services;
@@ -67,7 +67,7 @@ final class Quota {
 
   private boolean admits(long bytes) {
     if (services.reader().overQuota(bytes)) {
-      raise();
+      raiseAlarm();
       return false;
     }
     return !services.reader().noSpace();
@@ -79,7 +79,7 @@ final class Quota {
    */
   void tick() {
     if (services.reader().overQuota(0)) {
-      raise();
+      raiseAlarm();
     }
   }
 
@@ -87,9 +87,9 @@ final class Quota {
    * Raises the NOSPACE alarm, unless a compaction is still freeing memory. An alarm raised during a
    * compaction would stay active even after the compaction had freed enough space.
    */
-  private void raise() {
-    boolean due = services.reader().isCompacted() && !services.reader().noSpace();
-    if (!due || !raising.compareAndSet(false, true)) {
+  private void raiseAlarm() {
+    boolean shouldRaise = services.reader().isCompacted() && !services.reader().noSpace();
+    if (!shouldRaise || !alarmPending.compareAndSet(false, true)) {
       return;
     }
     AlarmRequest request =
@@ -98,6 +98,9 @@ final class Quota {
             .setMemberID(services.headers().self().value())
             .setAlarm(AlarmType.NOSPACE)
             .build();
-    services.node().propose(KvCommand.alarm(request)).whenComplete((_, _) -> raising.set(false));
+    services
+        .node()
+        .propose(KvCommand.alarm(request))
+        .whenComplete((_, _) -> alarmPending.set(false));
   }
 }

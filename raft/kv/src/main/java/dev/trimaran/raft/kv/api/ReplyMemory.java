@@ -24,7 +24,7 @@ final class ReplyMemory implements ServerInterceptor {
   private static final long RELEASED = -1;
 
   private final long maxBytes;
-  private final AtomicLong taken = new AtomicLong();
+  private final AtomicLong reservedBytes = new AtomicLong();
 
   /**
    * @param maxBytes the maximum total size of pending large replies, in bytes
@@ -43,24 +43,24 @@ final class ReplyMemory implements ServerInterceptor {
     return new SimpleForwardingServerCallListener<>(next.startCall(counted, headers)) {
       @Override
       public void onComplete() {
-        counted.end();
+        counted.release();
         super.onComplete();
       }
 
       @Override
       public void onCancel() {
-        counted.end();
+        counted.release();
         super.onCancel();
       }
     };
   }
 
-  private boolean take(long bytes) {
-    long now = taken.addAndGet(bytes);
-    if (now <= maxBytes || now == bytes) {
+  private boolean tryReserve(long bytes) {
+    long total = reservedBytes.addAndGet(bytes);
+    if (total <= maxBytes || total == bytes) {
       return true;
     }
-    taken.addAndGet(-bytes);
+    reservedBytes.addAndGet(-bytes);
     return false;
   }
 
@@ -70,7 +70,7 @@ final class ReplyMemory implements ServerInterceptor {
      * The number of bytes reserved for this reply, or {@link #RELEASED} once the reply has been
      * sent or the client has disconnected.
      */
-    private final AtomicLong own = new AtomicLong();
+    private final AtomicLong replyBytes = new AtomicLong();
 
     private boolean rejected;
 
@@ -81,13 +81,13 @@ final class ReplyMemory implements ServerInterceptor {
     @Override
     public void sendMessage(R message) {
       int bytes = message instanceof MessageLite reply ? reply.getSerializedSize() : 0;
-      if (bytes >= LARGE && !take(bytes)) {
+      if (bytes >= LARGE && !tryReserve(bytes)) {
         rejected = true;
         delegate().close(Statuses.asStatus(KvError.TOO_MANY_REQUESTS), new Metadata());
         return;
       }
-      if (bytes >= LARGE && !own.compareAndSet(0, bytes)) {
-        taken.addAndGet(-bytes); // the client cancelled before there was a reply
+      if (bytes >= LARGE && !replyBytes.compareAndSet(0, bytes)) {
+        reservedBytes.addAndGet(-bytes); // the client cancelled before there was a reply
       }
       super.sendMessage(message);
     }
@@ -99,8 +99,8 @@ final class ReplyMemory implements ServerInterceptor {
       }
     }
 
-    void end() {
-      taken.addAndGet(-Math.max(0, own.getAndSet(RELEASED)));
+    void release() {
+      reservedBytes.addAndGet(-Math.max(0, replyBytes.getAndSet(RELEASED)));
     }
   }
 }

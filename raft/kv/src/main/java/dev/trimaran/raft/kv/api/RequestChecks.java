@@ -43,11 +43,11 @@ final class RequestChecks {
   }
 
   static @Nullable KvError txn(TxnRequest request, int maxOps) {
-    KvError error = shape(request, maxOps);
+    KvError error = checkStructure(request, maxOps);
     return error == null ? WriteOverlaps.find(request) : error;
   }
 
-  private static @Nullable KvError shape(TxnRequest request, int maxOps) {
+  private static @Nullable KvError checkStructure(TxnRequest request, int maxOps) {
     int ops =
         Math.max(
             request.getCompareCount(),
@@ -75,7 +75,7 @@ final class RequestChecks {
             case REQUEST_RANGE -> range(operation.getRequestRange());
             case REQUEST_PUT -> put(operation.getRequestPut());
             case REQUEST_DELETE_RANGE -> deleteRange(operation.getRequestDeleteRange());
-            case REQUEST_TXN -> shape(operation.getRequestTxn(), maxOps);
+            case REQUEST_TXN -> checkStructure(operation.getRequestTxn(), maxOps);
             case REQUEST_NOT_SET -> KvError.KEY_NOT_FOUND;
           };
       if (error != null) {
@@ -86,7 +86,7 @@ final class RequestChecks {
   }
 
   /** Whether a transaction only reads. As in etcd, a nested transaction counts as a write. */
-  static boolean readsOnly(TxnRequest request) {
+  static boolean isReadOnly(TxnRequest request) {
     return onlyRanges(request.getSuccessList()) && onlyRanges(request.getFailureList());
   }
 

@@ -84,28 +84,28 @@ final class WaitQueue {
                 .addSuccess(read(RangeRequest.newBuilder().setKey(key).setKeysOnly(true)))
                 .addSuccess(read(first(SortOrder.ASCEND).setKeysOnly(true)))
                 .build());
-    KeyValue own = joined.getResponses(1).getResponseRange().getKvs(0);
+    KeyValue ownKey = joined.getResponses(1).getResponseRange().getKvs(0);
     boolean owns = joined.getResponses(2).getResponseRange().getKvs(0).getKey().equals(key);
-    boolean ownedBefore = owns && own.getVersion() > 1;
-    if (!ownedBefore) {
-      call.onAbort(() -> remove(own));
+    boolean wasAlreadyOwner = owns && ownKey.getVersion() > 1;
+    if (!wasAlreadyOwner) {
+      call.onAbort(() -> remove(ownKey));
     }
-    return new Ownership(own, owns ? joined.getHeader() : awaitTurn(call, own));
+    return new Ownership(ownKey, owns ? joined.getHeader() : awaitTurn(call, ownKey));
   }
 
   /**
    * Waits until the given key is at the head of the queue. The reads are linearizable, because a
    * lagging node could otherwise grant the lock to a client whose lease has expired.
    */
-  private ResponseHeader awaitTurn(BlockingCall<?> call, KeyValue own) {
-    var predecessor = first(SortOrder.DESCEND).setMaxCreateRevision(own.getCreateRevision() - 1);
+  private ResponseHeader awaitTurn(BlockingCall<?> call, KeyValue ownKey) {
+    var predecessor = first(SortOrder.DESCEND).setMaxCreateRevision(ownKey.getCreateRevision() - 1);
     TxnRequest check =
         TxnRequest.newBuilder()
-            .addCompare(createdAt(own.getKey(), own.getCreateRevision()))
+            .addCompare(createdAt(ownKey.getKey(), ownKey.getCreateRevision()))
             .addSuccess(read(predecessor.setKeysOnly(true)))
             .build();
     while (true) {
-      TxnResponse state = retrying(check, call::checkActive);
+      TxnResponse state = txnWithRetries(check, call::checkActive);
       if (!state.getSucceeded()) {
         throw KEY_LOST.asRuntimeException();
       }
@@ -114,20 +114,20 @@ final class WaitQueue {
         return state.getHeader();
       }
       long next = state.getHeader().getRevision() + 1;
-      call.awaitEvent(List.of(deletion(ahead.getKvs(0), next), deletion(own, next)));
+      call.awaitEvent(List.of(deletion(ahead.getKvs(0), next), deletion(ownKey, next)));
     }
   }
 
   /** Deletes the key of an aborted call, unless a later call has written the key again. */
-  private void remove(KeyValue own) {
+  private void remove(KeyValue ownKey) {
     var unchanged =
         Compare.newBuilder()
-            .setKey(own.getKey())
+            .setKey(ownKey.getKey())
             .setTarget(Compare.CompareTarget.MOD)
-            .setModRevision(own.getModRevision());
+            .setModRevision(ownKey.getModRevision());
     try {
-      retrying(
-          TxnRequest.newBuilder().addCompare(unchanged).addSuccess(delete(own.getKey())).build(),
+      txnWithRetries(
+          TxnRequest.newBuilder().addCompare(unchanged).addSuccess(delete(ownKey.getKey())).build(),
           () -> {});
     } catch (StatusRuntimeException e) {
       LOG.debug(
@@ -140,15 +140,15 @@ final class WaitQueue {
   /**
    * Retries an idempotent transaction for as long as the cluster has no leader or is overloaded.
    */
-  private TxnResponse retrying(TxnRequest request, Runnable beforeAttempt) {
+  private TxnResponse txnWithRetries(TxnRequest request, Runnable beforeAttempt) {
     while (true) {
       beforeAttempt.run();
       try {
         return store.txn(request);
       } catch (StatusRuntimeException e) {
-        if (!is(e, KvError.TIMEOUT)
-            && !is(e, KvError.LEADER_CHANGED)
-            && !is(e, KvError.TOO_MANY_REQUESTS)) {
+        if (!hasError(e, KvError.TIMEOUT)
+            && !hasError(e, KvError.LEADER_CHANGED)
+            && !hasError(e, KvError.TOO_MANY_REQUESTS)) {
           throw e;
         }
         LockSupport.parkNanos(RETRY_PAUSE.toNanos());
@@ -176,11 +176,13 @@ final class WaitQueue {
     long next = seen.getHeader().getRevision() + 1;
     long revision = call.awaitEvent(List.of(new WatchSpec(keys, next, false, false, false)));
     try {
-      RangeResponse then =
+      RangeResponse atRevision =
           store.range(first(SortOrder.ASCEND).setRevision(revision).setSerializable(true).build());
-      return then.toBuilder().setHeader(then.getHeader().toBuilder().setRevision(revision)).build();
+      return atRevision.toBuilder()
+          .setHeader(atRevision.getHeader().toBuilder().setRevision(revision))
+          .build();
     } catch (StatusRuntimeException e) {
-      if (!is(e, KvError.COMPACTED)) {
+      if (!hasError(e, KvError.COMPACTED)) {
         throw e;
       }
       return store.range(first(SortOrder.ASCEND).setSerializable(true).build());
@@ -196,7 +198,7 @@ final class WaitQueue {
         .setLimit(1);
   }
 
-  private static boolean is(StatusRuntimeException failure, KvError error) {
+  private static boolean hasError(StatusRuntimeException failure, KvError error) {
     return error.text().equals(failure.getStatus().getDescription());
   }
 

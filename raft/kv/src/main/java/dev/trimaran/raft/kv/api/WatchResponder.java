@@ -17,7 +17,7 @@ final class WatchResponder implements WatchSink {
   private final boolean progress;
   private final boolean fragment;
   private volatile @Nullable Watcher handle;
-  private volatile boolean quiet = true;
+  private volatile boolean idle = true;
 
   WatchResponder(WatchStream stream, long id, boolean progress, boolean fragment) {
     this.stream = stream;
@@ -47,8 +47,8 @@ final class WatchResponder implements WatchSink {
    * to receive.
    */
   boolean wantsProgress() {
-    boolean due = progress && quiet && handle != null;
-    quiet = true;
+    boolean due = progress && idle && handle != null;
+    idle = true;
     return due;
   }
 
@@ -67,7 +67,7 @@ final class WatchResponder implements WatchSink {
 
   @Override
   public void events(Watcher watch, List<Event> events, long revision) {
-    quiet = false;
+    idle = false;
     stream.services().reader().counters().add(Counter.WATCH_EVENTS, events.size());
     WatchResponse response =
         WatchResponse.newBuilder()
@@ -79,7 +79,7 @@ final class WatchResponder implements WatchSink {
     if (!fragment || events.size() < 2 || response.getSerializedSize() < limit) {
       stream.send(response);
     } else {
-      fragments(response, limit);
+      sendInFragments(response, limit);
     }
   }
 
@@ -87,22 +87,22 @@ final class WatchResponder implements WatchSink {
    * Splits a response into fragments. Each fragment is below the size limit, unless it consists of
    * a single oversized event. Every fragment except the last has the {@code fragment} flag set.
    */
-  private void fragments(WatchResponse whole, int limit) {
-    WatchResponse base = whole.toBuilder().clearEvents().setFragment(true).build();
+  private void sendInFragments(WatchResponse response, int limit) {
+    WatchResponse base = response.toBuilder().clearEvents().setFragment(true).build();
     int from = 0;
-    while (from < whole.getEventsCount()) {
+    while (from < response.getEventsCount()) {
       int to = from;
       long bytes = base.getSerializedSize();
-      while (to < whole.getEventsCount()) {
-        bytes += 6L + whole.getEvents(to).getSerializedSize();
+      while (to < response.getEventsCount()) {
+        bytes += 6L + response.getEvents(to).getSerializedSize();
         if (to > from && bytes >= limit) {
           break;
         }
         to++;
       }
       WatchResponse.Builder part =
-          base.toBuilder().addAllEvents(whole.getEventsList().subList(from, to));
-      stream.send(part.setFragment(to < whole.getEventsCount()).build());
+          base.toBuilder().addAllEvents(response.getEventsList().subList(from, to));
+      stream.send(part.setFragment(to < response.getEventsCount()).build());
       from = to;
     }
   }

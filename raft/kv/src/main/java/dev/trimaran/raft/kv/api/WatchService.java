@@ -38,19 +38,19 @@ final class WatchService extends WatchGrpc.WatchImplBase {
         (ServerCallStreamObserver<WatchResponse>) observer;
     call.setOnReadyThreshold(READY_BYTES);
     WatchStream stream = new WatchStream(services, hub, call, clock.nanoTime());
-    Runnable end = stream::endLeaderless;
+    Runnable onLeaderLost = stream::closeWithNoLeader;
     streams.add(stream);
     call.setOnReadyHandler(hub::wake);
-    Runnable ended =
+    Runnable onClosed =
         () -> {
           streams.remove(stream);
-          leader.unwatch(end);
-          stream.cancelled();
+          leader.unwatch(onLeaderLost);
+          stream.markCancelled();
         };
-    call.setOnCancelHandler(ended);
-    call.setOnCloseHandler(ended);
+    call.setOnCancelHandler(onClosed);
+    call.setOnCloseHandler(onClosed);
     if (LeaderGuard.required()) {
-      leader.watch(end);
+      leader.watch(onLeaderLost);
     }
     return stream;
   }

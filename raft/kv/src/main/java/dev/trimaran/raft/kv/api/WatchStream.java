@@ -81,7 +81,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         synchronized (this) {
           progressWanted = true;
         }
-        answerProgress();
+        respondToProgressRequest();
       }
       case REQUESTUNION_NOT_SET -> {}
     }
@@ -153,9 +153,9 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     return watches.containsKey(id) || compacted.contains(id);
   }
 
-  private long id(long wanted) {
-    if (wanted != 0) {
-      return wanted;
+  private long id(long requestedId) {
+    if (requestedId != 0) {
+      return requestedId;
     }
     while (isTaken(nextId)) {
       nextId++;
@@ -190,7 +190,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
    * Responds to a pending progress request with the revision up to which all watches have received
    * their events. The request stays pending while any watch lags behind the store.
    */
-  void answerProgress() {
+  void respondToProgressRequest() {
     List<Watcher> all;
     synchronized (this) {
       if (!progressWanted || closed) {
@@ -218,7 +218,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   /** Must be called from a single thread, several times per progress interval. */
   void tick(long now) {
-    answerProgress();
+    respondToProgressRequest();
     if (now - lastNotified >= services.limits().progressInterval().toNanos()) {
       lastNotified = now;
       notifyProgress();
@@ -298,7 +298,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   // ---- closing
 
   /** Closes the stream because this node has had no leader for too long. */
-  void endLeaderless() {
+  void closeWithNoLeader() {
     synchronized (this) {
       if (closed) {
         return;
@@ -310,7 +310,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   }
 
   /** Closes the stream after the client has canceled it. */
-  void cancelled() {
+  void markCancelled() {
     synchronized (this) {
       closed = true;
     }
@@ -328,7 +328,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   @Override
   public void onError(Throwable failure) {
-    cancelled();
+    markCancelled();
   }
 
   /** Does nothing. The client has finished sending requests, but may still receive events. */

@@ -28,10 +28,10 @@ final class WriteOverlaps {
   private WriteOverlaps() {}
 
   static @Nullable KvError find(TxnRequest request) {
-    boolean clean =
+    boolean noOverlap =
         new WriteOverlaps().collect(request.getSuccessList())
             && new WriteOverlaps().collect(request.getFailureList());
-    return clean ? null : KvError.DUPLICATE_KEY;
+    return noOverlap ? null : KvError.DUPLICATE_KEY;
   }
 
   /**
@@ -44,7 +44,7 @@ final class WriteOverlaps {
       }
     }
     for (RequestOp operation : operations) {
-      if (operation.hasRequestTxn() && !nested(operation.getRequestTxn())) {
+      if (operation.hasRequestTxn() && !collectNested(operation.getRequestTxn())) {
         return false;
       }
     }
@@ -56,7 +56,7 @@ final class WriteOverlaps {
     return true;
   }
 
-  private boolean nested(TxnRequest request) {
+  private boolean collectNested(TxnRequest request) {
     WriteOverlaps success = new WriteOverlaps();
     WriteOverlaps failure = new WriteOverlaps();
     if (!success.collect(request.getSuccessList()) || !failure.collect(request.getFailureList())) {

@@ -117,13 +117,13 @@ public final class LeaseTable {
       return;
     }
     synchronized (this) {
-      Entry left = from == 0 ? null : entries.get(from);
-      if (left != null) {
-        left.keys.remove(key);
+      Entry oldEntry = from == 0 ? null : entries.get(from);
+      if (oldEntry != null) {
+        oldEntry.keys.remove(key);
       }
-      Entry joined = to == 0 ? null : entries.get(to);
-      if (joined != null) {
-        joined.keys.add(key);
+      Entry newEntry = to == 0 ? null : entries.get(to);
+      if (newEntry != null) {
+        newEntry.keys.add(key);
       }
     }
   }

@@ -106,22 +106,22 @@ public final class KvMachine implements StateMachine {
   private KvResult put(PutRequest request) {
     return reader.noSpace()
         ? rejected(KvCommand.PUT, KvError.NO_SPACE)
-        : capped(KvCommand.PUT, writes.put(request));
+        : checkQuota(KvCommand.PUT, writes.put(request));
   }
 
   private KvResult txn(TxnRequest request) {
     return reader.noSpace() && Writes.puts(request)
         ? rejected(KvCommand.TXN, KvError.NO_SPACE)
-        : capped(KvCommand.TXN, writes.txn(request));
+        : checkQuota(KvCommand.TXN, writes.txn(request));
   }
 
   /**
    * Returns the result of a write, or NO_SPACE if the store now exceeds its quota. As in etcd, such
    * a write still takes effect, even though the client receives an error.
    */
-  private KvResult capped(byte kind, Outcome outcome) {
-    boolean over = outcome.error() == null && store.sizeBytes() > limits.quotaBytes();
-    return over
+  private KvResult checkQuota(byte kind, Outcome outcome) {
+    boolean overQuota = outcome.error() == null && store.sizeBytes() > limits.quotaBytes();
+    return overQuota
         ? new KvResult(kind, outcome.revision(), null, KvError.NO_SPACE)
         : result(kind, outcome);
   }

@@ -147,11 +147,11 @@ public final class KvReader {
     @Override
     public boolean visit(Version newest) {
       for (Version v = newest; v != null; v = v.previous()) {
-        boolean old = v.modRevision() <= compacted;
-        if (v.modRevision() <= upTo && !(old && v.tombstone())) {
+        boolean isCompactedVersion = v.modRevision() <= compacted;
+        if (v.modRevision() <= upTo && !(isCompactedVersion && v.tombstone())) {
           add(v);
         }
-        if (old) {
+        if (isCompactedVersion) {
           break;
         }
       }

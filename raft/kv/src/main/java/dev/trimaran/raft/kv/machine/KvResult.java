@@ -20,10 +20,10 @@ public record KvResult(
   @Override
   public byte[] encode() {
     byte[] body = response == null ? new byte[0] : response.toByteArray();
-    KvError refusal = error;
+    KvError failure = error;
     return ByteBuffer.allocate(11 + body.length)
         .put(kind)
-        .putShort((short) (refusal == null ? -1 : refusal.ordinal()))
+        .putShort((short) (failure == null ? -1 : failure.ordinal()))
         .putLong(revision)
         .put(body)
         .array();

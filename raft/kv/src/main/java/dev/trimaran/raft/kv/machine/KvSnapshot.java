@@ -95,11 +95,11 @@ final class KvSnapshot implements StateMachine.Snapshot {
   private void writeKey(Version newest) throws IOException {
     List<Version> versions = new ArrayList<>(1);
     for (Version v = newest; v != null; v = v.previous()) {
-      boolean old = v.modRevision() <= compacted;
-      if (v.modRevision() <= revision && !(old && v.tombstone())) {
+      boolean isCompactedVersion = v.modRevision() <= compacted;
+      if (v.modRevision() <= revision && !(isCompactedVersion && v.tombstone())) {
         versions.add(v);
       }
-      if (old) {
+      if (isCompactedVersion) {
         break;
       }
     }
@@ -148,15 +148,15 @@ final class KvSnapshot implements StateMachine.Snapshot {
     long compacted = in.readLong();
     store.clear();
     leases.clear();
-    for (int left = in.readInt(); left > 0; left--) {
+    for (int remaining = in.readInt(); remaining > 0; remaining--) {
       leases.set(new LeaseTable.Lease(in.readLong(), in.readLong(), in.readLong()));
     }
     List<Member> members = new ArrayList<>();
-    for (int left = in.readInt(); left > 0; left--) {
+    for (int remaining = in.readInt(); remaining > 0; remaining--) {
       members.add(Member.parseFrom(readBytes(in, in.readInt())));
     }
     List<AlarmMember> alarms = new ArrayList<>();
-    for (int left = in.readInt(); left > 0; left--) {
+    for (int remaining = in.readInt(); remaining > 0; remaining--) {
       alarms.add(AlarmMember.parseFrom(readBytes(in, in.readInt())));
     }
     membersAndAlarms.replace(members, alarms);
@@ -169,13 +169,13 @@ final class KvSnapshot implements StateMachine.Snapshot {
   private static void readKey(DataInputStream in, int versions, MvccStore store, LeaseTable leases)
       throws IOException {
     byte[] key = readBytes(in, in.readInt());
-    for (int left = versions; left > 0; left--) {
+    for (int remaining = versions; remaining > 0; remaining--) {
       long main = in.readLong();
       long[] numbers = {main, in.readInt(), in.readLong(), in.readLong(), in.readLong()};
       int length = in.readInt();
       boolean live = length != END;
       store.restore(key, live ? readBytes(in, length) : null, numbers);
-      if (left == 1 && live && numbers[4] != 0) {
+      if (remaining == 1 && live && numbers[4] != 0) {
         leases.moved(key, 0, numbers[4]);
       }
     }

@@ -19,7 +19,7 @@ final class Compactor {
   private final ConcurrentNavigableMap<byte[], Version> index;
   private final RevisionLog log;
   private final AtomicLong bytes;
-  private volatile long done = -1;
+  private volatile long completedRevision = -1;
 
   /**
    * The position in the revision log at which compaction continues. The log may start before this
@@ -34,11 +34,11 @@ final class Compactor {
   }
 
   void reset() {
-    done = -1;
+    completedRevision = -1;
   }
 
   boolean pending(long upTo) {
-    return upTo > done;
+    return upTo > completedRevision;
   }
 
   void compact(long upTo, int limit) {
@@ -50,7 +50,7 @@ final class Compactor {
     }
     next = position;
     if (position == log.end() || log.get(position).modRevision() > upTo) {
-      done = upTo;
+      completedRevision = upTo;
     }
     log.dropBefore(Math.min(position, log.firstFrom(upTo)));
   }
@@ -66,8 +66,8 @@ final class Compactor {
     if (kept == null) {
       return;
     }
-    for (Version gone = kept.previous(); gone != null; gone = gone.previous()) {
-      bytes.addAndGet(-gone.bytes());
+    for (Version freed = kept.previous(); freed != null; freed = freed.previous()) {
+      bytes.addAndGet(-freed.bytes());
     }
     kept.dropPrevious();
     if (kept.tombstone()) {

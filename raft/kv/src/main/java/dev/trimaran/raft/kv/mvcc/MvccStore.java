@@ -92,9 +92,9 @@ public final class MvccStore {
     while (true) {
       compacting.readLock().lock();
       try {
-        long begun = era;
+        long eraAtStart = era;
         R result = reading.apply(published);
-        if (era == begun) {
+        if (era == eraAtStart) {
           return result;
         }
       } finally {
@@ -235,7 +235,7 @@ public final class MvccStore {
     }
     try {
       // Recompute the bound, because a scan may have added a pin before it released the lock.
-      compactor.compact(unneeded(), limit);
+      compactor.compact(freeableRevision(), limit);
     } finally {
       compacting.writeLock().unlock();
     }
@@ -251,7 +251,7 @@ public final class MvccStore {
     }
   }
 
-  private long unneeded() {
+  private long freeableRevision() {
     return Math.min(Math.min(compacted, published), pins.lowest());
   }
 
@@ -260,7 +260,7 @@ public final class MvccStore {
    * call this method.
    */
   public boolean isCompacted() {
-    return !compactor.pending(unneeded());
+    return !compactor.pending(freeableRevision());
   }
 
   /**
@@ -346,7 +346,7 @@ public final class MvccStore {
     }
   }
 
-  void ended(long revision) {
+  void finishRevision(long revision) {
     Checks.that(revision == current + 1, "the revision must increase by one", current, revision);
     current = revision;
   }

@@ -25,20 +25,20 @@ final class RevisionLog {
 
   void append(Version version) {
     long at = end;
-    Chunks now = chunks;
-    int chunk = Math.toIntExact(at / CHUNK - now.first);
-    if (chunk == now.arrays.length) {
-      @Nullable Version[][] grown = java.util.Arrays.copyOf(now.arrays, Math.max(4, chunk * 2));
+    Chunks current = chunks;
+    int chunk = Math.toIntExact(at / CHUNK - current.first);
+    if (chunk == current.arrays.length) {
+      @Nullable Version[][] grown = java.util.Arrays.copyOf(current.arrays, Math.max(4, chunk * 2));
       for (int i = chunk; i < grown.length; i++) {
         grown[i] = new Version[0];
       }
-      now = new Chunks(now.first, grown);
+      current = new Chunks(current.first, grown);
     }
-    if (now.arrays[chunk].length == 0) {
-      now.arrays[chunk] = new Version[CHUNK];
+    if (current.arrays[chunk].length == 0) {
+      current.arrays[chunk] = new Version[CHUNK];
     }
-    now.arrays[chunk][(int) (at % CHUNK)] = version;
-    chunks = now;
+    current.arrays[chunk][(int) (at % CHUNK)] = version;
+    chunks = current;
     end = at + 1;
   }
 
@@ -53,8 +53,9 @@ final class RevisionLog {
   }
 
   Version get(long position) {
-    Chunks now = chunks;
-    Version version = now.arrays[(int) (position / CHUNK - now.first)][(int) (position % CHUNK)];
+    Chunks current = chunks;
+    Version version =
+        current.arrays[(int) (position / CHUNK - current.first)][(int) (position % CHUNK)];
     return Objects.requireNonNull(version, "the position must be inside the log");
   }
 
@@ -77,15 +78,15 @@ final class RevisionLog {
   void dropBefore(long position) {
     Checks.that(position >= start && position <= end, "the new start must be within the log");
     start = position;
-    Chunks now = chunks;
-    int whole = Math.toIntExact(Math.min(position / CHUNK, end / CHUNK) - now.first);
-    if (whole > 0) {
-      int left = now.arrays.length - whole;
-      @Nullable Version[][] rest = new Version[Math.max(1, left)][];
+    Chunks current = chunks;
+    int droppedChunks = Math.toIntExact(Math.min(position / CHUNK, end / CHUNK) - current.first);
+    if (droppedChunks > 0) {
+      int remaining = current.arrays.length - droppedChunks;
+      @Nullable Version[][] rest = new Version[Math.max(1, remaining)][];
       for (int i = 0; i < rest.length; i++) {
-        rest[i] = i < left ? now.arrays[whole + i] : new Version[0];
+        rest[i] = i < remaining ? current.arrays[droppedChunks + i] : new Version[0];
       }
-      chunks = new Chunks(now.first + whole, rest);
+      chunks = new Chunks(current.first + droppedChunks, rest);
     }
   }
 }

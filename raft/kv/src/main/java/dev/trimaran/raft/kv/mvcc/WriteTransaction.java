@@ -58,7 +58,7 @@ public final class WriteTransaction implements AutoCloseable {
   @Override
   public void close() {
     if (changes > 0) {
-      store.ended(main);
+      store.finishRevision(main);
     }
   }
 }

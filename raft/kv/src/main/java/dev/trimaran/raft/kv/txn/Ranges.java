@@ -60,7 +60,7 @@ public final class Ranges {
   public static RangeResponse.Builder read(MvccStore store, RangeRequest request, long now) {
     long at = request.getRevision() > 0 ? request.getRevision() : now;
     store.counters().add(Counter.RANGES, 1);
-    var found = new Found(request);
+    var found = new RangeCollector(request);
     store.scan(span(request.getKey(), request.getRangeEnd()), at, found);
     var response = RangeResponse.newBuilder().setCount(found.count);
     if (request.getCountOnly()) {
@@ -128,14 +128,14 @@ public final class Ranges {
    * Counts all versions, and collects those that pass the filters and the limit. As in etcd, the
    * limit is applied during the scan only if the request has no filters and no sort order.
    */
-  private static final class Found implements MvccStore.Visitor {
+  private static final class RangeCollector implements MvccStore.Visitor {
 
     private final RangeRequest request;
     private final List<Version> versions = new ArrayList<>();
     private final long atMost;
     private long count;
 
-    Found(RangeRequest request) {
+    RangeCollector(RangeRequest request) {
       this.request = request;
       boolean all =
           request.getSortOrder() != SortOrder.NONE
@@ -150,13 +150,13 @@ public final class Ranges {
     @Override
     public boolean visit(Version version) {
       count++;
-      if (!request.getCountOnly() && versions.size() < atMost && passes(version)) {
+      if (!request.getCountOnly() && versions.size() < atMost && matchesFilters(version)) {
         versions.add(version);
       }
       return true;
     }
 
-    private boolean passes(Version v) {
+    private boolean matchesFilters(Version v) {
       return within(v.modRevision(), request.getMinModRevision(), request.getMaxModRevision())
           && within(
               v.createRevision(), request.getMinCreateRevision(), request.getMaxCreateRevision());

@@ -93,14 +93,14 @@ public final class Writes {
     boolean succeeded = Compares.allHold(store, revision, request.getCompareList());
     var response = TxnResponse.newBuilder().setSucceeded(succeeded);
     for (RequestOp op : succeeded ? request.getSuccessList() : request.getFailureList()) {
-      var answer = ResponseOp.newBuilder();
+      var opResponse = ResponseOp.newBuilder();
       switch (op.getRequestCase()) {
         case REQUEST_RANGE -> {
           KvError rejection = Ranges.nestedRevisionError(store, op.getRequestRange(), revision);
           if (rejection != null) {
             return Outcome.rejected(revision, rejection);
           }
-          answer.setResponseRange(
+          opResponse.setResponseRange(
               Ranges.read(store, op.getRequestRange(), revision).setHeader(header(revision)));
         }
         case REQUEST_TXN -> {
@@ -109,13 +109,14 @@ public final class Writes {
             return nested;
           }
           TxnResponse inner = (TxnResponse) Objects.requireNonNull(nested.response());
-          answer.setResponseTxn(inner.toBuilder().setHeader(ResponseHeader.getDefaultInstance()));
+          opResponse.setResponseTxn(
+              inner.toBuilder().setHeader(ResponseHeader.getDefaultInstance()));
         }
         case REQUEST_PUT, REQUEST_DELETE_RANGE ->
             throw new IllegalArgumentException("a read-only transaction must not contain writes");
         case REQUEST_NOT_SET -> {}
       }
-      response.addResponses(answer);
+      response.addResponses(opResponse);
     }
     return new Outcome(revision, response.build(), null);
   }
@@ -152,11 +153,12 @@ public final class Writes {
   // ---- checks
 
   private static @Nullable KvError check(
-      TxnRequest request, Path path, Function<RequestOp, @Nullable KvError> of) {
+      TxnRequest request, Path path, Function<RequestOp, @Nullable KvError> validator) {
     List<RequestOp> ops = path.branch(request);
     path.advance();
     for (RequestOp op : ops) {
-      KvError rejection = op.hasRequestTxn() ? check(op.getRequestTxn(), path, of) : of.apply(op);
+      KvError rejection =
+          op.hasRequestTxn() ? check(op.getRequestTxn(), path, validator) : validator.apply(op);
       if (rejection != null) {
         return rejection;
       }
@@ -175,8 +177,8 @@ public final class Writes {
   }
 
   private @Nullable KvError rejection(WriteTransaction transaction, PutRequest put) {
-    boolean keeps = put.getIgnoreValue() || put.getIgnoreLease();
-    if (keeps && transaction.get(put.getKey().toByteArray()) == null) {
+    boolean needsExistingKey = put.getIgnoreValue() || put.getIgnoreLease();
+    if (needsExistingKey && transaction.get(put.getKey().toByteArray()) == null) {
       return KvError.KEY_NOT_FOUND;
     }
     return hasUnknownLease(put) ? KvError.LEASE_NOT_FOUND : null;
@@ -198,24 +200,24 @@ public final class Writes {
   }
 
   private ResponseOp.Builder run(WriteTransaction transaction, RequestOp op, Path path) {
-    var answer = ResponseOp.newBuilder();
+    var opResponse = ResponseOp.newBuilder();
     return switch (op.getRequestCase()) {
       case REQUEST_PUT ->
-          answer.setResponsePut(
+          opResponse.setResponsePut(
               put(transaction, op.getRequestPut()).setHeader(header(transaction.revision())));
       case REQUEST_DELETE_RANGE ->
-          answer.setResponseDeleteRange(
+          opResponse.setResponseDeleteRange(
               deleteRange(transaction, op.getRequestDeleteRange())
                   .setHeader(header(transaction.revision())));
       case REQUEST_RANGE ->
-          answer.setResponseRange(
+          opResponse.setResponseRange(
               Ranges.read(store, op.getRequestRange(), transaction.revision())
                   .setHeader(header(transaction.revision())));
       case REQUEST_TXN ->
-          answer.setResponseTxn(
+          opResponse.setResponseTxn(
               run(transaction, op.getRequestTxn(), path)
                   .setHeader(ResponseHeader.getDefaultInstance()));
-      case REQUEST_NOT_SET -> answer;
+      case REQUEST_NOT_SET -> opResponse;
     };
   }
 

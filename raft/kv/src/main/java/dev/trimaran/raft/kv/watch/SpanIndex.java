@@ -20,21 +20,21 @@ final class SpanIndex {
     final byte[] end;
     final int priority;
     final Set<Watcher> watches = new LinkedHashSet<>(2);
-    byte[] reach;
+    byte[] maxEnd;
     @Nullable Node left;
     @Nullable Node right;
 
     Node(KeySpan span) {
       this.start = span.key();
       this.end = Objects.requireNonNull(span.end());
-      this.reach = end;
+      this.maxEnd = end;
       this.priority = (Arrays.hashCode(start) * 31 + Arrays.hashCode(end)) * 0x9E3779B9;
     }
 
-    void measure() {
+    void updateMaxEnd() {
       byte[] furthest = end;
-      furthest = left == null ? furthest : further(furthest, left.reach);
-      reach = right == null ? furthest : further(furthest, right.reach);
+      furthest = left == null ? furthest : laterEnd(furthest, left.maxEnd);
+      maxEnd = right == null ? furthest : laterEnd(furthest, right.maxEnd);
     }
   }
 
@@ -48,28 +48,28 @@ final class SpanIndex {
     root = delete(root, new Node(watch.spec.span()), watch);
   }
 
-  void covering(byte[] key, Consumer<Watcher> found) {
-    visit(root, key, found);
+  void covering(byte[] key, Consumer<Watcher> consumer) {
+    visit(root, key, consumer);
   }
 
-  private static void visit(@Nullable Node node, byte[] key, Consumer<Watcher> found) {
-    if (node == null || !reaches(node.reach, key)) {
+  private static void visit(@Nullable Node node, byte[] key, Consumer<Watcher> consumer) {
+    if (node == null || !endsAfter(node.maxEnd, key)) {
       return;
     }
-    visit(node.left, key, found);
+    visit(node.left, key, consumer);
     if (Arrays.compareUnsigned(node.start, key) <= 0) {
-      if (reaches(node.end, key)) {
-        node.watches.forEach(found);
+      if (endsAfter(node.end, key)) {
+        node.watches.forEach(consumer);
       }
-      visit(node.right, key, found);
+      visit(node.right, key, consumer);
     }
   }
 
-  private static boolean reaches(byte[] end, byte[] key) {
+  private static boolean endsAfter(byte[] end, byte[] key) {
     return end.length == 0 || Arrays.compareUnsigned(key, end) < 0;
   }
 
-  private static byte[] further(byte[] a, byte[] b) {
+  private static byte[] laterEnd(byte[] a, byte[] b) {
     return a.length == 0 || (b.length != 0 && Arrays.compareUnsigned(a, b) >= 0) ? a : b;
   }
 
@@ -78,44 +78,44 @@ final class SpanIndex {
     return byStart != 0 ? byStart : Arrays.compareUnsigned(a.end, b.end);
   }
 
-  private static Node insert(@Nullable Node at, Node wanted, Watcher watch) {
+  private static Node insert(@Nullable Node at, Node target, Watcher watch) {
     if (at == null) {
-      wanted.watches.add(watch);
-      return wanted;
+      target.watches.add(watch);
+      return target;
     }
-    int order = order(wanted, at);
+    int order = order(target, at);
     Node top = at;
     if (order == 0) {
       at.watches.add(watch);
     } else if (order < 0) {
-      Node left = insert(at.left, wanted, watch);
+      Node left = insert(at.left, target, watch);
       at.left = left;
       top = left.priority > at.priority ? rotateRight(at, left) : at;
     } else {
-      Node right = insert(at.right, wanted, watch);
+      Node right = insert(at.right, target, watch);
       at.right = right;
       top = right.priority > at.priority ? rotateLeft(at, right) : at;
     }
-    top.measure();
+    top.updateMaxEnd();
     return top;
   }
 
-  private static @Nullable Node delete(@Nullable Node at, Node wanted, Watcher watch) {
+  private static @Nullable Node delete(@Nullable Node at, Node target, Watcher watch) {
     if (at == null) {
       return null;
     }
-    int order = order(wanted, at);
+    int order = order(target, at);
     if (order == 0) {
       at.watches.remove(watch);
       if (at.watches.isEmpty()) {
         return merge(at.left, at.right);
       }
     } else if (order < 0) {
-      at.left = delete(at.left, wanted, watch);
+      at.left = delete(at.left, target, watch);
     } else {
-      at.right = delete(at.right, wanted, watch);
+      at.right = delete(at.right, target, watch);
     }
-    at.measure();
+    at.updateMaxEnd();
     return at;
   }
 
@@ -131,21 +131,21 @@ final class SpanIndex {
       high.left = merge(low, high.left);
       top = high;
     }
-    top.measure();
+    top.updateMaxEnd();
     return top;
   }
 
   private static Node rotateRight(Node at, Node left) {
     at.left = left.right;
     left.right = at;
-    at.measure();
+    at.updateMaxEnd();
     return left;
   }
 
   private static Node rotateLeft(Node at, Node right) {
     at.right = right.left;
     right.left = at;
-    at.measure();
+    at.updateMaxEnd();
     return right;
   }
 }

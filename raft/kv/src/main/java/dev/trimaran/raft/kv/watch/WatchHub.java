@@ -31,7 +31,7 @@ public final class WatchHub {
    * The factor by which a slice may exceed its target size if many watches need the same large
    * revision.
    */
-  private static final int SLICE_SHARE = 8;
+  private static final int MAX_SLICE_OVERSHOOT = 8;
 
   private final MvccStore store;
 
@@ -253,7 +253,7 @@ public final class WatchHub {
     long at = store.positionOf(first.next);
     long stop = Math.min(sentPosition, at + limit);
     List<Watcher> slice =
-        together(first, stop < sentPosition ? store.change(stop).modRevision() : sentRevision);
+        selectSlice(first, stop < sentPosition ? store.change(stop).modRevision() : sentRevision);
     long revision = first.next;
     sliceBytes = 0;
     while (at < sentPosition
@@ -277,7 +277,7 @@ public final class WatchHub {
    * Selects the watches for a slice. A watch is selected if its sink is ready and its next revision
    * is in the range from {@code first.next} to {@code last}.
    */
-  private List<Watcher> together(Watcher first, long last) {
+  private List<Watcher> selectSlice(Watcher first, long last) {
     List<Watcher> slice = new ArrayList<>();
     for (Watcher watch : unsynced.all()) {
       if (watch.next >= first.next && watch.next <= last && watch.sink.ready()) {
@@ -299,7 +299,7 @@ public final class WatchHub {
     long sent = 0;
     for (Watcher watch : slice) {
       watch.inSlice = false;
-      if (sent > SLICE_BYTES * SLICE_SHARE && watch.gatheredBytes > 0) {
+      if (sent > SLICE_BYTES * MAX_SLICE_OVERSHOOT && watch.gatheredBytes > 0) {
         watch.drop();
         continue;
       }
@@ -312,7 +312,7 @@ public final class WatchHub {
         unsynced.remove(watch);
         synced.add(watch);
       } else {
-        unsynced.toEnd(watch);
+        unsynced.moveToEnd(watch);
       }
     }
   }

@@ -47,18 +47,18 @@ final class WatchIndex {
   }
 
   /** Moves a watch to the end of the order. */
-  void toEnd(Watcher watch) {
+  void moveToEnd(Watcher watch) {
     if (all.remove(watch)) {
       all.add(watch);
     }
   }
 
-  void covering(byte[] key, Consumer<Watcher> found) {
+  void covering(byte[] key, Consumer<Watcher> consumer) {
     Set<Watcher> exact = byKey.get(UnsafeByteOperations.unsafeWrap(key));
     if (exact != null) {
-      exact.forEach(found);
+      exact.forEach(consumer);
     }
-    bySpan.covering(key, found);
+    bySpan.covering(key, consumer);
   }
 
   private static ByteString key(Watcher watch) {

@@ -43,7 +43,7 @@ public final class MemberFile {
    */
   private static final int MIN_FREE_BYTES = 64 << 10;
 
-  private record Save(MemberRecord content, Runnable then) {}
+  private record Save(MemberRecord content, Runnable callback) {}
 
   private final Disk disk;
   private final StorageIdentity identity;
@@ -97,25 +97,25 @@ public final class MemberFile {
   }
 
   /** Makes {@code content} durable, and then runs the callback on the event loop. */
-  public void save(MemberRecord content, Runnable then) {
-    waiting.add(new Save(content, then));
-    next();
+  public void save(MemberRecord content, Runnable callback) {
+    waiting.add(new Save(content, callback));
+    processNext();
   }
 
   /** Retries an update that is waiting for disk space. Called periodically. */
   public void checkSpace() {
-    next();
+    processNext();
   }
 
-  private void next() {
+  private void processNext() {
     Save save = writing ? null : waiting.peek();
     if (save == null) {
       return;
     }
     if (save.content().equals(stored)) {
       waiting.remove();
-      save.then().run();
-      next();
+      save.callback().run();
+      processNext();
       return;
     }
     // The first write is attempted even if space is low, because the node cannot contact its peers
@@ -126,9 +126,9 @@ public final class MemberFile {
     writing = true;
     try {
       DiskFile file = disk.open(TEMPORARY, Disk.IoQueue.BULK);
-      file.truncate(0, this::checked);
+      file.truncate(0, this::checkFailure);
       file.write(
-          0, encode(save.content()), failure -> loop.execute(() -> written(file, save, failure)));
+          0, encode(save.content()), failure -> loop.execute(() -> onWritten(file, save, failure)));
     } catch (AccessDeniedException e) {
       onFailure.accept(e);
     } catch (IOException e) {
@@ -140,9 +140,9 @@ public final class MemberFile {
    * Continues after the temporary file has been written. If the disk was full, the update is
    * retried later. Any other failure stops the node.
    */
-  private void written(DiskFile file, Save save, @Nullable IOException failure) {
+  private void onWritten(DiskFile file, Save save, @Nullable IOException failure) {
     if (failure == null) {
-      file.sync(syncFailure -> loop.execute(() -> synced(file, save, syncFailure)));
+      file.sync(syncFailure -> loop.execute(() -> onSynced(file, save, syncFailure)));
       return;
     }
     file.close();
@@ -162,13 +162,13 @@ public final class MemberFile {
     }
   }
 
-  private void synced(DiskFile file, Save save, @Nullable IOException failure) {
+  private void onSynced(DiskFile file, Save save, @Nullable IOException failure) {
     file.close();
     if (failure != null) {
       onFailure.accept(failure);
       return;
     }
-    disk.rename(TEMPORARY, PATH, Disk.IoQueue.BULK, this::checked);
+    disk.rename(TEMPORARY, PATH, Disk.IoQueue.BULK, this::checkFailure);
     disk.syncDirectory(
         DIRECTORY,
         Disk.IoQueue.BULK,
@@ -181,12 +181,12 @@ public final class MemberFile {
               writing = false;
               waiting.remove();
               stored = save.content();
-              save.then().run();
-              next();
+              save.callback().run();
+              processNext();
             }));
   }
 
-  private void checked(@Nullable IOException failure) {
+  private void checkFailure(@Nullable IOException failure) {
     if (failure != null) {
       loop.execute(() -> onFailure.accept(failure));
     }
@@ -244,8 +244,8 @@ public final class MemberFile {
     return new MemberRecord(bytes.getLong(40), MemberState.values()[(int) state], known);
   }
 
-  private static DamagedFileException damaged(String what) {
-    return new DamagedFileException(PATH, 0, what);
+  private static DamagedFileException damaged(String description) {
+    return new DamagedFileException(PATH, 0, description);
   }
 
   private static int crc(ByteBuffer bytes) {

@@ -24,9 +24,9 @@ public record MemberRecord(long storage, MemberState state, Map<NodeId, Long> kn
   }
 
   /** Returns a copy that includes the given storage ID for a peer. */
-  public MemberRecord with(NodeId node, long itsStorage) {
-    Map<NodeId, Long> more = new TreeMap<>(known);
-    more.put(node, itsStorage);
-    return new MemberRecord(storage, state, more);
+  public MemberRecord with(NodeId node, long peerStorageId) {
+    Map<NodeId, Long> updated = new TreeMap<>(known);
+    updated.put(node, peerStorageId);
+    return new MemberRecord(storage, state, updated);
   }
 }

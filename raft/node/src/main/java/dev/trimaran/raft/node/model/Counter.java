@@ -7,12 +7,12 @@ public final class Counter {
 
   private final AtomicLong value = new AtomicLong();
 
-  public void add(long more) {
-    value.lazySet(value.getPlain() + more);
+  public void add(long delta) {
+    value.lazySet(value.getPlain() + delta);
   }
 
-  public void set(long now) {
-    value.lazySet(now);
+  public void set(long newValue) {
+    value.lazySet(newValue);
   }
 
   public long get() {

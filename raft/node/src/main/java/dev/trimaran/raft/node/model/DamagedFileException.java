@@ -12,7 +12,7 @@ public final class DamagedFileException extends IOException {
 
   private final String file;
   private final long offset;
-  private final String what;
+  private final String description;
   private final String remedy;
 
   /** The path of the file as shown in the message. */
@@ -22,8 +22,8 @@ public final class DamagedFileException extends IOException {
    * Creates an exception without recovery instructions. Instructions can be added later with {@link
    * #withRemedy}.
    */
-  public DamagedFileException(String file, long offset, String what) {
-    this(file, offset, what, "");
+  public DamagedFileException(String file, long offset, String description) {
+    this(file, offset, description, "");
   }
 
   /**
@@ -31,23 +31,25 @@ public final class DamagedFileException extends IOException {
    *
    * @param remedy the instructions for the operator
    */
-  public DamagedFileException(String file, long offset, String what, String remedy) {
-    this(file, file, offset, what, remedy);
+  public DamagedFileException(String file, long offset, String description, String remedy) {
+    this(file, file, offset, description, remedy);
   }
 
   private DamagedFileException(
-      String file, String fullName, long offset, String what, String remedy) {
-    super((fullName + " is damaged at offset " + offset + ": " + what + ". " + remedy).strip());
+      String file, String fullName, long offset, String description, String remedy) {
+    super(
+        (fullName + " is damaged at offset " + offset + ": " + description + ". " + remedy)
+            .strip());
     this.fullName = fullName;
     this.remedy = remedy;
     this.file = file;
     this.offset = offset;
-    this.what = what;
+    this.description = description;
   }
 
   /** Returns a copy with the given recovery instructions. */
   public DamagedFileException withRemedy(String newRemedy) {
-    return causing(new DamagedFileException(file, fullName, offset, what, newRemedy));
+    return withCause(new DamagedFileException(file, fullName, offset, description, newRemedy));
   }
 
   /**
@@ -55,10 +57,11 @@ public final class DamagedFileException extends IOException {
    * same file names, so a relative path could point the operator to the wrong file.
    */
   public DamagedFileException on(Disk disk) {
-    return causing(new DamagedFileException(file, disk.describe(file), offset, what, remedy));
+    return withCause(
+        new DamagedFileException(file, disk.describe(file), offset, description, remedy));
   }
 
-  private DamagedFileException causing(DamagedFileException improved) {
+  private DamagedFileException withCause(DamagedFileException improved) {
     improved.initCause(this);
     return improved;
   }

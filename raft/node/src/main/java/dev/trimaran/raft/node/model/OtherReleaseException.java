@@ -13,10 +13,10 @@ public final class OtherReleaseException extends IOException {
   /**
    * Creates an exception for a file that contains an unknown element.
    *
-   * @param what a description of the unknown element
+   * @param description a description of the unknown element
    */
-  public OtherReleaseException(String file, String what) {
-    super(file + " has " + what + ". " + REMEDY);
+  public OtherReleaseException(String file, String description) {
+    super(file + " has " + description + ". " + REMEDY);
   }
 
   /**

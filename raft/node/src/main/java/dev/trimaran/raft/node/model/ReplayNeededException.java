@@ -14,7 +14,7 @@ public final class ReplayNeededException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  public ReplayNeededException(String why) {
-    super(why);
+  public ReplayNeededException(String reason) {
+    super(reason);
   }
 }

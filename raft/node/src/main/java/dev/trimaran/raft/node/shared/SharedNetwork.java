@@ -35,10 +35,10 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   private final Network network;
   private final long intervalNanos;
   private final Map<Long, Network.Receiver> receivers = new ConcurrentHashMap<>();
-  private final Map<NodeId, Map<Long, ByteBuffer>> waiting = new TreeMap<>();
+  private final Map<NodeId, Map<Long, ByteBuffer>> queued = new TreeMap<>();
   private final AtomicLong dropped = new AtomicLong();
   private volatile Loops.@Nullable Loop loop;
-  private long due;
+  private long nextSendNanos;
 
   /**
    * Wraps {@code network} so that several groups can share it.
@@ -55,11 +55,11 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   /**
    * Opens the underlying network and starts receiving frames.
    *
-   * @param drivenBy the event loop that calls {@link #poll}; it is woken when a low-priority frame
+   * @param eventLoop the event loop that calls {@link #poll}; it is woken when a low-priority frame
    *     is queued
    */
-  public void open(Loops.Loop drivenBy) {
-    loop = drivenBy;
+  public void open(Loops.Loop eventLoop) {
+    loop = eventLoop;
     network.open(this);
   }
 
@@ -67,7 +67,7 @@ public final class SharedNetwork implements Poller, Network.Receiver {
    * Returns one group's view of the shared network. Closing the returned network does not affect
    * other groups.
    */
-  public Network of(long group) {
+  public Network forGroup(long group) {
     return new GroupNetwork(group);
   }
 
@@ -88,20 +88,20 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   @Override
   public long poll(long nowNanos) {
     Map<NodeId, List<ByteBuffer>> outgoing = new TreeMap<>();
-    synchronized (waiting) {
-      if (waiting.isEmpty()) {
-        due = 0;
+    synchronized (queued) {
+      if (queued.isEmpty()) {
+        nextSendNanos = 0;
         return IDLE;
       }
-      if (due == 0) {
-        due = nowNanos + intervalNanos - Math.floorMod(nowNanos, intervalNanos);
+      if (nextSendNanos == 0) {
+        nextSendNanos = nowNanos + intervalNanos - Math.floorMod(nowNanos, intervalNanos);
       }
-      if (nowNanos - due < 0) {
-        return due;
+      if (nowNanos - nextSendNanos < 0) {
+        return nextSendNanos;
       }
-      due = 0;
-      waiting.forEach((to, frames) -> outgoing.put(to, new ArrayList<>(frames.values())));
-      waiting.clear();
+      nextSendNanos = 0;
+      queued.forEach((to, frames) -> outgoing.put(to, new ArrayList<>(frames.values())));
+      queued.clear();
     }
     outgoing.forEach(this::sendBundled);
     return IDLE;
@@ -109,12 +109,12 @@ public final class SharedNetwork implements Poller, Network.Receiver {
 
   private void sendBundled(NodeId to, List<ByteBuffer> frames) {
     for (int from = 0; from < frames.size(); from += Bundle.MAX_FRAMES) {
-      List<ByteBuffer> some =
+      List<ByteBuffer> batch =
           frames.subList(from, Math.min(frames.size(), from + Bundle.MAX_FRAMES));
-      if (some.size() == 1) {
-        network.send(to, some.getFirst());
+      if (batch.size() == 1) {
+        network.send(to, batch.getFirst());
       } else {
-        network.send(to, Bundle.of(some));
+        network.send(to, Bundle.of(batch));
       }
     }
   }
@@ -122,9 +122,9 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   @Override
   public void received(NodeId from, ByteBuffer frame) {
     try {
-      if (Bundle.is(frame)) {
-        for (ByteBuffer one : Bundle.split(frame)) {
-          route(from, one);
+      if (Bundle.isBundle(frame)) {
+        for (ByteBuffer innerFrame : Bundle.split(frame)) {
+          route(from, innerFrame);
         }
       } else {
         route(from, frame);
@@ -148,15 +148,15 @@ public final class SharedNetwork implements Poller, Network.Receiver {
     new TreeMap<>(receivers).values().forEach(group -> group.unreachable(peer));
   }
 
-  private void later(NodeId to, long group, ByteBuffer frame) {
+  private void enqueue(NodeId to, long group, ByteBuffer frame) {
     boolean first;
-    synchronized (waiting) {
-      first = waiting.isEmpty();
-      waiting.computeIfAbsent(to, peer -> new TreeMap<>()).put(group, frame);
+    synchronized (queued) {
+      first = queued.isEmpty();
+      queued.computeIfAbsent(to, peer -> new TreeMap<>()).put(group, frame);
     }
-    Loops.Loop woken = loop;
-    if (first && woken != null) {
-      woken.wake();
+    Loops.Loop target = loop;
+    if (first && target != null) {
+      target.wake();
     }
   }
 
@@ -170,8 +170,8 @@ public final class SharedNetwork implements Poller, Network.Receiver {
 
     @Override
     public void open(Receiver receiver) {
-      Receiver before = receivers.putIfAbsent(group, receiver);
-      Checks.argument(before == null, "the group is already running on this node");
+      Receiver previous = receivers.putIfAbsent(group, receiver);
+      Checks.argument(previous == null, "the group is already running on this node");
     }
 
     @Override
@@ -181,7 +181,7 @@ public final class SharedNetwork implements Poller, Network.Receiver {
 
     @Override
     public boolean sendLater(NodeId to, ByteBuffer frame) {
-      later(to, group, frame);
+      enqueue(to, group, frame);
       return true;
     }
 

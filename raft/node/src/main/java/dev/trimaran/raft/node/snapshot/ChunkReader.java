@@ -31,22 +31,22 @@ final class ChunkReader {
    *
    * @throws IOException if any part of the snapshot is unreadable
    */
-  SnapshotStore.@Nullable Chunk read(SnapshotStore.Stored wanted, long offset, int maxBytes)
+  SnapshotStore.@Nullable Chunk read(SnapshotStore.Stored snapshot, long offset, int maxBytes)
       throws IOException {
-    DiskFile open = open(wanted.path());
+    DiskFile open = open(snapshot.path());
     long size = open.size();
     ByteBuffer data = ByteBuffer.allocate((int) Math.clamp(size - offset, 0L, (long) maxBytes));
     open.read(offset, data);
     if (data.hasRemaining() || data.capacity() == 0) {
       return null;
     }
-    return new SnapshotStore.Chunk(wanted.meta(), data.array(), offset + data.capacity() == size);
+    return new SnapshotStore.Chunk(snapshot.meta(), data.array(), offset + data.capacity() == size);
   }
 
   private DiskFile open(String path) throws IOException {
-    DiskFile known = file;
-    if (known != null && known.path().equals(path)) {
-      return known;
+    DiskFile current = file;
+    if (current != null && current.path().equals(path)) {
+      return current;
     }
     close();
     if (!verified.contains(path)) {
@@ -64,7 +64,7 @@ final class ChunkReader {
    * Discards the cached state for a path, because the file at that path may have been replaced or
    * deleted.
    */
-  void forget(String path) {
+  void invalidate(String path) {
     close();
     verified.remove(path);
   }

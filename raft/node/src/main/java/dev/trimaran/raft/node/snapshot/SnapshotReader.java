@@ -88,7 +88,7 @@ public final class SnapshotReader implements Closeable {
   }
 
   private SnapshotMeta header(String fullName, StorageIdentity identity) throws IOException {
-    ByteBuffer head = ByteBuffer.wrap(take(Format.HEADER_BYTES));
+    ByteBuffer head = ByteBuffer.wrap(readBytes(Format.HEADER_BYTES));
     if (head.getLong() != Format.MAGIC) {
       throw damage("it does not have a snapshot header");
     }
@@ -98,11 +98,11 @@ public final class SnapshotReader implements Closeable {
     if (length < 0 || length > Format.MAX_META_BYTES) {
       throw damage("its header is unreadable");
     }
-    byte[] encoded = take(length);
+    byte[] encoded = readBytes(length);
     CRC32C crc = new CRC32C();
     crc.update(head.array());
     crc.update(encoded);
-    if (ByteBuffer.wrap(take(Integer.BYTES)).getInt() != (int) crc.getValue()) {
+    if (ByteBuffer.wrap(readBytes(Integer.BYTES)).getInt() != (int) crc.getValue()) {
       throw damage("the checksum of its header does not match");
     }
     if (version != Format.VERSION) {
@@ -123,13 +123,13 @@ public final class SnapshotReader implements Closeable {
     if (ended) {
       return null;
     }
-    ByteBuffer head = ByteBuffer.wrap(take(Format.CHUNK_HEADER_BYTES));
+    ByteBuffer head = ByteBuffer.wrap(readBytes(Format.CHUNK_HEADER_BYTES));
     byte found = head.get();
     int length = head.getInt();
     if (length < 0 || length > size - position) {
       throw damage("a chunk is longer than the file");
     }
-    byte[] data = take(length);
+    byte[] data = readBytes(length);
     if (head.getInt() != Format.crc(found, data)) {
       throw damage("the checksum of a chunk does not match");
     }
@@ -149,7 +149,7 @@ public final class SnapshotReader implements Closeable {
     return null;
   }
 
-  private byte[] take(int length) throws IOException {
+  private byte[] readBytes(int length) throws IOException {
     if (length > size - position) {
       throw damage("the file ends early");
     }
@@ -182,8 +182,9 @@ public final class SnapshotReader implements Closeable {
     window.flip();
   }
 
-  private DamagedFileException damage(@Nullable String what) {
-    return new DamagedFileException(file.path(), position, what == null ? "unreadable" : what);
+  private DamagedFileException damage(@Nullable String description) {
+    return new DamagedFileException(
+        file.path(), position, description == null ? "unreadable" : description);
   }
 
   private final class MachineStream extends InputStream {

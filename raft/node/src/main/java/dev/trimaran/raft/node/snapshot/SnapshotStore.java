@@ -35,7 +35,7 @@ public final class SnapshotStore {
      * Called when a local snapshot was abandoned because it could not be written, for example on a
      * full disk.
      */
-    void refused(IOException cause);
+    void onAbandoned(IOException cause);
 
     /** Called when a received snapshot has been verified and is durable. */
     void received(SnapshotMeta meta, String path);
@@ -66,7 +66,7 @@ public final class SnapshotStore {
    * The number of snapshots to keep. The second newest snapshot is kept because a follower may
    * still be receiving it.
    */
-  private static final int KEPT = 2;
+  private static final int RETAINED_SNAPSHOTS = 2;
 
   private final Disk disk;
   private final StorageIdentity identity;
@@ -74,13 +74,13 @@ public final class SnapshotStore {
   private final Listener listener;
   private final Deque<Stored> stored = new ArrayDeque<>();
   private @Nullable DiskFile pending;
-  private final ChunkReader reading;
+  private final ChunkReader chunkReader;
 
   /**
    * A task that retries the operation that is waiting for disk space or a file descriptor. Null if
    * no operation is waiting.
    */
-  private @Nullable Runnable waiting;
+  private @Nullable Runnable retryTask;
 
   /**
    * Creates a store.
@@ -98,7 +98,7 @@ public final class SnapshotStore {
     this.identity = identity;
     this.loop = loop;
     this.listener = listener;
-    this.reading = new ChunkReader(disk, identity);
+    this.chunkReader = new ChunkReader(disk, identity);
     if (latest != null) {
       stored.add(latest);
     }
@@ -112,7 +112,7 @@ public final class SnapshotStore {
       listener.taken(latest.meta());
       return;
     }
-    DiskFile file = fresh(WRITING, listener::refused);
+    DiskFile file = openEmpty(WRITING, listener::onAbandoned);
     if (file == null) {
       machine.close();
       return;
@@ -136,7 +136,7 @@ public final class SnapshotStore {
    * abandoned; no data is lost, because the log still has the entries. Any other failure stops the
    * node.
    */
-  private void append(Writing writing, long position, ByteBuffer bytes, Runnable then) {
+  private void append(Writing writing, long position, ByteBuffer bytes, Runnable callback) {
     writing
         .file()
         .write(
@@ -145,7 +145,7 @@ public final class SnapshotStore {
             failed ->
                 loop.execute(() -> {
                   if (failed == null) {
-                    then.run();
+                    callback.run();
                   } else if (failed instanceof DiskFullException) {
                     abandon(writing, failed);
                   } else {
@@ -157,7 +157,7 @@ public final class SnapshotStore {
   private void abandon(Writing writing, IOException cause) {
     writing.machine().close();
     writing.file().close();
-    disk.delete(WRITING, Disk.IoQueue.BULK, _ -> loop.execute(() -> listener.refused(cause)));
+    disk.delete(WRITING, Disk.IoQueue.BULK, _ -> loop.execute(() -> listener.onAbandoned(cause)));
   }
 
   private void writeNext(Writing writing, long position, long chunks) {
@@ -175,7 +175,11 @@ public final class SnapshotStore {
         () -> {
           if (last) {
             writing.machine().close();
-            publish(writing.file(), WRITING, writing.meta(), done -> listener.taken(done.meta()));
+            publish(
+                writing.file(),
+                WRITING,
+                writing.meta(),
+                published -> listener.taken(published.meta()));
           } else if (syncNow) {
             writing.file().sync(f -> onLoop(f, () -> writeNext(writing, next, chunks + 1)));
           } else {
@@ -192,13 +196,13 @@ public final class SnapshotStore {
    *     return null.
    */
   public @Nullable Chunk read(long snapshotIndex, long offset, int maxBytes) throws IOException {
-    for (Stored one : stored) {
-      if (one.meta().index() == snapshotIndex) {
+    for (Stored snapshot : stored) {
+      if (snapshot.meta().index() == snapshotIndex) {
         try {
-          return reading.read(one, offset, maxBytes);
+          return chunkReader.read(snapshot, offset, maxBytes);
         } catch (IOException e) {
-          stored.remove(one);
-          reading.forget(one.path());
+          stored.remove(snapshot);
+          chunkReader.invalidate(snapshot.path());
           throw e;
         }
       }
@@ -208,7 +212,7 @@ public final class SnapshotStore {
 
   /** Retries a write that is waiting for disk space. Called periodically. */
   public void checkSpace() {
-    Runnable chunk = waiting;
+    Runnable chunk = retryTask;
     if (chunk != null) {
       chunk.run();
     }
@@ -216,8 +220,8 @@ public final class SnapshotStore {
 
   /** Writes a received chunk as soon as there is enough disk space. Offset 0 starts a new file. */
   public void writeChunk(SnapshotMeta meta, long offset, byte[] data) {
-    waiting = hasRoom(data.length) ? null : () -> writeChunk(meta, offset, data);
-    if (waiting != null) {
+    retryTask = hasRoom(data.length) ? null : () -> writeChunk(meta, offset, data);
+    if (retryTask != null) {
       return;
     }
     if (offset == 0 && pending != null) {
@@ -225,8 +229,8 @@ public final class SnapshotStore {
       pending = null;
     }
     if (pending == null) {
-      Consumer<IOException> later = _ -> waiting = () -> writeChunk(meta, offset, data);
-      pending = offset == 0 ? fresh(PENDING, later) : opened(PENDING, later);
+      Consumer<IOException> retryLater = _ -> retryTask = () -> writeChunk(meta, offset, data);
+      pending = offset == 0 ? openEmpty(PENDING, retryLater) : tryOpen(PENDING, retryLater);
     }
     DiskFile file = pending;
     if (file == null) {
@@ -244,7 +248,7 @@ public final class SnapshotStore {
               } else if (file == pending) { // other files have used up the space
                 file.close(); // a failed file accepts no writes
                 pending = null;
-                waiting = () -> writeChunk(meta, offset, data);
+                retryTask = () -> writeChunk(meta, offset, data);
               }
             }));
   }
@@ -273,18 +277,18 @@ public final class SnapshotStore {
     if (pending != null) {
       pending.close();
     }
-    reading.close();
+    chunkReader.close();
   }
 
   /** Verifies all checksums of a received snapshot, and then renames it to its final name. */
   private void verify(DiskFile file, SnapshotMeta meta) {
-    waiting = null;
+    retryTask = null;
     try (SnapshotReader reader = SnapshotReader.open(disk, PENDING, identity)) {
       reader.verify();
       Checks.that(
           reader.meta().equals(meta), "a received snapshot must match its announced metadata");
     } catch (FileSystemException | DiskFullException e) {
-      waiting = () -> verify(file, meta); // too many files are open
+      retryTask = () -> verify(file, meta); // too many files are open
       return;
     } catch (IOException e) { // corrupt, or written by a newer release
       listener.failed(e);
@@ -297,14 +301,15 @@ public final class SnapshotStore {
    * Syncs the file, renames it to its final name and syncs the directory. Then deletes any snapshot
    * that is no longer needed, and passes the new snapshot to the callback.
    */
-  private void publish(DiskFile file, String temporary, SnapshotMeta meta, Consumer<Stored> then) {
-    Stored done = new Stored(meta, Format.path(meta.index(), meta.term()));
+  private void publish(
+      DiskFile file, String temporary, SnapshotMeta meta, Consumer<Stored> callback) {
+    Stored published = new Stored(meta, Format.path(meta.index(), meta.term()));
     file.sync(failed ->
         onLoop(
             failed,
             () -> {
               file.close();
-              disk.rename(temporary, done.path(), Disk.IoQueue.BULK, f -> onLoop(f, () -> {}));
+              disk.rename(temporary, published.path(), Disk.IoQueue.BULK, f -> onLoop(f, () -> {}));
               disk.syncDirectory(
                   Format.DIRECTORY,
                   Disk.IoQueue.BULK,
@@ -312,31 +317,31 @@ public final class SnapshotStore {
                       onLoop(
                           f,
                           () -> {
-                            keep(done);
-                            then.accept(done);
+                            retain(published);
+                            callback.accept(published);
                           }));
             }));
   }
 
-  private void keep(Stored done) {
+  private void retain(Stored published) {
     Stored latest = stored.peekLast();
-    if (latest != null && latest.meta().index() > done.meta().index()) {
-      disk.delete(done.path(), Disk.IoQueue.BULK, failure -> {}); // superseded
+    if (latest != null && latest.meta().index() > published.meta().index()) {
+      disk.delete(published.path(), Disk.IoQueue.BULK, failure -> {}); // superseded
       return;
     }
-    stored.removeIf(old -> old.path().equals(done.path()));
-    stored.add(done);
-    reading.forget(done.path());
-    while (stored.size() > KEPT) {
+    stored.removeIf(old -> old.path().equals(published.path()));
+    stored.add(published);
+    chunkReader.invalidate(published.path());
+    while (stored.size() > RETAINED_SNAPSHOTS) {
       String oldest = stored.remove().path();
-      reading.forget(oldest);
+      chunkReader.invalidate(oldest);
       disk.delete(oldest, Disk.IoQueue.BULK, failure -> {});
     }
   }
 
-  /** Opens a file like {@link #opened} and truncates it. */
-  private @Nullable DiskFile fresh(String path, Consumer<IOException> refused) {
-    DiskFile file = opened(path, refused);
+  /** Opens a file like {@link #tryOpen} and truncates it. */
+  private @Nullable DiskFile openEmpty(String path, Consumer<IOException> onAbandoned) {
+    DiskFile file = tryOpen(path, onAbandoned);
     if (file != null) {
       file.truncate(0, failed -> onLoop(failed, () -> {}));
     }
@@ -345,23 +350,23 @@ public final class SnapshotStore {
 
   /**
    * Opens a file. If opening fails, for example because the disk is full or too many files are
-   * open, this method passes the error to {@code refused} and returns null.
+   * open, this method passes the error to {@code onAbandoned} and returns null.
    */
-  private @Nullable DiskFile opened(String path, Consumer<IOException> refused) {
+  private @Nullable DiskFile tryOpen(String path, Consumer<IOException> onAbandoned) {
     try {
       return disk.open(path, Disk.IoQueue.BULK);
     } catch (IOException e) {
-      refused.accept(e);
+      onAbandoned.accept(e);
       return null;
     }
   }
 
-  private void onLoop(@Nullable IOException failed, Runnable then) {
+  private void onLoop(@Nullable IOException failed, Runnable callback) {
     loop.execute(() -> {
       if (failed != null) {
         listener.failed(failed);
       } else {
-        then.run();
+        callback.run();
       }
     });
   }

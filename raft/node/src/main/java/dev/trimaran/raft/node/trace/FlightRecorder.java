@@ -51,11 +51,11 @@ public final class FlightRecorder implements Consumer<String> {
       return;
     }
     if (blocks.isEmpty() || blocks.getLast().bytes().remaining() <= bytes.length) {
-      ByteBuffer room =
+      ByteBuffer buffer =
           blocks.size() < maxBlocks
               ? ByteBuffer.allocate(BLOCK_BYTES)
               : blocks.removeFirst().bytes().clear();
-      blocks.add(new Block(end, room));
+      blocks.add(new Block(end, buffer));
     }
     blocks.getLast().bytes().put(bytes).put((byte) '\n');
     end += bytes.length + 1;

@@ -42,7 +42,7 @@ public final class Trace implements Consensus {
   /** The number of ticks after which an unchanged state is written again. */
   private static final int REPEAT_TICKS = 100;
 
-  private static final int KEPT_TERMS = 16;
+  private static final int MAX_TERMS = 16;
 
   /**
    * The settings of a trace: how its lines are labeled, and its rate limit.
@@ -63,7 +63,7 @@ public final class Trace implements Consensus {
   private final Source source;
   private final Consumer<String> lines;
   private final ArrayDeque<TermStart> terms = new ArrayDeque<>();
-  private View shown;
+  private View lastWritten;
   private long allowance;
   private int ticksSinceState;
 
@@ -83,8 +83,8 @@ public final class Trace implements Consensus {
       recordLastEntry(snapshot.index(), snapshot.term());
     }
     restored.entries().forEach(entry -> recordLastEntry(entry.index(), entry.term()));
-    shown = consensus.view();
-    write(shown);
+    lastWritten = consensus.view();
+    write(lastWritten);
   }
 
   @Override
@@ -106,9 +106,9 @@ public final class Trace implements Consensus {
     List<Effect> effects = consensus.step(input);
     boolean changed = trackLog(effects);
     if (changed || input instanceof Input.Tick || isAllowed()) {
-      View now = consensus.view();
-      if (changed || ticksSinceState >= REPEAT_TICKS || !now.equals(shown)) {
-        write(now);
+      View current = consensus.view();
+      if (changed || ticksSinceState >= REPEAT_TICKS || !current.equals(lastWritten)) {
+        write(current);
       }
     }
     for (int i = 0; i < effects.size(); i++) {
@@ -156,7 +156,7 @@ public final class Trace implements Consensus {
     if (terms.isEmpty() || terms.getLast().term() != term) {
       terms.add(new TermStart(index, term));
     }
-    if (terms.size() > KEPT_TERMS) {
+    if (terms.size() > MAX_TERMS) {
       terms.removeFirst();
     }
   }
@@ -211,9 +211,9 @@ public final class Trace implements Consensus {
   }
 
   private void write(View view) {
-    shown = view;
+    lastWritten = view;
     ticksSinceState = 0;
-    TraceLine line = begin("state").with("role", word(view.role())).with("term", view.term());
+    TraceLine line = begin("state").with("role", jsonName(view.role())).with("term", view.term());
     line.with("vote", name(view.vote())).with("leader", name(view.leader()));
     line.with("first", view.firstIndex()).with("last", view.lastIndex());
     line.with("commit", view.committed()).with("applied", view.applied());
@@ -229,12 +229,12 @@ public final class Trace implements Consensus {
                 .with("node", name(follower.node()))
                 .with("match", follower.match())
                 .with("next", follower.next())
-                .with("state", word(follower.state())));
+                .with("state", jsonName(follower.state())));
     end(line);
   }
 
   private TraceLine begin(String kind) {
-    return TraceLine.of(source.micros().getAsLong(), name(shown.self()), kind)
+    return TraceLine.of(source.micros().getAsLong(), name(lastWritten.self()), kind)
         .with("group", source.group());
   }
 
@@ -247,7 +247,7 @@ public final class Trace implements Consensus {
     return node == null ? "" : source.names().apply(node);
   }
 
-  private static String word(Enum<?> value) {
+  private static String jsonName(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

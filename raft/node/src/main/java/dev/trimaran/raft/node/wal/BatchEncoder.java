@@ -14,19 +14,19 @@ import java.util.zip.CRC32C;
 final class BatchEncoder {
 
   private static final byte[] NOTHING = new byte[0];
-  private static final int FIRST_BYTES = 64 << 10;
-  private static final int KEPT_BYTES = 8 << 20;
+  private static final int INITIAL_BYTES = 64 << 10;
+  private static final int MAX_RETAINED_BYTES = 8 << 20;
 
   private final CRC32C crc = new CRC32C();
-  private byte[] bytes = new byte[FIRST_BYTES];
+  private byte[] bytes = new byte[INITIAL_BYTES];
   private ByteBuffer buffer = ByteBuffer.wrap(bytes);
   private int batchStart;
   private int count;
 
   /** Discards the encoded bytes. */
   void clear() {
-    if (bytes.length > KEPT_BYTES) {
-      bytes = new byte[FIRST_BYTES];
+    if (bytes.length > MAX_RETAINED_BYTES) {
+      bytes = new byte[INITIAL_BYTES];
       buffer = ByteBuffer.wrap(bytes);
     }
     buffer.clear();
@@ -42,7 +42,7 @@ final class BatchEncoder {
   void begin(long salt, long sequence, long durable, int previousCrc) {
     batchStart = buffer.position();
     count = 0;
-    room(Layout.BATCH_HEADER_BYTES);
+    ensureCapacity(Layout.BATCH_HEADER_BYTES);
     buffer
         .putLong(salt)
         .putLong(sequence)
@@ -81,14 +81,14 @@ final class BatchEncoder {
   }
 
   /** Returns a copy of the encoded bytes. */
-  ByteBuffer copied() {
+  ByteBuffer copyBytes() {
     return ByteBuffer.wrap(Arrays.copyOf(bytes, buffer.position()));
   }
 
   /** Finishes the batch and returns its CRC. */
   int finish() {
     int end = batchStart + Layout.aligned(batchBytes());
-    room(end - buffer.position());
+    ensureCapacity(end - buffer.position());
     while (buffer.position() < end) {
       buffer.put((byte) 0);
     }
@@ -115,7 +115,7 @@ final class BatchEncoder {
   }
 
   private void frame(byte kind, int entryKind, long index, long term, byte[] payload) {
-    room(Layout.FRAME_HEADER_BYTES + payload.length + Layout.ALIGNMENT);
+    ensureCapacity(Layout.FRAME_HEADER_BYTES + payload.length + Layout.ALIGNMENT);
     int start = buffer.position();
     buffer
         .put(kind)
@@ -133,7 +133,7 @@ final class BatchEncoder {
     count++;
   }
 
-  private void room(int length) {
+  private void ensureCapacity(int length) {
     if (buffer.remaining() < length) {
       int position = buffer.position();
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, position + length));

@@ -36,7 +36,7 @@ final class EndFile {
 
   private static final long MAGIC = 0x5452494d454e4431L; // "TRIMEND1"
   private static final int VERSION = 1;
-  private static final int CRC_AT = 12;
+  private static final int CRC_OFFSET = 12;
   private static final int BYTES = 56;
 
   private final Disk disk;
@@ -48,7 +48,7 @@ final class EndFile {
    * Whether the last write or sync failed, in which case the file must be reopened before the next
    * write.
    */
-  private volatile boolean broken;
+  private volatile boolean needsReopen;
 
   EndFile(Disk disk, StorageIdentity identity) {
     this.disk = disk;
@@ -84,29 +84,29 @@ final class EndFile {
    * is harmless, because the previously recorded batch is still durable.
    */
   void write(End end) {
-    if (broken) {
+    if (needsReopen) {
       close();
       file = null;
       stored = null;
-      broken = false;
+      needsReopen = false;
     }
     if (end.equals(stored)) {
       return;
     }
     stored = end;
     try {
-      DiskFile to = file == null ? disk.open(PATH, Disk.IoQueue.BULK) : file;
-      file = to;
-      to.write(0, encode(identity, end), this::done);
-      to.sync(this::done);
+      DiskFile openFile = file == null ? disk.open(PATH, Disk.IoQueue.BULK) : file;
+      file = openFile;
+      openFile.write(0, encode(identity, end), this::onComplete);
+      openFile.sync(this::onComplete);
     } catch (IOException e) {
       stored = null; // the file could not be opened; the next call retries
     }
   }
 
-  private void done(@Nullable IOException failure) {
+  private void onComplete(@Nullable IOException failure) {
     if (failure != null) {
-      broken = true;
+      needsReopen = true;
     }
   }
 
@@ -130,6 +130,6 @@ final class EndFile {
             .flip();
     CRC32C crc = new CRC32C();
     crc.update(bytes.duplicate());
-    return bytes.putInt(CRC_AT, (int) crc.getValue());
+    return bytes.putInt(CRC_OFFSET, (int) crc.getValue());
   }
 }

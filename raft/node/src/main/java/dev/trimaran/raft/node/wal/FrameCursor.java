@@ -26,7 +26,7 @@ final class FrameCursor {
   private final DiskFile file;
   private final long salt;
   private final ByteBuffer window;
-  private final int ahead;
+  private final int readAheadBytes;
   private final CRC32C crc = new CRC32C();
   private long windowStart;
   private int windowLength;
@@ -39,13 +39,13 @@ final class FrameCursor {
    *
    * @param salt the random number with which every batch in this segment starts
    * @param window a read buffer, which the caller must not touch while the cursor is in use
-   * @param ahead the read-ahead size in bytes
+   * @param readAheadBytes the read-ahead size in bytes
    */
-  FrameCursor(DiskFile file, long salt, byte[] window, int ahead) {
+  FrameCursor(DiskFile file, long salt, byte[] window, int readAheadBytes) {
     this.file = file;
     this.salt = salt;
     this.window = ByteBuffer.wrap(window);
-    this.ahead = ahead;
+    this.readAheadBytes = readAheadBytes;
   }
 
   /** Positions the cursor just before the entry at {@code start}. */
@@ -68,7 +68,7 @@ final class FrameCursor {
         nextBatch();
         continue;
       }
-      int at = view(Layout.FRAME_HEADER_BYTES);
+      int at = ensureBuffered(Layout.FRAME_HEADER_BYTES);
       int payload = window.getInt(at + Layout.FRAME_LENGTH);
       long end = position + Layout.FRAME_HEADER_BYTES + payload;
       byte kind = window.get(at);
@@ -98,7 +98,7 @@ final class FrameCursor {
    * @throws DamagedFileException if its checksum does not match
    */
   Entry entry() throws IOException {
-    int at = view(Layout.FRAME_HEADER_BYTES);
+    int at = ensureBuffered(Layout.FRAME_HEADER_BYTES);
     int stored = window.getInt(at + Layout.FRAME_CRC);
     int kind = window.get(at + Layout.FRAME_ENTRY_KIND);
     long index = window.getLong(at + Layout.FRAME_INDEX);
@@ -120,11 +120,11 @@ final class FrameCursor {
 
   private byte[] data(int at) throws IOException {
     byte[] data = new byte[dataBytes()];
-    int have = Math.min(data.length, windowLength - at - Layout.FRAME_HEADER_BYTES);
-    System.arraycopy(window.array(), at + Layout.FRAME_HEADER_BYTES, data, 0, have);
-    if (have < data.length) {
-      ByteBuffer rest = ByteBuffer.wrap(data).position(have);
-      read(position + Layout.FRAME_HEADER_BYTES + have, rest);
+    int buffered = Math.min(data.length, windowLength - at - Layout.FRAME_HEADER_BYTES);
+    System.arraycopy(window.array(), at + Layout.FRAME_HEADER_BYTES, data, 0, buffered);
+    if (buffered < data.length) {
+      ByteBuffer rest = ByteBuffer.wrap(data).position(buffered);
+      read(position + Layout.FRAME_HEADER_BYTES + buffered, rest);
       if (rest.hasRemaining()) {
         throw damaged("the file ends within an entry");
       }
@@ -133,12 +133,12 @@ final class FrameCursor {
   }
 
   private byte kind() throws IOException {
-    return window.get(view(1));
+    return window.get(ensureBuffered(1));
   }
 
   private void nextBatch() throws IOException {
     position = batchEnd;
-    int at = view(Layout.BATCH_HEADER_BYTES);
+    int at = ensureBuffered(Layout.BATCH_HEADER_BYTES);
     int bytes = window.getInt(at + Layout.BATCH_LENGTH);
     if (window.getLong(at) != salt || bytes <= 0 || bytes % Layout.ALIGNMENT != 0) {
       throw damaged("a batch header is missing or invalid");
@@ -151,9 +151,9 @@ final class FrameCursor {
    * Ensures that the read buffer contains {@code needed} bytes from the current file position, and
    * returns their offset in the buffer.
    */
-  private int view(int needed) throws IOException {
+  private int ensureBuffered(int needed) throws IOException {
     if (position < windowStart || position + needed > windowStart + windowLength) {
-      int wanted = Math.min(window.capacity(), Math.max(needed, ahead));
+      int wanted = Math.min(window.capacity(), Math.max(needed, readAheadBytes));
       windowLength = 0; // in case the read fails
       windowLength = fill(wanted, needed);
       windowStart = position;
@@ -194,7 +194,7 @@ final class FrameCursor {
     }
   }
 
-  private DamagedFileException damaged(String what) {
-    return new DamagedFileException(file.path(), position, what, REMEDY);
+  private DamagedFileException damaged(String description) {
+    return new DamagedFileException(file.path(), position, description, REMEDY);
   }
 }

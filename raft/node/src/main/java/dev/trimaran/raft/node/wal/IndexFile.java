@@ -23,7 +23,7 @@ final class IndexFile {
 
   private static final long MAGIC = 0x5452494d49445831L; // "TRIMIDX1"
   private static final int HEADER_BYTES = 128;
-  private static final int CRC_AT = 12;
+  private static final int CRC_OFFSET = 12;
 
   private final Disk disk;
   private final StorageIdentity identity;
@@ -130,7 +130,7 @@ final class IndexFile {
             .putInt(positions.remaining())
             .putInt(crc(positions));
     bytes.position(0).limit(HEADER_BYTES);
-    return bytes.putInt(CRC_AT, crc(bytes));
+    return bytes.putInt(CRC_OFFSET, crc(bytes));
   }
 
   private @Nullable SegmentSeal decode(ByteBuffer header, long number, long salt) {
@@ -139,8 +139,8 @@ final class IndexFile {
         || header.getInt(8) != Layout.VERSION) {
       return null;
     }
-    int stored = header.getInt(CRC_AT);
-    header.putInt(CRC_AT, 0);
+    int stored = header.getInt(CRC_OFFSET);
+    header.putInt(CRC_OFFSET, 0);
     boolean valid = crc(header) == stored;
     var owner =
         new StorageIdentity(header.getLong(16), header.getLong(24), new NodeId(header.getLong(32)));

@@ -14,24 +14,24 @@ import java.util.List;
  */
 final class IndexSampler {
 
-  private record Noted(long index, int offset) {}
+  private record Sample(long index, int offset) {}
 
-  private final List<Noted> noted = new ArrayList<>();
+  private final List<Sample> samples = new ArrayList<>();
   private long lastIndex;
   private long lastOffset;
-  private boolean fresh = true;
+  private boolean atSegmentStart = true;
 
   /** Starts a new segment. */
   void beginSegment() {
-    fresh = true;
+    atSegmentStart = true;
   }
 
   /** Records an entry whose frame is at {@code offset} in the segment. */
-  void note(long index, long offset) {
-    if (fresh || index <= lastIndex || offset - lastOffset >= Layout.POSITION_STEP_BYTES) {
-      noted.add(new Noted(index, (int) offset));
+  void record(long index, long offset) {
+    if (atSegmentStart || index <= lastIndex || offset - lastOffset >= Layout.POSITION_STEP_BYTES) {
+      samples.add(new Sample(index, (int) offset));
       lastOffset = offset;
-      fresh = false;
+      atSegmentStart = false;
     }
     lastIndex = index;
   }
@@ -43,14 +43,14 @@ final class IndexSampler {
 
   /** Removes and returns the positions sampled in the batch that ends at {@code batchEnd}. */
   List<EntryPosition> take(long batchEnd) {
-    if (noted.isEmpty()) {
+    if (samples.isEmpty()) {
       return List.of();
     }
-    List<EntryPosition> positions = new ArrayList<>(noted.size());
-    for (Noted one : noted) {
-      positions.add(new EntryPosition(one.index(), one.offset(), (int) batchEnd));
+    List<EntryPosition> positions = new ArrayList<>(samples.size());
+    for (Sample sample : samples) {
+      positions.add(new EntryPosition(sample.index(), sample.offset(), (int) batchEnd));
     }
-    noted.clear();
+    samples.clear();
     return positions;
   }
 }

@@ -30,7 +30,7 @@ public final class KeptLog {
    * @param block the range of the sparse index that contains the entry. Null for a full segment,
    *     whose index file must be consulted instead.
    */
-  record Place(long number, long last, long salt, @Nullable EntryBlock block) {}
+  record Location(long number, long last, long salt, @Nullable EntryBlock block) {}
 
   private record Recent(long salt, OffsetIndex index) {}
 
@@ -40,7 +40,7 @@ public final class KeptLog {
    */
   private static final int RECENT = 4;
 
-  private final List<Span> full = new ArrayList<>();
+  private final List<Span> fullSegments = new ArrayList<>();
   private final List<EntryPosition> positions = new ArrayList<>();
   private final Map<Long, Recent> recent =
       new LinkedHashMap<>() {
@@ -57,22 +57,22 @@ public final class KeptLog {
 
   /** Returns the first index of the log, or 0 if it is empty. */
   public synchronized long firstIndex() {
-    if (!full.isEmpty()) {
-      return full.getFirst().first();
+    if (!fullSegments.isEmpty()) {
+      return fullSegments.getFirst().first();
     }
     return positions.isEmpty() ? 0 : positions.getFirst().index();
   }
 
   /** Returns the last durable index, or 0 if the log is empty. */
   public synchronized long lastIndex() {
-    return positions.isEmpty() && !full.isEmpty() ? full.getLast().last() : last;
+    return positions.isEmpty() && !fullSegments.isEmpty() ? fullSegments.getLast().last() : last;
   }
 
   /** Adds a full segment, given only its summary. */
   synchronized void add(SegmentSeal seal) {
     if (seal.firstIndex() > 0) {
       cut(seal.firstIndex());
-      full.add(new Span(seal.number(), seal.firstIndex(), seal.lastIndex()));
+      fullSegments.add(new Span(seal.number(), seal.firstIndex(), seal.lastIndex()));
     }
   }
 
@@ -86,11 +86,11 @@ public final class KeptLog {
   /**
    * Records that a batch in the active segment has become durable.
    *
-   * @param more the batch's additions to the sparse index
+   * @param newPositions the batch's additions to the sparse index
    * @param lastIndex the new last index of the log
    */
-  synchronized void durable(List<EntryPosition> more, long lastIndex) {
-    for (EntryPosition sample : more) {
+  synchronized void durable(List<EntryPosition> newPositions, long lastIndex) {
+    for (EntryPosition sample : newPositions) {
       cut(sample.index());
       positions.add(sample);
     }
@@ -106,7 +106,7 @@ public final class KeptLog {
   synchronized OffsetIndex seal() {
     OffsetIndex index = new OffsetIndex(positions);
     if (!positions.isEmpty()) {
-      full.add(new Span(number, positions.getFirst().index(), last));
+      fullSegments.add(new Span(number, positions.getFirst().index(), last));
       recent.put(number, new Recent(salt, index));
       positions.clear();
     }
@@ -114,14 +114,14 @@ public final class KeptLog {
   }
 
   /** Returns the sparse index of a recently sealed segment, or null if it is no longer cached. */
-  synchronized @Nullable OffsetIndex recent(long segment, long itsSalt) {
+  synchronized @Nullable OffsetIndex recent(long segment, long segmentSalt) {
     Recent found = recent.get(segment);
-    return found != null && found.salt() == itsSalt ? found.index() : null;
+    return found != null && found.salt() == segmentSalt ? found.index() : null;
   }
 
   /** Returns the full segments that end at or before {@code index}, oldest first. */
   synchronized List<Span> spans(long index) {
-    return full.stream().filter(span -> span.last() <= index).toList();
+    return fullSegments.stream().filter(span -> span.last() <= index).toList();
   }
 
   /**
@@ -129,7 +129,7 @@ public final class KeptLog {
    * there is none.
    */
   synchronized long lastFull(long index) {
-    for (Span span : full.reversed()) {
+    for (Span span : fullSegments.reversed()) {
       if (span.last() <= index) {
         return span.last();
       }
@@ -139,7 +139,7 @@ public final class KeptLog {
 
   /** Returns the range of live entries in a full segment, or null if it has none. */
   synchronized @Nullable Span span(long segment) {
-    for (Span span : full) {
+    for (Span span : fullSegments) {
       if (span.number() == segment) {
         return span;
       }
@@ -148,21 +148,21 @@ public final class KeptLog {
   }
 
   /** Returns the location of an entry, or null if it is not in the log. */
-  synchronized @Nullable Place locate(long index) {
+  synchronized @Nullable Location locate(long index) {
     if (!positions.isEmpty() && index >= positions.getFirst().index()) {
-      return index > last ? null : new Place(number, last, salt, block(index));
+      return index > last ? null : new Location(number, last, salt, block(index));
     }
     int low = 0;
-    int high = full.size() - 1;
+    int high = fullSegments.size() - 1;
     while (low <= high) {
       int middle = (low + high) >>> 1;
-      Span span = full.get(middle);
+      Span span = fullSegments.get(middle);
       if (index < span.first()) {
         high = middle - 1;
       } else if (index > span.last()) {
         low = middle + 1;
       } else {
-        return new Place(span.number(), span.last(), 0, null);
+        return new Location(span.number(), span.last(), 0, null);
       }
     }
     return null;
@@ -194,10 +194,10 @@ public final class KeptLog {
     if (!positions.isEmpty()) {
       return; // the overwritten entries are all in the active segment
     }
-    while (!full.isEmpty() && full.getLast().last() >= index) {
-      Span cut = full.removeLast();
+    while (!fullSegments.isEmpty() && fullSegments.getLast().last() >= index) {
+      Span cut = fullSegments.removeLast();
       if (cut.first() < index) {
-        full.add(new Span(cut.number(), cut.first(), index - 1));
+        fullSegments.add(new Span(cut.number(), cut.first(), index - 1));
       }
     }
   }

@@ -27,10 +27,10 @@ public final class KeptLogReader {
    * The read size for fetching a single small entry. It is slightly larger than one block of the
    * sparse index.
    */
-  private static final int ONE_BYTES = 20 << 10;
+  private static final int SINGLE_ENTRY_BYTES = 20 << 10;
 
   private static final int WINDOW_BYTES = 64 << 10;
-  private static final int KEPT_WINDOWS = 16;
+  private static final int MAX_POOLED_BUFFERS = 16;
 
   /**
    * The maximum number of attempts per read. Retries are needed because interrupting one reading
@@ -42,7 +42,7 @@ public final class KeptLogReader {
   private final GroupLog logger;
   private final KeptLog log;
   private final SegmentFiles files;
-  private final ArrayBlockingQueue<byte[]> windows = new ArrayBlockingQueue<>(KEPT_WINDOWS);
+  private final ArrayBlockingQueue<byte[]> windows = new ArrayBlockingQueue<>(MAX_POOLED_BUFFERS);
   private volatile LongConsumer onDamage = segment -> {};
 
   public KeptLogReader(Disk disk, StorageIdentity identity, KeptLog log) {
@@ -74,15 +74,15 @@ public final class KeptLogReader {
     Checks.argument(from > 0 && last >= from, "the range must not be empty");
     Checks.argument(maxEntries > 0, "maxEntries must be positive");
     Page page = new Page(last, maxEntries, maxBytes);
-    try (Reading reading = new Reading(maxEntries == 1 ? ONE_BYTES : WINDOW_BYTES)) {
+    try (ReadState reading = new ReadState(maxEntries == 1 ? SINGLE_ENTRY_BYTES : WINDOW_BYTES)) {
       for (long index = from; index <= last && !page.isFull(); index = from + page.count()) {
-        KeptLog.Place place = log.locate(index);
-        if (place == null) {
+        KeptLog.Location location = log.locate(index);
+        if (location == null) {
           throw new DamagedFileException(
                   Layout.DIRECTORY, 0, "entry " + index + " is in no segment", FrameCursor.REMEDY)
               .on(disk);
         }
-        read(reading, place, index, page);
+        read(reading, location, index, page);
       }
     }
     return page.entries;
@@ -96,8 +96,8 @@ public final class KeptLogReader {
   List<Entry> readSealed(long number, long from, long last, int maxEntries, int maxBytes)
       throws IOException {
     Page page = new Page(last, maxEntries, maxBytes);
-    KeptLog.Place segment = new KeptLog.Place(number, last, 0, null);
-    try (Reading reading = new Reading(WINDOW_BYTES)) {
+    KeptLog.Location segment = new KeptLog.Location(number, last, 0, null);
+    try (ReadState reading = new ReadState(WINDOW_BYTES)) {
       for (long index = from; index <= last && !page.isFull(); index = from + page.count()) {
         read(reading, segment, index, page);
       }
@@ -115,18 +115,18 @@ public final class KeptLogReader {
   }
 
   /** Adds entries to the result until the current block ends or the result is full. */
-  private void read(Reading reading, KeptLog.Place place, long index, Page page)
+  private void read(ReadState reading, KeptLog.Location location, long index, Page page)
       throws IOException {
-    int before = page.count();
+    int initialCount = page.count();
     for (int attempt = 1; ; attempt++) {
       try {
-        reading.readBlock(place, index + page.count() - before, page);
+        reading.readBlock(location, index + page.count() - initialCount, page);
         return;
       } catch (DamagedFileException e) {
-        onDamage.accept(place.number());
+        onDamage.accept(location.number());
         throw e.on(disk);
       } catch (ClosedChannelException e) {
-        reading.renew();
+        reading.invalidateSegment();
         if (Thread.currentThread().isInterrupted()) {
           InterruptedIOException interrupted =
               new InterruptedIOException("reading was interrupted");
@@ -176,32 +176,32 @@ public final class KeptLogReader {
   }
 
   /** The state of one read: its buffer and its open segment. */
-  private final class Reading implements AutoCloseable {
+  private final class ReadState implements AutoCloseable {
     private final byte[] window;
-    private final int ahead;
-    private SegmentFiles.@Nullable Opened segment;
+    private final int readAheadBytes;
+    private SegmentFiles.@Nullable CachedSegment segment;
     private @Nullable FrameCursor cursor;
 
-    Reading(int ahead) {
+    ReadState(int readAheadBytes) {
       byte[] kept = windows.poll();
       this.window = kept == null ? new byte[WINDOW_BYTES] : kept;
-      this.ahead = ahead;
+      this.readAheadBytes = readAheadBytes;
     }
 
-    void readBlock(KeptLog.Place place, long from, Page page) throws IOException {
-      SegmentFiles.Opened opened = open(place.number());
-      EntryBlock known = place.salt() == opened.salt() ? place.block() : null;
-      EntryBlock block = known == null ? files.block(opened, from) : known;
+    void readBlock(KeptLog.Location location, long from, Page page) throws IOException {
+      SegmentFiles.CachedSegment opened = open(location.number());
+      EntryBlock cachedBlock = location.salt() == opened.salt() ? location.block() : null;
+      EntryBlock block = cachedBlock == null ? files.block(opened, from) : cachedBlock;
       FrameCursor frames = cursor;
       if (frames == null) {
-        frames = new FrameCursor(opened.file(), opened.salt(), window, ahead);
+        frames = new FrameCursor(opened.file(), opened.salt(), window, readAheadBytes);
         cursor = frames;
       }
       frames.seek(block.start());
       for (long index = block.start().index(); index < from; index++) {
         frames.next(index);
       }
-      long end = Math.min(page.last, Math.min(place.last(), block.last()));
+      long end = Math.min(page.last, Math.min(location.last(), block.last()));
       for (long index = from; index <= end && !page.isFull(); index++) {
         frames.next(index);
         if (page.hasRoom(frames.dataBytes())) {
@@ -210,13 +210,13 @@ public final class KeptLogReader {
       }
     }
 
-    private SegmentFiles.Opened open(long number) throws IOException {
-      SegmentFiles.Opened current = segment;
+    private SegmentFiles.CachedSegment open(long number) throws IOException {
+      SegmentFiles.CachedSegment current = segment;
       if (current != null && current.number() == number) {
         return current;
       }
-      leave();
-      SegmentFiles.Opened opened = files.acquire(number);
+      releaseSegment();
+      SegmentFiles.CachedSegment opened = files.acquire(number);
       segment = opened;
       return opened;
     }
@@ -225,16 +225,16 @@ public final class KeptLogReader {
      * Closes this read's segment so that the next attempt reopens it. Called when the file has been
      * replaced or its channel has been closed.
      */
-    void renew() {
-      SegmentFiles.Opened current = segment;
+    void invalidateSegment() {
+      SegmentFiles.CachedSegment current = segment;
       if (current != null) {
         files.detach(current);
       }
-      leave();
+      releaseSegment();
     }
 
-    private void leave() {
-      SegmentFiles.Opened current = segment;
+    private void releaseSegment() {
+      SegmentFiles.CachedSegment current = segment;
       if (current != null) {
         files.release(current);
       }
@@ -244,7 +244,7 @@ public final class KeptLogReader {
 
     @Override
     public void close() {
-      leave();
+      releaseSegment();
       windows.offer(window);
     }
   }

@@ -33,7 +33,7 @@ final class PreallocatedSegments {
   private final Deque<String> dropped = new ArrayDeque<>();
   private long number;
   private boolean preparing;
-  private boolean starved;
+  private boolean blocked;
   private @Nullable DiskFile ready;
 
   /**
@@ -79,17 +79,17 @@ final class PreallocatedSegments {
   }
 
   /** Starts preparing the next segment, because it will be needed soon. */
-  void want() {
-    if (!starved) {
+  void prepareSoon() {
+    if (!blocked) {
       prepare();
     }
   }
 
-  /** Returns the file for segment {@code wanted}, or null if it is not ready yet. */
-  @Nullable DiskFile take(long wanted) {
+  /** Returns the file for segment {@code segmentNumber}, or null if it is not ready yet. */
+  @Nullable DiskFile take(long segmentNumber) {
     DiskFile file = ready;
-    if (file == null || wanted != number) {
-      want();
+    if (file == null || segmentNumber != number) {
+      prepareSoon();
       return null;
     }
     ready = null;
@@ -101,13 +101,13 @@ final class PreallocatedSegments {
   /**
    * Returns whether preparing the next segment failed for lack of disk space or file descriptors.
    */
-  boolean starved() {
-    return starved;
+  boolean blocked() {
+    return blocked;
   }
 
   /** Tries again after the disk was full. */
   void retry() {
-    if (starved) {
+    if (blocked) {
       prepare();
     }
   }
@@ -115,8 +115,8 @@ final class PreallocatedSegments {
   /** Recycles or deletes a segment whose entries are no longer needed. */
   void drop(long segment) {
     String path = Layout.path(segment);
-    boolean whole = config.bytesOf(segment) == config.segmentBytes();
-    if (whole && dropped.size() < config.spareSegments()) {
+    boolean isFullSize = config.bytesOf(segment) == config.segmentBytes();
+    if (isFullSize && dropped.size() < config.spareSegments()) {
       String spare = Layout.DIRECTORY + "/" + PREFIX + String.format(Locale.ROOT, "%016x", segment);
       dropped.add(spare);
       disk.rename(path, spare, Disk.IoQueue.BULK, this::dropped);
@@ -154,8 +154,8 @@ final class PreallocatedSegments {
       return;
     }
     try {
-      starved = disk.usableBytes() < config.bytesOf(number) - existingBytes(path);
-      if (starved) {
+      blocked = disk.usableBytes() < config.bytesOf(number) - existingBytes(path);
+      if (blocked) {
         preparing = false;
         return;
       }
@@ -231,7 +231,7 @@ final class PreallocatedSegments {
     try {
       ready = disk.open(Layout.path(number), Disk.IoQueue.LOG);
       preparing = false;
-      starved = false;
+      blocked = false;
       onReady.run();
     } catch (IOException e) {
       postpone();
@@ -252,10 +252,10 @@ final class PreallocatedSegments {
    */
   private void postpone() {
     preparing = false;
-    starved = true;
+    blocked = true;
   }
 
-  private void onLoop(Consumer<@Nullable IOException> then, @Nullable IOException failure) {
-    loop.execute(() -> then.accept(failure));
+  private void onLoop(Consumer<@Nullable IOException> callback, @Nullable IOException failure) {
+    loop.execute(() -> callback.accept(failure));
   }
 }

@@ -23,7 +23,7 @@ public record RecoveredLog(
     HardState hardState,
     List<Entry> entries,
     long base,
-    @Nullable DamagedFileException shorter,
+    @Nullable DamagedFileException truncation,
     Tail tail,
     IndexSampler indexSampler,
     @Nullable KeptLog kept) {
@@ -35,7 +35,7 @@ public record RecoveredLog(
    * @param current the segment to append to, or null if a new segment is needed
    * @param nextNumber the number of the next new segment
    * @param nextSequence the sequence number of the next batch
-   * @param chain the CRC of the last batch
+   * @param lastCrc the CRC of the last batch
    * @param end the location of the last batch, or null if the log is empty
    */
   public record Tail(
@@ -43,7 +43,7 @@ public record RecoveredLog(
       @Nullable OpenSegment current,
       long nextNumber,
       long nextSequence,
-      int chain,
+      int lastCrc,
       @Nullable End end) {}
 
   /**

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Recovery {
 
-  private record Used(SegmentHeader header, String path) {}
+  private record UsedSegment(SegmentHeader header, String path) {}
 
   /** The summary and sparse index of a full segment, rebuilt by reading the segment. */
   record Reindexed(SegmentSeal seal, OffsetIndex index) {}
@@ -44,7 +44,7 @@ public final class Recovery {
   private long sequence = 1;
   private long sealPosition;
   private long endPosition;
-  private int chain;
+  private int lastCrc;
 
   /**
    * The path of a segment file whose header is neither valid nor all zeros, or null if there is no
@@ -86,14 +86,14 @@ public final class Recovery {
   /** Reads a full segment and returns its seal and sparse index. This method blocks. */
   static Reindexed reindex(Disk disk, StorageIdentity identity, SegmentHeader header, DiskFile file)
       throws IOException {
-    KeptLog alone = new KeptLog();
-    Recovery reading = new Recovery(disk, identity, alone);
-    Used segment = new Used(header, Layout.path(header.number()));
-    reading.continues(segment, true);
-    return reading.sealOf(alone, reading.segment(segment, file, false));
+    KeptLog standaloneLog = new KeptLog();
+    Recovery reading = new Recovery(disk, identity, standaloneLog);
+    UsedSegment segment = new UsedSegment(header, Layout.path(header.number()));
+    reading.checkContinuity(segment, true);
+    return reading.sealOf(standaloneLog, reading.segment(segment, file, false));
   }
 
-  private Reindexed reindex(Used segment) throws IOException {
+  private Reindexed reindex(UsedSegment segment) throws IOException {
     DiskFile file = disk.open(segment.path(), Disk.IoQueue.LOG);
     try {
       return reindex(disk, identity, segment.header(), file);
@@ -103,39 +103,39 @@ public final class Recovery {
   }
 
   private RecoveredLog run(long from) throws IOException {
-    List<Used> used = usedSegments();
+    List<UsedSegment> used = usedSegments();
     OpenSegment current = null;
     long nextNumber = used.isEmpty() ? 1 : used.getLast().header().number() + 1;
     int first = kept == null ? 0 : skip(kept, used, from);
     for (int i = first; i < used.size(); i++) {
-      Used segment = used.get(i);
+      UsedSegment segment = used.get(i);
       boolean last = i == used.size() - 1;
       current = segment(segment, i == 0, last);
       if (!last || replay.sealed()) {
         sealed.add(new Segment(segment.header().number(), replay.segmentMaxIndex()));
-        sealAgain(current);
+        writeMissingIndex(current);
         current = null;
       }
-      endOf(segment.header());
+      applyContinuation(segment.header());
     }
     if (unreadable != null && (used.isEmpty() || replay.sealed())) {
       throw damage(unreadable, 0, "the header of the segment is unreadable");
     } // If the last segment is not sealed, the damaged file was never used.
-    DamagedFileException shorter = shorter(used);
+    DamagedFileException truncation = truncation(used);
     long last = sealPosition == Layout.SEGMENT_HEADER_BYTES ? 0 : sealPosition;
     End end = used.isEmpty() ? null : new End(used.getLast().path(), last, endPosition - last);
-    Tail tail = new Tail(List.copyOf(sealed), current, nextNumber, sequence, chain, end);
+    Tail tail = new Tail(List.copyOf(sealed), current, nextNumber, sequence, lastCrc, end);
     boolean shortened = !used.isEmpty() && used.getFirst().header().number() > 1;
     long base = Math.max(replay.base(), shortened && kept == null ? 1 : 0);
     return new RecoveredLog(
-        replay.hardState(), replay.entries(), base, shorter, tail, replay.indexSampler(), kept);
+        replay.hardState(), replay.entries(), base, truncation, tail, replay.indexSampler(), kept);
   }
 
   /**
    * Returns an error if the log ends before the batch that {@code wal/end} records as durable.
    * Otherwise returns null.
    */
-  private @Nullable DamagedFileException shorter(List<Used> used) throws IOException {
+  private @Nullable DamagedFileException truncation(List<UsedSegment> used) throws IOException {
     EndFile.End end = EndFile.read(disk, identity);
     if (end == null || end.sequence() < sequence) {
       return null;
@@ -156,10 +156,10 @@ public final class Recovery {
    * Registers the segments that end before index {@code from} without reading their entries; only
    * their seals are checked. Returns the number of these segments.
    */
-  private int skip(KeptLog log, List<Used> used, long from) throws IOException {
+  private int skip(KeptLog log, List<UsedSegment> used, long from) throws IOException {
     List<SegmentSeal> seals = new ArrayList<>();
     IndexFile files = new IndexFile(disk, identity);
-    for (Used segment : used.subList(0, Math.max(0, used.size() - 1))) {
+    for (UsedSegment segment : used.subList(0, Math.max(0, used.size() - 1))) {
       SegmentHeader header = segment.header();
       SegmentSeal seal = files.seal(header.number(), header.salt());
       if (seal == null) {
@@ -169,7 +169,7 @@ public final class Recovery {
       }
       seals.add(seal);
     }
-    int count = wholeBefore(seals, from);
+    int count = countSegmentsBefore(seals, from);
     for (int i = 0; i < count; i++) {
       skip(used.get(i), seals.get(i), i == 0);
       log.add(seals.get(i));
@@ -178,7 +178,7 @@ public final class Recovery {
   }
 
   /** Returns the number of leading segments that contain no live entry at or after {@code from}. */
-  private static int wholeBefore(List<SegmentSeal> seals, long from) {
+  private static int countSegmentsBefore(List<SegmentSeal> seals, long from) {
     long end = Long.MAX_VALUE; // entries overwritten by a later segment are not live
     int count = seals.size();
     for (int i = seals.size() - 1; i >= 0; i--) {
@@ -194,8 +194,8 @@ public final class Recovery {
     return count;
   }
 
-  private void skip(Used segment, SegmentSeal seal, boolean first) throws IOException {
-    continues(segment, first);
+  private void skip(UsedSegment segment, SegmentSeal seal, boolean first) throws IOException {
+    checkContinuity(segment, first);
     DiskFile file = disk.open(segment.path(), Disk.IoQueue.LOG);
     try {
       SegmentReader reader = new SegmentReader(file, SMALL_BYTES);
@@ -207,13 +207,13 @@ public final class Recovery {
       file.close();
     }
     sequence = seal.sequence() + 1;
-    chain = seal.crc();
-    endOf(segment.header());
+    lastCrc = seal.crc();
+    applyContinuation(segment.header());
     replay.resume(seal.hardState());
   }
 
   /** Writes the index file of a full segment if that file is missing. */
-  private void sealAgain(OpenSegment segment) throws IOException {
+  private void writeMissingIndex(OpenSegment segment) throws IOException {
     KeptLog log = kept;
     if (log == null) {
       return;
@@ -237,12 +237,12 @@ public final class Recovery {
             replay.hardState(),
             sealPosition,
             sequence - 1,
-            chain);
+            lastCrc);
     return new Reindexed(seal, log.seal());
   }
 
-  private List<Used> usedSegments() throws IOException {
-    List<Used> used = new ArrayList<>();
+  private List<UsedSegment> usedSegments() throws IOException {
+    List<UsedSegment> used = new ArrayList<>();
     String unused = null;
     for (String name : disk.list(Layout.DIRECTORY)) {
       if (!name.matches("[0-9a-f]{16}\\.wal")) {
@@ -264,7 +264,7 @@ public final class Recovery {
       if (!used.isEmpty() && used.getLast().header().number() + 1 != number) {
         throw damage(path, 0, "the segment before it is missing");
       }
-      used.add(new Used(header, path));
+      used.add(new UsedSegment(header, path));
     }
     return used;
   }
@@ -299,8 +299,8 @@ public final class Recovery {
     }
   }
 
-  private OpenSegment segment(Used segment, boolean first, boolean last) throws IOException {
-    continues(segment, first);
+  private OpenSegment segment(UsedSegment segment, boolean first, boolean last) throws IOException {
+    checkContinuity(segment, first);
     DiskFile file = disk.open(segment.path(), Disk.IoQueue.LOG);
     try {
       return segment(segment, file, last);
@@ -309,14 +309,14 @@ public final class Recovery {
     }
   }
 
-  private OpenSegment segment(Used segment, DiskFile file, boolean last) throws IOException {
+  private OpenSegment segment(UsedSegment segment, DiskFile file, boolean last) throws IOException {
     SegmentHeader header = segment.header();
     replay.beginSegment();
     if (kept != null) {
       kept.begin(header.number(), header.salt());
     }
     SegmentReader reader = new SegmentReader(file);
-    long position = batches(segment, reader);
+    long position = replayBatches(segment, reader);
     if (!replay.sealed()) {
       tail(segment, reader, position, last);
     }
@@ -327,53 +327,55 @@ public final class Recovery {
    * Restores the expected sequence number and CRC after a rewritten segment. Rewriting changes a
    * segment's batches, but the next segment still refers to the last batch of the original file.
    */
-  private void endOf(SegmentHeader header) {
+  private void applyContinuation(SegmentHeader header) {
     SegmentHeader.Continuation continuation = header.continuation();
     if (continuation != null) {
       sequence = continuation.sequence();
-      chain = continuation.crc();
+      lastCrc = continuation.crc();
     }
   }
 
-  private void continues(Used segment, boolean first) throws DamagedFileException {
+  private void checkContinuity(UsedSegment segment, boolean first) throws DamagedFileException {
     SegmentHeader header = segment.header();
     if (first) {
       sequence = header.firstSequence();
-      chain = header.previousCrc();
-    } else if (header.firstSequence() != sequence || header.previousCrc() != chain) {
+      lastCrc = header.previousCrc();
+    } else if (header.firstSequence() != sequence || header.previousCrc() != lastCrc) {
       throw damage(segment.path(), 0, "it does not continue the segment before it");
     }
   }
 
-  private long batches(Used segment, SegmentReader reader) throws IOException {
+  private long replayBatches(UsedSegment segment, SegmentReader reader) throws IOException {
     long salt = segment.header().salt();
     long position = Layout.SEGMENT_HEADER_BYTES;
     sealPosition = 0;
     while (!replay.sealed()) {
       SegmentReader.Batch batch = reader.batch(position, salt);
-      if (batch == null || batch.sequence() != sequence || reader.previousCrc(position) != chain) {
+      if (batch == null
+          || batch.sequence() != sequence
+          || reader.previousCrc(position) != lastCrc) {
         break;
       }
-      String wrong = replay.batch(batch.frames(), batch.end());
-      if (wrong != null && replay.isFromNewerRelease()) {
-        throw new OtherReleaseException(disk.describe(segment.path()), wrong);
+      String error = replay.batch(batch.frames(), batch.end());
+      if (error != null && replay.isFromNewerRelease()) {
+        throw new OtherReleaseException(disk.describe(segment.path()), error);
       }
-      if (wrong != null) {
-        throw damage(segment.path(), position, wrong);
+      if (error != null) {
+        throw damage(segment.path(), position, error);
       }
       if (kept != null) {
         kept.durable(replay.indexSampler().take(batch.end()), replay.indexSampler().lastIndex());
       }
       sealPosition = position;
       sequence++;
-      chain = batch.crc();
+      lastCrc = batch.crc();
       position = batch.end();
     }
     endPosition = position;
     return position;
   }
 
-  private void tail(Used segment, SegmentReader reader, long position, boolean last)
+  private void tail(UsedSegment segment, SegmentReader reader, long position, boolean last)
       throws IOException {
     if (segment.header().continuation() != null) {
       throw damage(segment.path(), position, "a batch of a rewritten segment is unreadable");
@@ -383,16 +385,16 @@ public final class Recovery {
     if (!last) {
       throw damage(segment.path(), position, "a batch is unreadable, and a segment follows");
     }
-    long later = reader.findProofOfDurability(position, segment.header().salt(), sequence);
-    if (later >= 0) {
+    long proofOffset = reader.findProofOfDurability(position, segment.header().salt(), sequence);
+    if (proofOffset >= 0) {
       throw damage(
           segment.path(),
           position,
           "a batch is unreadable, but the batch at offset "
-              + later
+              + proofOffset
               + " shows that it had been synced");
     }
-    if (reader.begins(position, segment.header().salt())) {
+    if (reader.hasBatchAt(position, segment.header().salt())) {
       new GroupLog(identity)
           .warn(
               "{} ends with an incomplete batch at offset {}, which is discarded. The node stopped"
@@ -404,7 +406,7 @@ public final class Recovery {
     }
   }
 
-  private static DamagedFileException damage(String file, long offset, String what) {
-    return new DamagedFileException(file, offset, what);
+  private static DamagedFileException damage(String file, long offset, String description) {
+    return new DamagedFileException(file, offset, description);
   }
 }

@@ -101,11 +101,11 @@ final class Replay {
         return "the checksum of a frame does not match";
       }
       if (frames.get(start) == Layout.ENTRY) {
-        indexSampler.note(frames.getLong(start + Layout.FRAME_INDEX), origin + start);
+        indexSampler.record(frames.getLong(start + Layout.FRAME_INDEX), origin + start);
       }
-      String wrong = frame(frames, start, length);
-      if (wrong != null) {
-        return wrong;
+      String error = frame(frames, start, length);
+      if (error != null) {
+        return error;
       }
       frames.position(next);
     }

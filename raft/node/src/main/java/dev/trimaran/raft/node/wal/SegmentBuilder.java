@@ -24,7 +24,7 @@ final class SegmentBuilder {
   private final List<EntryPosition> positions = new ArrayList<>();
   private long position;
   private long sequence;
-  private int chain;
+  private int lastCrc;
   private long first;
   private long last;
   private boolean empty;
@@ -34,7 +34,7 @@ final class SegmentBuilder {
     this.state = state;
     this.batchBytes = batchBytes;
     this.sequence = header.firstSequence();
-    this.chain = header.previousCrc();
+    this.lastCrc = header.previousCrc();
     encoder.clear();
     encoder.header(header);
     begin();
@@ -55,7 +55,7 @@ final class SegmentBuilder {
   }
 
   void add(Entry entry) {
-    indexSampler.note(entry.index(), position + encoder.encodedBytes());
+    indexSampler.record(entry.index(), position + encoder.encodedBytes());
     encoder.entry(entry);
     first = first == 0 ? entry.index() : first;
     last = entry.index();
@@ -72,11 +72,11 @@ final class SegmentBuilder {
   /** Returns the seal batch, which ends the file. */
   ByteBuffer seal() {
     ByteBuffer pairs = ByteBuffer.allocate(positions.size() * 16);
-    long due = 0;
+    long nextOffset = 0;
     for (EntryPosition sample : positions) {
-      if (sample.offset() >= due) {
+      if (sample.offset() >= nextOffset) {
         pairs.putLong(sample.index()).putLong(sample.offset());
-        due = sample.offset() + Layout.INDEX_STEP_BYTES;
+        nextOffset = sample.offset() + Layout.INDEX_STEP_BYTES;
       }
     }
     byte[] hints = new byte[pairs.flip().remaining()];
@@ -92,7 +92,7 @@ final class SegmentBuilder {
   SegmentSeal sealed(ByteBuffer seal) {
     long at = position - seal.remaining();
     return new SegmentSeal(
-        header.number(), header.salt(), first, last, state, at, sequence - 1, chain);
+        header.number(), header.salt(), first, last, state, at, sequence - 1, lastCrc);
   }
 
   OffsetIndex index() {
@@ -100,14 +100,14 @@ final class SegmentBuilder {
   }
 
   private void begin() {
-    encoder.begin(header.salt(), sequence, sequence - 1, chain);
+    encoder.begin(header.salt(), sequence, sequence - 1, lastCrc);
     empty = true;
   }
 
   private ByteBuffer end() {
-    chain = encoder.finish();
+    lastCrc = encoder.finish();
     sequence++;
-    ByteBuffer bytes = encoder.copied();
+    ByteBuffer bytes = encoder.copyBytes();
     position += bytes.remaining();
     positions.addAll(indexSampler.take(position));
     encoder.clear();

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class SegmentFiles {
 
   /** An open segment and its reference count. */
-  static final class Opened {
+  static final class CachedSegment {
     private final long number;
     private final DiskFile file;
     private final SegmentHeader header;
     private @Nullable OffsetIndex index;
-    private int users;
+    private int referenceCount;
 
     /**
      * Whether this segment has been removed from the cache because its file was replaced or its
@@ -33,7 +33,7 @@ final class SegmentFiles {
      */
     private boolean detached;
 
-    Opened(DiskFile file, SegmentHeader header) {
+    CachedSegment(DiskFile file, SegmentHeader header) {
       this.number = header.number();
       this.file = file;
       this.header = header;
@@ -66,7 +66,7 @@ final class SegmentFiles {
   private final StorageIdentity identity;
   private final KeptLog log;
   private final IndexFile indexes;
-  private final LinkedHashMap<Long, Opened> open = new LinkedHashMap<>(16, 0.75f, true);
+  private final LinkedHashMap<Long, CachedSegment> open = new LinkedHashMap<>(16, 0.75f, true);
   private boolean closed;
 
   SegmentFiles(Disk disk, StorageIdentity identity, KeptLog log) {
@@ -80,23 +80,23 @@ final class SegmentFiles {
    * Returns an open segment, opening it if necessary. The caller must release it with {@link
    * #release}.
    */
-  synchronized Opened acquire(long number) throws IOException {
+  synchronized CachedSegment acquire(long number) throws IOException {
     if (closed) {
       throw new IOException("the node has stopped: its log is closed");
     }
-    Opened segment = open.get(number);
+    CachedSegment segment = open.get(number);
     if (segment == null) {
       segment = open(number);
       open.put(number, segment);
-      closeSurplus();
+      evictUnused();
     }
-    segment.users++;
+    segment.referenceCount++;
     return segment;
   }
 
-  synchronized void release(Opened segment) {
-    segment.users--;
-    if ((closed || segment.detached) && segment.users == 0) {
+  synchronized void release(CachedSegment segment) {
+    segment.referenceCount--;
+    if ((closed || segment.detached) && segment.referenceCount == 0) {
       segment.file.close();
     }
   }
@@ -105,7 +105,7 @@ final class SegmentFiles {
    * Removes a segment from the cache, so that the next {@link #acquire} reopens its file. The
    * caller must still pass the segment to {@link #release}.
    */
-  synchronized void detach(Opened segment) {
+  synchronized void detach(CachedSegment segment) {
     if (open.remove(segment.number, segment)) {
       segment.detached = true;
     }
@@ -115,7 +115,7 @@ final class SegmentFiles {
    * Looks up an entry index in the sparse index of a full segment, and returns the run of entries
    * that contains it.
    */
-  EntryBlock block(Opened segment, long index) throws IOException {
+  EntryBlock block(CachedSegment segment, long index) throws IOException {
     synchronized (segment) {
       OffsetIndex positions = segment.index;
       if (positions == null) {
@@ -132,8 +132,8 @@ final class SegmentFiles {
 
   synchronized void close() {
     closed = true;
-    for (Opened segment : open.values()) {
-      if (segment.users == 0) {
+    for (CachedSegment segment : open.values()) {
+      if (segment.referenceCount == 0) {
         segment.file.close();
       }
     }
@@ -141,12 +141,12 @@ final class SegmentFiles {
   }
 
   /** Returns the summary of a full segment, from its index file if possible. */
-  SegmentSeal seal(Opened segment) throws IOException {
+  SegmentSeal seal(CachedSegment segment) throws IOException {
     SegmentSeal stored = indexes.seal(segment.number(), segment.salt());
     return stored != null ? stored : reindex(segment).seal();
   }
 
-  private OffsetIndex positions(Opened segment) throws IOException {
+  private OffsetIndex positions(CachedSegment segment) throws IOException {
     OffsetIndex recent = log.recent(segment.number(), segment.salt());
     if (recent != null) {
       return recent;
@@ -159,11 +159,11 @@ final class SegmentFiles {
    * Rebuilds the index from the file that is already open. The file must not be opened again,
    * because a rewrite may have put a different file at the same path.
    */
-  private Recovery.Reindexed reindex(Opened segment) throws IOException {
+  private Recovery.Reindexed reindex(CachedSegment segment) throws IOException {
     return Recovery.reindex(disk, identity, segment.header, segment.file);
   }
 
-  private Opened open(long number) throws IOException {
+  private CachedSegment open(long number) throws IOException {
     String path = Layout.path(number);
     if (!disk.exists(path)) {
       throw new DamagedFileException(path, 0, "the segment is missing", FrameCursor.REMEDY);
@@ -177,15 +177,15 @@ final class SegmentFiles {
       throw new DamagedFileException(
           path, 0, "the header of the segment is unreadable", FrameCursor.REMEDY);
     }
-    return new Opened(file, SegmentHeader.decode(sector));
+    return new CachedSegment(file, SegmentHeader.decode(sector));
   }
 
-  private void closeSurplus() {
-    List<Opened> surplus = new ArrayList<>();
-    Iterator<Map.Entry<Long, Opened>> oldest = open.entrySet().iterator();
+  private void evictUnused() {
+    List<CachedSegment> surplus = new ArrayList<>();
+    Iterator<Map.Entry<Long, CachedSegment>> oldest = open.entrySet().iterator();
     while (open.size() - surplus.size() > MAX_OPEN && oldest.hasNext()) {
-      Opened segment = oldest.next().getValue();
-      if (segment.users == 0) {
+      CachedSegment segment = oldest.next().getValue();
+      if (segment.referenceCount == 0) {
         surplus.add(segment);
       }
     }

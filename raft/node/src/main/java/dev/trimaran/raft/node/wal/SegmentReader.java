@@ -20,7 +20,7 @@ final class SegmentReader {
   record Batch(long sequence, long durable, int crc, ByteBuffer frames, long end) {}
 
   private final DiskFile file;
-  private final int ahead;
+  private final int readAheadBytes;
   private final long size;
   private final CRC32C crc = new CRC32C();
   private ByteBuffer window = ByteBuffer.allocate(0);
@@ -30,10 +30,10 @@ final class SegmentReader {
     this(file, WINDOW_BYTES);
   }
 
-  /** Creates a reader with a read-ahead of {@code ahead} bytes. */
-  SegmentReader(DiskFile file, int ahead) throws IOException {
+  /** Creates a reader with a read-ahead of {@code readAheadBytes} bytes. */
+  SegmentReader(DiskFile file, int readAheadBytes) throws IOException {
     this.file = file;
-    this.ahead = ahead;
+    this.readAheadBytes = readAheadBytes;
     this.size = file.size();
   }
 
@@ -65,25 +65,25 @@ final class SegmentReader {
     if (header.getLong(start) != salt || end > size || length % Layout.ALIGNMENT != 0) {
       return null;
     }
-    ByteBuffer whole = view(position, (int) (end - position));
-    start = whole.position();
-    int stored = whole.getInt(start + Layout.BATCH_CRC);
+    ByteBuffer batchBytes = view(position, (int) (end - position));
+    start = batchBytes.position();
+    int stored = batchBytes.getInt(start + Layout.BATCH_CRC);
     crc.reset();
-    crc.update(whole.duplicate().limit(start + Layout.BATCH_CRC));
-    crc.update(whole.duplicate().position(start + Layout.BATCH_HEADER_BYTES));
+    crc.update(batchBytes.duplicate().limit(start + Layout.BATCH_CRC));
+    crc.update(batchBytes.duplicate().position(start + Layout.BATCH_HEADER_BYTES));
     if ((int) crc.getValue() != stored) {
       return null;
     }
     return new Batch(
-        whole.getLong(start + Layout.BATCH_SEQUENCE),
-        whole.getLong(start + Layout.BATCH_DURABLE),
+        batchBytes.getLong(start + Layout.BATCH_SEQUENCE),
+        batchBytes.getLong(start + Layout.BATCH_DURABLE),
         stored,
-        whole.duplicate().position(start + Layout.BATCH_HEADER_BYTES),
+        batchBytes.duplicate().position(start + Layout.BATCH_HEADER_BYTES),
         end);
   }
 
   /** Returns whether a batch starts at {@code position}, whether or not its checksum is valid. */
-  boolean begins(long position, long salt) throws IOException {
+  boolean hasBatchAt(long position, long salt) throws IOException {
     return position + Layout.BATCH_HEADER_BYTES <= size
         && view(position, Layout.BATCH_HEADER_BYTES).getLong() == salt;
   }
@@ -122,15 +122,15 @@ final class SegmentReader {
     try {
       return file.read(position, window);
     } catch (IOException e) {
-      String what = "it cannot be read: " + e.getMessage();
-      throw new DamagedFileException(file.path(), position, what);
+      String description = "it cannot be read: " + e.getMessage();
+      throw new DamagedFileException(file.path(), position, description);
     }
   }
 
   /** Returns a view of {@code length} bytes at {@code position}, reading them if necessary. */
   private ByteBuffer view(long position, int length) throws IOException {
     if (position < windowStart || position + length > windowStart + window.limit()) {
-      long wanted = Math.min(Math.max(ahead, length), size - position);
+      long wanted = Math.min(Math.max(readAheadBytes, length), size - position);
       if (window.capacity() < wanted) {
         window = ByteBuffer.allocate((int) wanted);
       }

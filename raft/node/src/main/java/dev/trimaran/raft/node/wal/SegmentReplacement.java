@@ -36,9 +36,9 @@ final class SegmentReplacement {
   private final SegmentRewriter.Context context;
   private final Disk disk;
   private final SegmentFiles files;
-  private final SegmentFiles.Opened old;
+  private final SegmentFiles.CachedSegment old;
   private final long oldBytes;
-  private final boolean waits;
+  private final boolean blocking;
   private final SegmentSeal seal;
   private final SegmentBuilder builder;
   private final String path;
@@ -52,14 +52,17 @@ final class SegmentReplacement {
   private boolean changed;
 
   private SegmentReplacement(
-      SegmentRewriter.Context context, SegmentFiles files, SegmentFiles.Opened old, boolean waits)
+      SegmentRewriter.Context context,
+      SegmentFiles files,
+      SegmentFiles.CachedSegment old,
+      boolean blocking)
       throws IOException {
     this.context = context;
     this.disk = context.world().disk();
     this.files = files;
     this.old = old;
     this.oldBytes = old.file().size();
-    this.waits = waits;
+    this.blocking = blocking;
     this.seal = files.seal(old);
     long salt = context.world().randomness().nextLong() | 1;
     SegmentHeader header = old.header().rewritten(salt, seal);
@@ -72,11 +75,11 @@ final class SegmentReplacement {
   }
 
   static SegmentReplacement begin(
-      SegmentRewriter.Context context, SegmentFiles files, long number, boolean waits)
+      SegmentRewriter.Context context, SegmentFiles files, long number, boolean blocking)
       throws IOException {
-    SegmentFiles.Opened old = files.acquire(number);
+    SegmentFiles.CachedSegment old = files.acquire(number);
     try {
-      return new SegmentReplacement(context, files, old, waits);
+      return new SegmentReplacement(context, files, old, blocking);
     } catch (IOException | RuntimeException e) {
       files.release(old);
       throw e;
@@ -155,11 +158,11 @@ final class SegmentReplacement {
         builder.position() - bytes.remaining(),
         bytes,
         failure -> {
-          writeFailure = writeFailure == null ? reported(failure) : writeFailure;
+          writeFailure = writeFailure == null ? stopUnlessDiskFull(failure) : writeFailure;
           write.complete(null);
         });
     writes.add(write);
-    while (waits && writes.size() > WRITES_AHEAD) {
+    while (blocking && writes.size() > WRITES_AHEAD) {
       writes.remove().join();
     }
   }
@@ -167,12 +170,12 @@ final class SegmentReplacement {
   // The following steps run in order on a disk thread.
 
   private void written(DiskFile index, @Nullable IOException failure) {
-    IOException why = writeFailure == null ? failure : writeFailure;
-    if (why != null) {
+    IOException cause = writeFailure == null ? failure : writeFailure;
+    if (cause != null) {
       index.close();
       discard();
       files.release(old);
-      done.completeExceptionally(rewriteFailure(why));
+      done.completeExceptionally(rewriteFailure(cause));
       return;
     }
     segment.sync(synced -> {
@@ -183,7 +186,7 @@ final class SegmentReplacement {
       index.close();
       segment.close();
       if (first != null) {
-        fault(first);
+        failAndStop(first);
       } else if (files.isClosed()) {
         abandon(); // the node has stopped, and a new process may be using the files
       } else {
@@ -198,7 +201,7 @@ final class SegmentReplacement {
         path,
         Disk.IoQueue.BULK,
         failure -> {
-          writeFailure = reported(failure);
+          writeFailure = stopUnlessDiskFull(failure);
         });
     disk.rename(indexTemporary, indexPath, Disk.IoQueue.BULK, failure -> {}); // can be rebuilt
     disk.syncDirectory(
@@ -206,7 +209,7 @@ final class SegmentReplacement {
         Disk.IoQueue.BULK,
         failure -> {
           if (failure != null) {
-            fault(failure);
+            failAndStop(failure);
           } else {
             renamed();
           }
@@ -229,14 +232,14 @@ final class SegmentReplacement {
    * Stops the node if an operation failed for any reason other than a full disk. A full disk only
    * causes the rewrite to fail. No data is lost in either case. Returns its argument.
    */
-  private @Nullable IOException reported(@Nullable IOException failure) {
+  private @Nullable IOException stopUnlessDiskFull(@Nullable IOException failure) {
     if (failure != null && !(failure instanceof DiskFullException)) {
       context.onFault().accept(failure);
     }
     return failure;
   }
 
-  private void fault(IOException failure) {
+  private void failAndStop(IOException failure) {
     files.release(old);
     context.onFault().accept(failure);
     done.completeExceptionally(failure);

@@ -53,7 +53,7 @@ public final class SegmentRewriter {
   private final Context context;
   private final KeptLog log;
   private final KeptLogReader reader;
-  private final AtomicBoolean busy = new AtomicBoolean();
+  private final AtomicBoolean rewriting = new AtomicBoolean();
 
   public SegmentRewriter(Context context, KeptLog log, KeptLogReader reader) {
     this.context = context;
@@ -92,7 +92,7 @@ public final class SegmentRewriter {
    * @return the size of the new file
    */
   public long rewrite(long number, long applied, UnaryOperator<Entry> rewriter) throws IOException {
-    return outcome(begin(number, applied, new Changes(rewriter, NOTHING_LOST), true));
+    return await(begin(number, applied, new Changes(rewriter, NOTHING_LOST), true));
   }
 
   /** Works like {@link #rewrite}, but does not wait for the disk. */
@@ -105,9 +105,9 @@ public final class SegmentRewriter {
    * Returns the indexes of the unreadable entries in a segment. Returns an empty list if the
    * segment is not full or if some of its entries have not been applied yet. This method blocks.
    */
-  public List<Long> lost(long number, long applied) throws IOException {
+  public List<Long> unreadable(long number, long applied) throws IOException {
     KeptLog.Span span = log.span(number);
-    List<Long> lost = new ArrayList<>();
+    List<Long> unreadable = new ArrayList<>();
     long next = span == null ? 0 : span.first();
     long last = span == null || span.last() > applied ? -1 : span.last();
     int max = PAGE_ENTRIES;
@@ -117,17 +117,17 @@ public final class SegmentRewriter {
         max = Math.min(PAGE_ENTRIES, max * 2);
       } catch (DamagedFileException e) {
         if (max == 1) {
-          lost.add(next++);
+          unreadable.add(next++);
         }
         max = Math.max(1, max / 8); // narrow the read to find the bad entry
       }
     }
-    return lost;
+    return unreadable;
   }
 
   /**
-   * Rewrites a segment with replacements for its {@linkplain #lost unreadable} entries. Does not
-   * wait for the disk.
+   * Rewrites a segment with replacements for its {@linkplain #unreadable unreadable} entries. Does
+   * not wait for the disk.
    *
    * @param found the replacement entries from other nodes, by index
    */
@@ -143,31 +143,32 @@ public final class SegmentRewriter {
    */
   private record Changes(UnaryOperator<Entry> rewriter, NavigableMap<Long, Entry> found) {}
 
-  private CompletableFuture<Long> begin(long number, long applied, Changes changes, boolean waits)
-      throws IOException {
+  private CompletableFuture<Long> begin(
+      long number, long applied, Changes changes, boolean blocking) throws IOException {
     KeptLog.Span span = log.span(number);
     Checks.argument(
         span != null && span.last() <= applied, "segment " + number + " must be full and applied");
-    if (!busy.compareAndSet(false, true)) {
+    if (!rewriting.compareAndSet(false, true)) {
       throw new IllegalStateException(
           "another segment is being rewritten; try again when it has finished");
     }
     SegmentReplacement replacement;
     try {
-      replacement = SegmentReplacement.begin(context, reader.files(), number, waits);
+      replacement = SegmentReplacement.begin(context, reader.files(), number, blocking);
     } catch (IOException | RuntimeException e) {
-      busy.set(false);
+      rewriting.set(false);
       throw e;
     }
-    CompletableFuture<Long> done = replacement.done().whenComplete((bytes, e) -> busy.set(false));
-    boolean whole = false;
+    CompletableFuture<Long> done =
+        replacement.done().whenComplete((bytes, e) -> rewriting.set(false));
+    boolean copied = false;
     try {
       if (span != null) {
         copy(span, changes, replacement);
       }
-      whole = true;
+      copied = true;
     } finally {
-      if (!whole) {
+      if (!copied) {
         replacement.abandon();
       }
     }
@@ -186,13 +187,13 @@ public final class SegmentRewriter {
         next++;
         continue;
       }
-      Long lost = changes.found().higherKey(next);
-      long end = lost == null ? last : lost - 1;
+      Long unreadable = changes.found().higherKey(next);
+      long end = unreadable == null ? last : unreadable - 1;
       List<Entry> page = reader.readSealed(span.number(), next, end, PAGE_ENTRIES, PAGE_BYTES);
       for (Entry entry : page) {
         boolean live = entry.index() <= span.last();
-        Entry now = live ? rewritten(entry, changes.rewriter()) : emptied(entry);
-        replacement.add(now, now.data() != entry.data());
+        Entry result = live ? rewritten(entry, changes.rewriter()) : placeholder(entry);
+        replacement.add(result, result.data() != entry.data());
       }
       next += page.size();
     }
@@ -202,7 +203,7 @@ public final class SegmentRewriter {
    * Returns an empty placeholder for an entry whose index has been overwritten in a later segment.
    * The entry cannot be omitted, because recovery requires consecutive indexes.
    */
-  private static Entry emptied(Entry entry) {
+  private static Entry placeholder(Entry entry) {
     return entry.data().length == 0
         ? entry
         : new Entry(entry.index(), entry.term(), entry.kind(), NOTHING);
@@ -212,17 +213,19 @@ public final class SegmentRewriter {
     if (entry.kind() != EntryKind.COMMAND) {
       return entry;
     }
-    Entry now = rewriter.apply(entry);
+    Entry result = rewriter.apply(entry);
     Checks.argument(
-        now.index() == entry.index() && now.term() == entry.term() && now.kind() == entry.kind(),
+        result.index() == entry.index()
+            && result.term() == entry.term()
+            && result.kind() == entry.kind(),
         "a rewritten entry must keep its index, term and kind");
     Checks.argument(
-        now.data().length <= context.config().maxEntryBytes(),
+        result.data().length <= context.config().maxEntryBytes(),
         "a rewritten entry must fit in a segment");
-    return now;
+    return result;
   }
 
-  private static long outcome(CompletableFuture<Long> done) throws IOException {
+  private static long await(CompletableFuture<Long> done) throws IOException {
     try {
       return done.join();
     } catch (CompletionException e) {

@@ -41,7 +41,7 @@ final class Segments {
   private @Nullable Segment last;
 
   /** The index of the first entry that is still needed. */
-  private long needed;
+  private long firstNeededIndex;
 
   private final List<Hint> hints = new ArrayList<>();
   private final IndexSampler indexSampler;
@@ -110,12 +110,12 @@ final class Segments {
    * Generates a salt for the next segment. The salt is a random number with which every batch in a
    * segment starts.
    */
-  long drawSalt() {
+  long newSalt() {
     return randomness.nextLong() | 1;
   }
 
   /** Returns whether nothing has been written to the active segment yet. */
-  boolean fresh() {
+  boolean isActiveEmpty() {
     return position == 0;
   }
 
@@ -131,7 +131,7 @@ final class Segments {
     long end = start + Layout.aligned(Layout.BATCH_HEADER_BYTES + bytes);
     // The first segment is smaller than the others. If the log's first entry does not fit, let that
     // segment grow to the normal size.
-    int size = fresh() ? config.segmentBytes() : config.bytesOf(number);
+    int size = isActiveEmpty() ? config.segmentBytes() : config.bytesOf(number);
     return end <= size - Layout.indexReserve(config.segmentBytes());
   }
 
@@ -159,10 +159,10 @@ final class Segments {
   }
 
   /** Records an entry that will be written {@code offset} bytes after the current position. */
-  void note(long index, int offset) {
+  void recordEntry(long index, int offset) {
     maxIndex = Math.max(maxIndex, index);
     long at = position + offset;
-    indexSampler.note(index, at);
+    indexSampler.record(index, at);
     if (hints.isEmpty() || at - hints.getLast().position() >= Layout.INDEX_STEP_BYTES) {
       hints.add(new Hint(index, at));
     }
@@ -174,19 +174,19 @@ final class Segments {
   Durable advance(int bytes) {
     position += bytes;
     if (position > config.bytesOf(number) / 4) {
-      preallocated.want();
+      preallocated.prepareSoon();
     }
     return new Durable(indexSampler.take(position), indexSampler.lastIndex());
   }
 
-  void durable(Durable now) {
+  void durable(Durable update) {
     if (kept != null) {
-      kept.durable(now.positions(), now.lastIndex());
+      kept.durable(update.positions(), update.lastIndex());
     }
     if (last != null) {
       sealed.add(last);
       last = null;
-      drop(needed);
+      drop(firstNeededIndex);
     }
   }
 
@@ -213,8 +213,8 @@ final class Segments {
   /** Drops full segments, oldest first, that hold only entries before {@code firstIndex}. */
   void dropBefore(long firstIndex) {
     Checks.that(kept == null, "segments must not be dropped from a log that is never compacted");
-    needed = Math.max(needed, firstIndex);
-    drop(needed);
+    firstNeededIndex = Math.max(firstNeededIndex, firstIndex);
+    drop(firstNeededIndex);
   }
 
   private void drop(long firstIndex) {

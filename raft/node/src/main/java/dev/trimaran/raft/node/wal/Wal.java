@@ -43,7 +43,7 @@ public final class Wal {
   private record Append(long sequence, @Nullable HardState hardState, List<Entry> entries)
       implements Item {}
 
-  private record Reset(SnapshotMeta meta, Runnable then) implements Item {}
+  private record Reset(SnapshotMeta meta, Runnable onDurable) implements Item {}
 
   private final Executor loop;
   private final Clock clock;
@@ -58,17 +58,17 @@ public final class Wal {
   private final Deque<Item> queue = new ArrayDeque<>();
 
   /** The number of entries of the first queued item that have already been added to a batch. */
-  private int taken;
+  private int encodedEntries;
 
   private HardState hardState;
   private long nextSequence;
-  private int chain;
+  private int lastCrc;
 
   /**
    * Whether the batch being encoded already contains an entry. Only the first entry of a batch may
    * exceed the batch size limit.
    */
-  private boolean holdsEntry;
+  private boolean batchHasEntry;
 
   private boolean writing;
 
@@ -106,7 +106,7 @@ public final class Wal {
     this.endFile = new EndFile(world.disk(), context.identity());
     this.hardState = recovered.hardState();
     this.nextSequence = recovered.tail().nextSequence();
-    this.chain = recovered.tail().chain();
+    this.lastCrc = recovered.tail().lastCrc();
     this.preallocated =
         new PreallocatedSegments(world.disk(), config, loop, this::flush, this::fail);
     this.segments = new Segments(world, config, context.identity(), recovered, preallocated);
@@ -122,8 +122,8 @@ public final class Wal {
    * Queues a record that invalidates all earlier entries. The callback runs once the record is
    * durable.
    */
-  public void reset(SnapshotMeta meta, Runnable then) {
-    queue.add(new Reset(meta, then));
+  public void reset(SnapshotMeta meta, Runnable onDurable) {
+    queue.add(new Reset(meta, onDurable));
   }
 
   /**
@@ -134,22 +134,22 @@ public final class Wal {
     if (writing || failed || queue.isEmpty()) {
       return;
     }
-    List<Runnable> then = new ArrayList<>();
+    List<Runnable> onDurable = new ArrayList<>();
     encoder.clear();
     if ((sealed || !segments.hasRoom(firstItemBytes())) && !roll()) {
       return; // retried after the seal is durable and the next segment is ready
     }
     Checks.that(segments.hasRoom(firstItemBytes()), "an entry must fit into a segment");
     long sequence = nextSequence++;
-    encoder.begin(segments.salt(), sequence, sequence - 1, chain);
-    holdsEntry = false;
-    if (segments.fresh()) {
+    encoder.begin(segments.salt(), sequence, sequence - 1, lastCrc);
+    batchHasEntry = false;
+    if (segments.isActiveEmpty()) {
       encoder.hardState(hardState);
     }
-    boolean resets = fill(then);
-    Checks.that(holdsEntry || !then.isEmpty(), "a batch must not be empty");
-    chain = encoder.finish();
-    write(sequence, then, resets);
+    boolean containsReset = fill(onDurable);
+    Checks.that(batchHasEntry || !onDurable.isEmpty(), "a batch must not be empty");
+    lastCrc = encoder.finish();
+    write(sequence, onDurable, containsReset);
   }
 
   /** Returns whether everything that was appended is durable. */
@@ -166,10 +166,10 @@ public final class Wal {
   public void checkSpace() {
     preallocated.retry();
     segments.checkSpace();
-    noteEnd();
+    writeEndFile();
   }
 
-  private void noteEnd() {
+  private void writeEndFile() {
     if (durable != null && !failed) {
       endFile.write(durable);
     }
@@ -177,7 +177,7 @@ public final class Wal {
 
   /** Returns whether new proposals should be rejected because the disk is nearly full. */
   public boolean lowOnSpace() {
-    return preallocated.starved() || segments.lowOnSpace();
+    return preallocated.blocked() || segments.lowOnSpace();
   }
 
   public SyncTimes syncTimes() {
@@ -186,7 +186,7 @@ public final class Wal {
 
   /** Closes the files after the submitted writes have completed. */
   public void close() {
-    noteEnd();
+    writeEndFile();
     endFile.close();
     failed = true;
     segments.close();
@@ -195,8 +195,8 @@ public final class Wal {
 
   private int firstItemBytes() {
     int hardStateBytes = 2 * Layout.FRAME_HEADER_BYTES;
-    if (queue.element() instanceof Append append && append.entries().size() > taken) {
-      int bytes = BatchEncoder.frameBytes(append.entries().get(taken));
+    if (queue.element() instanceof Append append && append.entries().size() > encodedEntries) {
+      int bytes = BatchEncoder.frameBytes(append.entries().get(encodedEntries));
       return hardStateBytes + bytes;
     }
     return hardStateBytes;
@@ -219,8 +219,8 @@ public final class Wal {
       return false;
     }
     sealed = false;
-    segments.begin(next, segments.drawSalt());
-    encoder.header(segments.header(nextSequence, chain));
+    segments.begin(next, segments.newSalt());
+    encoder.header(segments.header(nextSequence, lastCrc));
     return true;
   }
 
@@ -228,12 +228,12 @@ public final class Wal {
     sealed = true;
     writing = true;
     long sequence = nextSequence++;
-    encoder.begin(segments.salt(), sequence, sequence - 1, chain);
+    encoder.begin(segments.salt(), sequence, sequence - 1, lastCrc);
     segments.encodeIndex(encoder);
-    chain = encoder.finish();
+    lastCrc = encoder.finish();
     HardState state = hardState;
-    int crc = chain;
-    segment.write(segments.position(), encoder.encoded(), this::checked);
+    int crc = lastCrc;
+    segment.write(segments.position(), encoder.encoded(), this::checkFailure);
     segment.sync(failure ->
         loop.execute(() -> {
           if (failure != null) {
@@ -249,34 +249,34 @@ public final class Wal {
    * Encodes as much of the queue as fits into one batch. Returns whether the batch contains a
    * {@link #reset} record.
    */
-  private boolean fill(List<Runnable> then) {
-    boolean resets = false;
+  private boolean fill(List<Runnable> onDurable) {
+    boolean containsReset = false;
     while (!queue.isEmpty()) {
       switch (queue.element()) {
         case Append append -> {
           if (!fill(append)) {
-            return resets;
+            return containsReset;
           }
           long sequence = append.sequence();
-          then.add(() -> listener.persisted(sequence));
+          onDurable.add(() -> listener.persisted(sequence));
         }
         case Reset reset -> {
           if (!fits(Layout.FRAME_HEADER_BYTES)) {
-            return resets;
+            return containsReset;
           }
           encoder.reset(reset.meta());
-          then.add(reset.then());
-          resets = true;
+          onDurable.add(reset.onDurable());
+          containsReset = true;
         }
       }
       queue.remove();
     }
-    return resets;
+    return containsReset;
   }
 
   private boolean fill(Append append) {
     HardState newState = append.hardState();
-    if (newState != null && taken == 0) {
+    if (newState != null && encodedEntries == 0) {
       if (!fits(Layout.FRAME_HEADER_BYTES)) {
         return false;
       }
@@ -284,27 +284,27 @@ public final class Wal {
       encoder.hardState(newState);
     }
     List<Entry> entries = append.entries();
-    while (taken < entries.size()) {
-      Entry entry = entries.get(taken);
+    while (encodedEntries < entries.size()) {
+      Entry entry = entries.get(encodedEntries);
       if (!fits(BatchEncoder.frameBytes(entry))) {
         return false;
       }
-      segments.note(entry.index(), encoder.encodedBytes());
+      segments.recordEntry(entry.index(), encoder.encodedBytes());
       encoder.entry(entry);
-      holdsEntry = true;
-      taken++;
+      batchHasEntry = true;
+      encodedEntries++;
     }
-    taken = 0;
+    encodedEntries = 0;
     return true;
   }
 
   private boolean fits(int bytes) {
     int batch = encoder.batchBytes() + bytes;
     return segments.hasRoom(batch - Layout.BATCH_HEADER_BYTES)
-        && (batch <= config.maxBatchBytes() || !holdsEntry);
+        && (batch <= config.maxBatchBytes() || !batchHasEntry);
   }
 
-  private void write(long sequence, List<Runnable> then, boolean resets) {
+  private void write(long sequence, List<Runnable> onDurable, boolean containsReset) {
     DiskFile file = segments.current();
     Checks.that(file != null, "there must be an active segment to write to");
     if (file == null) {
@@ -315,7 +315,7 @@ public final class Wal {
     long number = segments.nextNumber() - 1;
     Segments.Durable positions = segments.advance(encoder.encodedBytes());
     long started = clock.nanoTime();
-    file.write(position, encoder.encoded(), this::checked);
+    file.write(position, encoder.encoded(), this::checkFailure);
     file.sync(failure ->
         loop.execute(() -> {
           if (failure != null) {
@@ -324,27 +324,27 @@ public final class Wal {
             syncTimes.record(clock.nanoTime() - started);
             segments.durable(positions);
             durable = new EndFile.End(number, sequence);
-            synced(then, resets);
+            synced(onDurable, containsReset);
           }
         }));
     if (acknowledgeEarly) {
-      then.forEach(loop::execute);
-      then.clear();
+      onDurable.forEach(loop::execute);
+      onDurable.clear();
     }
   }
 
-  private void synced(List<Runnable> then, boolean resets) {
+  private void synced(List<Runnable> onDurable, boolean containsReset) {
     if (failed) {
       return;
     }
     writing = false;
-    if (resets) {
+    if (containsReset) {
       segments.dropSealed();
     }
-    then.forEach(Runnable::run);
+    onDurable.forEach(Runnable::run);
   }
 
-  private void checked(@Nullable IOException failure) {
+  private void checkFailure(@Nullable IOException failure) {
     if (failure != null) {
       loop.execute(() -> fail(failure));
     }

@@ -16,9 +16,9 @@ import java.util.List;
 public final class Bundle {
 
   private static final int KIND = 5;
-  private static final int KIND_AT = 1;
-  private static final int COUNT_AT = 2;
-  private static final int GROUP_AT = 4;
+  private static final int KIND_OFFSET = 1;
+  private static final int COUNT_OFFSET = 2;
+  private static final int GROUP_OFFSET = 4;
   private static final int HEADER_BYTES = 12;
 
   /** The maximum number of frames in a bundle. */
@@ -45,8 +45,8 @@ public final class Bundle {
   }
 
   /** Returns whether a received frame is a bundle. */
-  public static boolean is(ByteBuffer frame) {
-    return frame.remaining() >= HEADER_BYTES && frame.get(frame.position() + KIND_AT) == KIND;
+  public static boolean isBundle(ByteBuffer frame) {
+    return frame.remaining() >= HEADER_BYTES && frame.get(frame.position() + KIND_OFFSET) == KIND;
   }
 
   /**
@@ -59,7 +59,7 @@ public final class Bundle {
     if (Byte.toUnsignedInt(bundle.get(start)) != FrameCodec.VERSION) {
       throw new MalformedFrameException("unsupported bundle version");
     }
-    int count = Short.toUnsignedInt(bundle.getShort(start + COUNT_AT));
+    int count = Short.toUnsignedInt(bundle.getShort(start + COUNT_OFFSET));
     WireDecoder in = new WireDecoder(bundle.duplicate().position(start + HEADER_BYTES));
     List<ByteBuffer> frames = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -80,6 +80,6 @@ public final class Bundle {
     if (frame.remaining() < HEADER_BYTES) {
       throw new MalformedFrameException("the frame is too short to contain a group ID");
     }
-    return frame.getLong(frame.position() + GROUP_AT);
+    return frame.getLong(frame.position() + GROUP_OFFSET);
   }
 }

@@ -44,28 +44,28 @@ public sealed interface Frame {
    * The response to a {@link Handshake}. The responder accepts a storage ID only after durably
    * recording it.
    *
-   * @param directory the storage ID that this response refers to
+   * @param storageId the storage ID that this response refers to
    * @param refused whether the responder has recorded a different storage ID for the sender of the
    *     handshake
    * @param newborn whether the responder itself started with an empty directory
    */
-  record HandshakeResponse(long directory, boolean refused, boolean newborn) implements Frame {}
+  record HandshakeResponse(long storageId, boolean refused, boolean newborn) implements Frame {}
 
   /**
    * The startup check, which detects a data directory that was restored from an older copy. Before
    * sending any other frame, a starting node reports the term and the last log index that it found
    * on its disk.
    *
-   * @param start a random ID for this startup
+   * @param startId a random ID for this startup
    */
-  record StartCheck(long start, long term, long lastIndex) implements Frame {}
+  record StartCheck(long startId, long term, long lastIndex) implements Frame {}
 
   /**
    * The response to a {@link StartCheck}.
    *
-   * @param start the startup ID from the request
-   * @param more whether the responder has received a vote or acknowledgment from the starting node
-   *     that is missing from that node's disk
+   * @param startId the startup ID from the request
+   * @param hasLostData whether the responder has received a vote or acknowledgment from the
+   *     starting node that is missing from that node's disk
    */
-  record StartCheckReply(long start, boolean more) implements Frame {}
+  record StartCheckReply(long startId, boolean hasLostData) implements Frame {}
 }

@@ -69,84 +69,86 @@ public final class FrameCodec {
     int count = 0;
     for (Message message : messages) {
       if (out == null) {
-        out = head(MESSAGES, SMALL_BYTES + size(message));
+        out = header(MESSAGES, SMALL_BYTES + size(message));
         count = 0;
       }
       MessageEncoder.encode(message, out);
       out.u16At(COUNT_AT, ++count);
       if (out.size() >= FRAME_BYTES || count == MAX_MESSAGES) {
-        frames.add(out.done());
+        frames.add(out.toBuffer());
         out = null;
       }
     }
     if (out != null) {
-      frames.add(out.done());
+      frames.add(out.toBuffer());
     }
     return frames;
   }
 
   /** Encodes a request. */
   public ByteBuffer encode(Frame.Ask ask) {
-    return head(ASK, SMALL_BYTES + ask.question().length)
+    return header(ASK, SMALL_BYTES + ask.question().length)
         .i64(ask.id())
         .bytes(ask.question())
-        .done();
+        .toBuffer();
   }
 
   /** Encodes the response to a request. */
   public ByteBuffer encode(Frame.Answer answer) {
-    return head(answer.failed() ? FAILED_ANSWER : ANSWER, SMALL_BYTES + answer.answer().length)
+    return header(answer.failed() ? FAILED_ANSWER : ANSWER, SMALL_BYTES + answer.answer().length)
         .i64(answer.id())
         .bytes(answer.answer())
-        .done();
+        .toBuffer();
   }
 
   /** Encodes a request for entries. */
   public ByteBuffer encode(Frame.EntriesWanted wanted) {
-    return head(ENTRIES_WANTED, SMALL_BYTES)
+    return header(ENTRIES_WANTED, SMALL_BYTES)
         .i64(wanted.id())
         .i64(wanted.first())
         .i64(wanted.last())
-        .done();
+        .toBuffer();
   }
 
   /** Encodes the response to a request for entries. */
   public ByteBuffer encode(Frame.EntriesFound found) {
     WireEncoder out =
-        head(ENTRIES_FOUND, SMALL_BYTES + size(found.entries())).i64(found.id()).i64(found.first());
+        header(ENTRIES_FOUND, SMALL_BYTES + size(found.entries()))
+            .i64(found.id())
+            .i64(found.first());
     MessageEncoder.entries(found.entries(), out);
-    return out.done();
+    return out.toBuffer();
   }
 
   /** Encodes the handshake of a node that has not been admitted yet. */
   public ByteBuffer encode(Frame.Handshake handshake) {
-    return head(HANDSHAKE, SMALL_BYTES).flag(handshake.rejoining()).done();
+    return header(HANDSHAKE, SMALL_BYTES).flag(handshake.rejoining()).toBuffer();
   }
 
   /** Encodes the response to a handshake. */
   public ByteBuffer encode(Frame.HandshakeResponse response) {
-    return head(HANDSHAKE_RESPONSE, SMALL_BYTES)
-        .i64(response.directory())
+    return header(HANDSHAKE_RESPONSE, SMALL_BYTES)
+        .i64(response.storageId())
         .flag(response.refused())
         .flag(response.newborn())
-        .done();
+        .toBuffer();
   }
 
   /** Encodes the check that a node sends at startup to find out whether it has lost data. */
   public ByteBuffer encode(Frame.StartCheck found) {
-    return head(START_CHECK, SMALL_BYTES)
-        .i64(found.start())
+    return header(START_CHECK, SMALL_BYTES)
+        .i64(found.startId())
         .i64(found.term())
         .i64(found.lastIndex())
-        .done();
+        .toBuffer();
   }
 
   /** Encodes the response to a startup check. */
   public ByteBuffer encode(Frame.StartCheckReply startCheckReply) {
-    return head(START_CHECK_REPLY, SMALL_BYTES)
-        .i64(startCheckReply.start())
-        .flag(startCheckReply.more())
-        .done();
+    return header(START_CHECK_REPLY, SMALL_BYTES)
+        .i64(startCheckReply.startId())
+        .flag(startCheckReply.hasLostData())
+        .toBuffer();
   }
 
   /**
@@ -162,9 +164,9 @@ public final class FrameCodec {
     }
     int kind = in.u8();
     int count = in.u16();
-    long of = in.i64();
-    if (of != group) {
-      throw new MalformedFrameException("the frame belongs to group " + of);
+    long frameGroup = in.i64();
+    if (frameGroup != group) {
+      throw new MalformedFrameException("the frame belongs to group " + frameGroup);
     }
     in.i64();
     Frame frame =
@@ -191,7 +193,7 @@ public final class FrameCodec {
   public static byte[] encodeMeta(SnapshotMeta meta) {
     WireEncoder out = new WireEncoder(SMALL_BYTES);
     MessageEncoder.meta(meta, out);
-    ByteBuffer done = out.done();
+    ByteBuffer done = out.toBuffer();
     byte[] bytes = new byte[done.remaining()];
     done.get(bytes);
     return bytes;
@@ -249,7 +251,7 @@ public final class FrameCodec {
     return bytes;
   }
 
-  private WireEncoder head(int kind, int capacity) {
+  private WireEncoder header(int kind, int capacity) {
     return new WireEncoder(capacity).u8(VERSION).u8(kind).u16(0).i64(group).i64(storage);
   }
 }

@@ -94,7 +94,7 @@ final class MessageDecoder {
 
   private static Set<NodeId> nodes(WireDecoder in) throws MalformedFrameException {
     Set<NodeId> nodes = new TreeSet<>();
-    for (int left = in.count(Long.BYTES); left > 0; left--) {
+    for (int remaining = in.count(Long.BYTES); remaining > 0; remaining--) {
       nodes.add(in.node());
     }
     return nodes;

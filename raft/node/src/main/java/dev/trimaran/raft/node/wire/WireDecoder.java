@@ -14,7 +14,7 @@ final class WireDecoder {
   }
 
   int u8() throws MalformedFrameException {
-    need(1);
+    requireBytes(1);
     return Byte.toUnsignedInt(buffer.get());
   }
 
@@ -27,12 +27,12 @@ final class WireDecoder {
   }
 
   int u16() throws MalformedFrameException {
-    need(Short.BYTES);
+    requireBytes(Short.BYTES);
     return Short.toUnsignedInt(buffer.getShort());
   }
 
   long i64() throws MalformedFrameException {
-    need(Long.BYTES);
+    requireBytes(Long.BYTES);
     return buffer.getLong();
   }
 
@@ -41,7 +41,7 @@ final class WireDecoder {
    * element.
    */
   int count(int bytesEach) throws MalformedFrameException {
-    need(Integer.BYTES);
+    requireBytes(Integer.BYTES);
     int count = buffer.getInt();
     if (count < 0 || (long) count * bytesEach > buffer.remaining()) {
       throw new MalformedFrameException("the frame is too short for " + count + " elements");
@@ -80,7 +80,7 @@ final class WireDecoder {
     return buffer.hasRemaining();
   }
 
-  private void need(int length) throws MalformedFrameException {
+  private void requireBytes(int length) throws MalformedFrameException {
     if (buffer.remaining() < length) {
       throw new MalformedFrameException("the frame ends early");
     }

@@ -15,7 +15,7 @@ final class WireEncoder {
   }
 
   WireEncoder u8(int value) {
-    room(1);
+    ensureCapacity(1);
     buffer.put((byte) value);
     return this;
   }
@@ -25,26 +25,26 @@ final class WireEncoder {
   }
 
   WireEncoder u16(int value) {
-    room(Short.BYTES);
+    ensureCapacity(Short.BYTES);
     buffer.putShort((short) value);
     return this;
   }
 
   WireEncoder i32(int value) {
-    room(Integer.BYTES);
+    ensureCapacity(Integer.BYTES);
     buffer.putInt(value);
     return this;
   }
 
   WireEncoder i64(long value) {
-    room(Long.BYTES);
+    ensureCapacity(Long.BYTES);
     buffer.putLong(value);
     return this;
   }
 
   /** Writes a length-prefixed byte array. */
   WireEncoder bytes(byte[] value) {
-    room(Integer.BYTES + value.length);
+    ensureCapacity(Integer.BYTES + value.length);
     buffer.putInt(value.length).put(value);
     return this;
   }
@@ -58,11 +58,11 @@ final class WireEncoder {
   }
 
   /** Returns the encoded bytes. The encoder must not be used afterwards. */
-  ByteBuffer done() {
+  ByteBuffer toBuffer() {
     return buffer.flip();
   }
 
-  private void room(int length) {
+  private void ensureCapacity(int length) {
     if (buffer.remaining() < length) {
       int position = buffer.position();
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, position + length));

@@ -78,7 +78,7 @@ class SnapshotStoreTest {
     }
 
     @Override
-    public void refused(IOException cause) {
+    public void onAbandoned(IOException cause) {
       told.add("refused " + cause.getMessage());
     }
 

@@ -29,7 +29,7 @@ class BundleTest {
     List<ByteBuffer> frames = Bundle.split(bundle(5));
     assertThat(frames).hasSize(5);
     for (int i = 0; i < 5; i++) {
-      assertThat(Bundle.is(frames.get(i))).isFalse();
+      assertThat(Bundle.isBundle(frames.get(i))).isFalse();
       assertThat(Bundle.group(frames.get(i))).isEqualTo(i + 1);
       assertThat(new FrameCodec(i + 1, 5).decode(frames.get(i)))
           .isEqualTo(new Frame.Messages(List.of(new Message.TimeoutNow(i + 1))));
@@ -43,7 +43,7 @@ class BundleTest {
       ByteBuffer bundle = bundle(3);
       bundle.put(random.nextInt(bundle.limit()), (byte) random.nextInt(256));
       bundle.limit(random.nextInt(bundle.limit() + 1));
-      if (!Bundle.is(bundle)) {
+      if (!Bundle.isBundle(bundle)) {
         continue;
       }
       try {

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * promotion, this class therefore moves the entries into the main eviction queue and rearms their
  * timers. The work is done in small batches.
  */
-final class Adoption {
+final class PromotionScan {
 
-  private static final int ENTRIES = 512;
+  private static final int BATCH_SIZE = 512;
 
   private final StoreState state;
   private final @Nullable Database[] databases;
@@ -20,7 +20,7 @@ final class Adoption {
   private int database;
   private long cursor;
 
-  Adoption(StoreState state, @Nullable Database[] databases) {
+  PromotionScan(StoreState state, @Nullable Database[] databases) {
     this.state = state;
     this.databases = databases;
   }
@@ -29,7 +29,7 @@ final class Adoption {
     waiting.add(vnode);
   }
 
-  boolean isUnderWay() {
+  boolean isRunning() {
     return !waiting.isEmpty();
   }
 
@@ -40,12 +40,12 @@ final class Adoption {
       return false;
     }
     for (; database < databases.length && state.owned[vnode]; database++) {
-      Database of = databases[database];
-      if (of != null) {
-        Entries entries = of.entries();
+      Database db = databases[database];
+      if (db != null) {
+        Entries entries = db.entries();
         cursor =
             entries.indexes[vnode].scan(
-                cursor, Index.END, ENTRIES, handle -> adopt(entries, handle));
+                cursor, Index.END, BATCH_SIZE, handle -> adopt(entries, handle));
         if (cursor != 0) {
           return true;
         }

@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.store;
 import dev.trimaran.base.Checks;
 
 /** Tracks the memory used by all databases. Invariant: {@code 0 <= bytes <= peak}. */
-final class Ledger {
+final class MemoryTracker {
 
   private long bytes;
   private long peak;
@@ -18,7 +18,7 @@ final class Ledger {
   }
 
   /** Returns the heap size of a byte array with this length, including its header. */
-  long array(int length) {
+  long arrayBytes(int length) {
     long size = 16L + length;
     return unit == 0 || size < unit / 2 ? size : (size + unit - 1) / unit * unit;
   }

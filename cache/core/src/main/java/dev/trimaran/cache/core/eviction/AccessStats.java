@@ -7,7 +7,7 @@ package dev.trimaran.cache.core.eviction;
  * an LFU policy, the counter works as in Redis: it grows with the logarithm of the number of
  * accesses, and decreases by one for each idle minute.
  */
-public final class Use {
+public final class AccessStats {
 
   /** The maximum value of the S3-FIFO counter. */
   public static final int MAX_QUEUE_COUNTER = 3;
@@ -22,7 +22,7 @@ public final class Use {
   private static final int LOG_FACTOR = 10;
   private static final int DECAY_SECONDS = 60;
 
-  private Use() {}
+  private AccessStats() {}
 
   /** Converts a time in milliseconds to the 24-bit clock. */
   public static int clock(long nowMs) {
@@ -30,7 +30,7 @@ public final class Use {
   }
 
   /** Returns the statistics of a newly created entry. */
-  public static int fresh(Policy.Ranking ranking, int clock) {
+  public static int initial(Policy.Ranking ranking, int clock) {
     return of(ranking == Policy.Ranking.FREQUENCY ? NEW_FREQUENCY : 0, clock);
   }
 
@@ -39,12 +39,12 @@ public final class Use {
   }
 
   /** Returns the clock value of the last access. */
-  public static int clockOf(int use) {
-    return use & CLOCK_MASK;
+  public static int clockOf(int stats) {
+    return stats & CLOCK_MASK;
   }
 
-  public static int counter(int use) {
-    return use >>> 24;
+  public static int counter(int stats) {
+    return stats >>> 24;
   }
 
   /**
@@ -52,11 +52,11 @@ public final class Use {
    *
    * @param random a random number; LFU uses 31 bits of it
    */
-  public static int used(int use, Policy.Ranking ranking, int clock, int random) {
+  public static int afterAccess(int stats, Policy.Ranking ranking, int clock, int random) {
     return switch (ranking) {
-      case QUEUES -> of(Math.min(counter(use) + 1, MAX_QUEUE_COUNTER), clock);
-      case FREQUENCY -> of(counted(frequency(use, clock), random), clock);
-      case NONE, RECENCY, RANDOM, TTL -> use & ~CLOCK_MASK | clock;
+      case QUEUES -> of(Math.min(counter(stats) + 1, MAX_QUEUE_COUNTER), clock);
+      case FREQUENCY -> of(increment(frequency(stats, clock), random), clock);
+      case NONE, RECENCY, RANDOM, TTL -> stats & ~CLOCK_MASK | clock;
     };
   }
 
@@ -66,8 +66,8 @@ public final class Use {
    * the value is unknown. As in Redis, an LFU policy ignores the idle time, because applying the
    * idle time would decay the counter.
    */
-  public static int restored(int fresh, Policy.Ranking ranking, long idleSeconds, int frequency) {
-    int counter = counter(fresh);
+  public static int restored(int initial, Policy.Ranking ranking, long idleSeconds, int frequency) {
+    int counter = counter(initial);
     if (frequency >= 0) {
       counter =
           ranking == Policy.Ranking.QUEUES ? Math.min(frequency, MAX_QUEUE_COUNTER) : frequency;
@@ -75,21 +75,21 @@ public final class Use {
     // Limit the idle time to half of the clock's range, so that very old entries do not wrap around
     // and look new.
     int idle = ranking == Policy.Ranking.FREQUENCY ? 0 : Math.clamp(idleSeconds, 0, CLOCK_MASK / 2);
-    return of(counter, (clockOf(fresh) - idle) & CLOCK_MASK);
+    return of(counter, (clockOf(initial) - idle) & CLOCK_MASK);
   }
 
   /** Returns the number of seconds since the last access. */
-  public static int idleSeconds(int use, int clock) {
-    return (clock - use) & CLOCK_MASK;
+  public static int idleSeconds(int stats, int clock) {
+    return (clock - stats) & CLOCK_MASK;
   }
 
   /** Returns the LFU counter after decay. */
-  public static int frequency(int use, int clock) {
-    return Math.max(0, counter(use) - idleSeconds(use, clock) / DECAY_SECONDS);
+  public static int frequency(int stats, int clock) {
+    return Math.max(0, counter(stats) - idleSeconds(stats, clock) / DECAY_SECONDS);
   }
 
   /** Increments the counter with a probability that decreases as the counter grows. */
-  private static int counted(int counter, int random) {
+  private static int increment(int counter, int random) {
     if (counter >= MAX_COUNTER) {
       return MAX_COUNTER;
     }

@@ -13,7 +13,7 @@ import java.util.Arrays;
  * evictions. In a table with n slots, a fingerprint expires after n evictions. A full bucket drops
  * its oldest fingerprint.
  */
-public final class Ghosts {
+public final class GhostQueue {
 
   private static final int WAYS = 4;
   private static final int CHUNK = 1 << 14;
@@ -41,7 +41,7 @@ public final class Ghosts {
    * Resizes the table if the number of entries in the cache has changed substantially. Resizing
    * discards all fingerprints.
    */
-  public void fit(long entries) {
+  public void resizeFor(long entries) {
     if (slots == 0 || entries > 2 * slots || entries < slots / 4 && slots > MIN_SLOTS) {
       slots = Math.max(MIN_SLOTS, (entries + WAYS - 1) / WAYS * WAYS);
       chunks = new int[(int) ((slots + CHUNK - 1) / CHUNK)][];
@@ -81,7 +81,7 @@ public final class Ghosts {
   }
 
   /** Returns whether the key with this hash was evicted recently. */
-  public boolean remembers(long hash) {
+  public boolean contains(long hash) {
     if (slots == 0) {
       return false;
     }
@@ -92,7 +92,7 @@ public final class Ghosts {
     }
     int at = (int) (bucket % CHUNK);
     for (int i = at; i < at + WAYS; i++) {
-      if (chunk[i] >>> 16 == fingerprint(hash) && age(chunk[i]) <= slots / granule()) {
+      if (chunk[i] >>> 16 == fingerprint(hash) && age(chunk[i]) <= slots / evictionsPerTick()) {
         return true;
       }
     }
@@ -112,12 +112,12 @@ public final class Ghosts {
     return (int) hash & 0xFFFF | 1;
   }
 
-  private long granule() {
+  private long evictionsPerTick() {
     return Math.max(1, slots / AGES);
   }
 
   private int now() {
-    return (int) (evictions / granule()) & 0xFFFF;
+    return (int) (evictions / evictionsPerTick()) & 0xFFFF;
   }
 
   private int age(int slot) {
