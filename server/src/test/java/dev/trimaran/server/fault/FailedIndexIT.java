@@ -61,8 +61,14 @@ class FailedIndexIT {
     List<Integer> ports = FreePorts.pick(2);
     Process process = start(log, ports);
     try {
-      var unused = catchThrowable(() -> fillOneSegment(ports.getFirst())); // may not be answered
-      assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+      // An error can mean that the server has exited, or that it was too slow to start or to reply.
+      for (int attempt = 0; attempt < 5 && process.isAlive(); attempt++) {
+        if (catchThrowable(() -> fillOneSegment(ports.getFirst())) == null) {
+          break;
+        }
+      }
+      boolean hasExited = process.waitFor(60, TimeUnit.SECONDS);
+      assertThat(hasExited).as(Files.readString(log)).isTrue();
       assertThat(process.exitValue()).isEqualTo(1);
       assertThat(Files.readAllLines(log).getLast())
           .contains("n1 has failed with a fatal error")
