@@ -132,8 +132,9 @@ final class Cli {
   }
 
   /**
-   * Turns {@code help bench kv} into {@code bench kv --help} and passes that command to the
-   * launcher (the {@code trimaran} shell script), because {@code bench} is a separate program.
+   * Prints the help of a subcommand that is a separate program, such as {@code bench}. For example,
+   * {@code help bench kv} runs the {@code trimaran} launcher script with the arguments {@code bench
+   * kv --help}.
    */
   private int runLauncherHelp(String... words) {
     List<String> command = new ArrayList<>(Arrays.asList(words).subList(1, words.length));
@@ -233,7 +234,10 @@ final class Cli {
         "set TRIMARAN_DEBUG=1 in the environment to print a stack trace");
   }
 
-  /** Determines the output format for errors, which is needed before the command line is parsed. */
+  /**
+   * Finds the {@code --output} format by scanning the arguments. Errors must be printed in that
+   * format even if the command line cannot be parsed.
+   */
   private static OutputFormat format(String... args) {
     List<String> words = Arrays.asList(args);
     for (OutputFormat format : OutputFormat.values()) {

@@ -22,9 +22,9 @@ public final class Main {
 
   public static void main(String[] args) {
     int exit = run(args);
-    // Avoid System.exit where possible: it loads a logger, which takes longer than a typical
-    // request. It is used only if shutdown hooks must run, which is the case for the databases of
-    // projections and for debugging tools.
+    // Prefer Runtime.halt to System.exit, which loads a logger and therefore takes longer than a
+    // typical request. However, halt skips shutdown hooks. Debugging tools and the databases that
+    // the proj subcommand opens need those hooks.
     if (System.getenv("TRIMARAN_DEBUG") != null || List.of(args).contains("proj")) {
       System.exit(exit);
     }

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Suggests a subcommand when a word is misspelled or belongs to another tool. */
+/**
+ * Suggests a subcommand when the user misspells one or types the equivalent command of another
+ * tool, such as etcdctl.
+ */
 final class Subcommands {
 
   /** The subcommands that the {@code trimaran} launcher script runs as separate programs. */

@@ -4,9 +4,10 @@ import dev.trimaran.base.file.TextInput;
 import java.io.IOException;
 
 /**
- * Creates the workload for the class data sharing archive. It runs the command lines on standard
- * input, one per line, in a single process. The {@code trimaran} launcher script runs this class
- * once after each build and archives the loaded classes, so that later processes start faster.
+ * Runs sample commands to determine which classes belong in the JVM's class data sharing archive.
+ * It reads command lines from standard input, one per line, and runs them all in a single process.
+ * The {@code trimaran} launcher script runs this class once after each build and archives the
+ * loaded classes, so that later processes start faster.
  */
 final class Training {
 

@@ -1,12 +1,13 @@
 /**
- * The {@code trimaran} command-line interface (CLI), which manages local clusters and is a client
- * of all three systems.
+ * The {@code trimaran} command-line interface (CLI). It manages local clusters and is a client of
+ * the key-value store, the cache and the event store. The diagram shows the main subcommands and
+ * the protocol or purpose of each.
  *
  * <pre>
- *   Main ── Cli ─┬─ cluster, demo        start, stop and inject faults into local processes
- *                ├─ kv, status           etcd's API
- *                ├─ cache, ring          the Redis protocol
- *                └─ stream, projection   KurrentDB's protocol
+ *   Main ── Cli ─┬─ up, down, fault, demo   manage the processes of a local cluster
+ *                ├─ kv, status              etcd's API
+ *                ├─ cache, ring             the Redis protocol
+ *                └─ stream, sub, proj       KurrentDB's protocol
  * </pre>
  *
  * <p>The CLI uses only public protocols, so most subcommands also work with etcd, Redis and

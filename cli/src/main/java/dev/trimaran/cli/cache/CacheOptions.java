@@ -102,7 +102,10 @@ public final class CacheOptions {
         : Optional.ofNullable(System.getenv(ENDPOINT)).filter(text -> !text.isBlank());
   }
 
-  /** Sets other nodes of the same cluster to try if no configured node accepts a connection. */
+  /**
+   * Sets the addresses of fallback nodes in the same cluster. They are tried only if none of the
+   * configured nodes accepts a connection.
+   */
   public void fallBackTo(List<String> others) {
     fallbacks = others;
   }

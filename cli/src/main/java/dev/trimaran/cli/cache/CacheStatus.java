@@ -34,13 +34,14 @@ public record CacheStatus(
     Optional<InRing> inRing) {
 
   /**
-   * The state of a node in its cache cluster. A virtual node is a shard of the keys.
+   * The state of a node in its cache cluster. The keys are divided into shards, which are called
+   * virtual nodes.
    *
    * @param heldKeys the number of keys that the node stores as primary or replica
    * @param primaryOf the number of virtual nodes for which the node is the primary
-   * @param holds the number of virtual nodes that the node stores as primary or replica
-   * @param tableVersion the version of the ownership table (which assigns virtual nodes to nodes)
-   *     from which {@code health} was computed
+   * @param storedVnodes the number of virtual nodes that the node stores as primary or replica
+   * @param tableVersion the version of the ownership table that was used to compute {@code health};
+   *     that table assigns virtual nodes to nodes
    */
   public record InRing(
       String name,

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The health of a cache cluster, as seen by one of its nodes. A virtual node is a shard of the
- * keys.
+ * The health of a cache cluster, as seen by one of its nodes. The keys are divided into shards,
+ * which are called virtual nodes.
  *
  * @param unavailable the number of virtual nodes without a primary
  * @param degraded the number of virtual nodes with fewer replicas than configured

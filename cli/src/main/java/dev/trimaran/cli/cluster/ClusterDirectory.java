@@ -30,18 +30,19 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * The directory of a local cluster, shown below as D.
+ * The directory that holds the configuration and data of a local cluster. In the list below, D is
+ * this directory, and n1 and n4 are the subdirectories of two nodes.
  *
  * <pre>
  *   D/cluster.properties   the layout: number of nodes, address and TCP ports
  *   D/cache-secret         secret that authenticates cache nodes; readable only by its owner
- *   D/unfinished-restore   path of the backup; exists until all nodes are restored
- *   D/chaos                exists if faults are allowed; holds the server flags, one per line
- *   D/n1/timer             pid and start time of the timer that ends a kill or pause fault
+ *   D/unfinished-restore   path of the backup being restored; deleted when the restore completes
+ *   D/chaos                server flags, one per line; exists only if fault injection is enabled
+ *   D/n1/timer             pid and start time of the process that ends a kill or pause fault
  *   D/n1/process           pid and start time of the node; exists while the node should run
  *   D/n1/server.log        the node's output
  *   D/n1/data/             the node's data directory
- *   D/n4/leaving           marks an added node for removal as soon as its process has exited
+ *   D/n4/leaving           exists if the node is leaving the cache cluster
  * </pre>
  */
 final class ClusterDirectory {
@@ -50,8 +51,8 @@ final class ClusterDirectory {
   private static final int FORMAT_VERSION = 1;
 
   /**
-   * Format version for a layout with a cache cluster (a ring). The higher number makes older
-   * releases reject the file. They would otherwise start node 1 with a standalone cache.
+   * Format version of cluster.properties if the cache is clustered (a ring). Older releases reject
+   * this version. If they accepted the file, they would start node 1 with a standalone cache.
    */
   private static final int RING_VERSION = 2;
 
@@ -121,8 +122,8 @@ final class ClusterDirectory {
   }
 
   /**
-   * Returns the server flags for restarting a node after a fault, or empty if faults are not
-   * allowed.
+   * Returns the server flags with which to restart a node after an injected fault, or empty if
+   * fault injection is disabled.
    */
   Optional<List<String>> chaosFlags() throws IOException {
     Path file = path.resolve("chaos");
@@ -175,9 +176,9 @@ final class ClusterDirectory {
   }
 
   /**
-   * Returns whether a node that is leaving the ring has exited on its own. Returns false if {@code
-   * down} stopped the node while its data was still moving, because such a node may hold the only
-   * replica of some keys.
+   * Returns whether a node has finished leaving the cache cluster, which it signals by exiting on
+   * its own. A node that {@code trimaran down} stopped during the data transfer has not finished,
+   * and may still hold the only replica of some keys.
    */
   private boolean hasLeft(Member member) {
     return isLeaving(member) && process(member).state() == NodeProcess.State.DEAD;
@@ -276,8 +277,8 @@ final class ClusterDirectory {
   }
 
   /**
-   * Returns the transport of the event store, which is plaintext unless the nodes were started with
-   * TLS.
+   * Returns how clients connect to the event store: with TLS if the nodes were started with TLS,
+   * and in plaintext otherwise.
    */
   Transport eventsTransport() {
     String file =

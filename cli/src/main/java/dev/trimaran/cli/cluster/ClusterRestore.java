@@ -52,8 +52,8 @@ final class ClusterRestore {
         }
       }
     } finally {
-      // Processes are still running only after a failure. Their data is then useless, so they do
-      // not need a graceful shutdown.
+      // A process can still be running here only if the restore has failed. Its data is then
+      // useless, so the process does not need a graceful shutdown.
       processes.values().forEach(Process::destroyForcibly);
       processes.values().forEach(process -> process.onExit().join());
     }
