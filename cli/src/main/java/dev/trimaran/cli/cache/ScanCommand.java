@@ -55,7 +55,7 @@ final class ScanCommand implements Runnable {
           ExitCode.USAGE,
           "USAGE",
           "'" + type + "' is not a type of key",
-          "--type string, hash, list, set, zset or stream");
+          "use one of these values for --type: string, hash, list, set, zset or stream");
     }
     output.on(console).result(Map.of("keys", keys), out -> keys.forEach(out::println));
   }

@@ -39,7 +39,7 @@ abstract sealed class TopKeysCommand implements Runnable {
           ExitCode.USAGE,
           "USAGE",
           "--count is " + count + ", but must be at least 1",
-          "--count 10");
+          "specify a positive number, such as --count 10");
     }
     Object reply = connection.execute(open -> RedisReply.of(open, command, arguments));
     List<Map<String, Object>> rows = new ArrayList<>();
@@ -113,7 +113,7 @@ abstract sealed class TopKeysCommand implements Runnable {
             ExitCode.USAGE,
             "USAGE",
             "--by is " + by + ", but must be bytes or elements",
-            "--by elements");
+            "use --by bytes or --by elements");
       }
       show(
           "BIGKEYS",

@@ -309,7 +309,7 @@ public final class UpCommand implements Callable<Integer> {
           ExitCode.USAGE,
           "BAD_HOST",
           "--host " + layout.host() + " is not an address of this machine: " + e.getMessage(),
-          "--host 127.0.0.1");
+          "specify an address of this machine, such as --host 127.0.0.1");
     }
   }
 }
