@@ -64,7 +64,10 @@ public final class FaultCommand implements Callable<Integer> {
     heal
   }
 
-  /** Timeout for the second attempt to find the leader, long enough for a busy machine. */
+  /**
+   * Timeout for retrying the search for the leader. It is longer than the timeout of the first
+   * attempt, so that a busy machine can respond.
+   */
   private static final Duration SLOW_STATUS = Duration.ofSeconds(5);
 
   private final Console console;

@@ -23,7 +23,10 @@ public record FreePorts(List<String> options, List<Integer> taken) {
 
   private static final int STEP = 100;
 
-  /** Chooses ports near those that {@code up} derives from {@code portBase}. */
+  /**
+   * Chooses free ports at or above the default ports that {@code trimaran up} derives from {@code
+   * portBase}.
+   */
   public static FreePorts choose(int nodes, int portBase) {
     return choose(nodes, portBase, PortCheck::isFree);
   }
@@ -47,8 +50,8 @@ public record FreePorts(List<String> options, List<Integer> taken) {
   private record Search(int nodes, IntPredicate isFree, Set<Integer> chosen, List<Integer> taken) {
 
     /**
-     * Returns the first base port, starting at {@code preferred}, for which the ports of all nodes
-     * are free.
+     * Returns the first base port, starting at {@code preferred}, at which every node's ports are
+     * free. The ports of each node are derived from the base port.
      */
     int first(int preferred, IntFunction<List<Integer>> portsOfFirstNode) {
       for (int candidate = preferred; candidate <= Layout.LAST_PORT; candidate += STEP) {

@@ -30,7 +30,9 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   static final int DEFAULT_PORT_BASE = 2379;
   static final int LAST_PORT = 65_535;
 
-  /** The highest port that node 1 can use so that the ports of all other nodes are still valid. */
+  /**
+   * The highest port that node 1 can use without pushing the ports of the other nodes above 65535.
+   */
   private static final int LAST_FIRST_PORT = LAST_PORT - STRIDE * MAX_WITH_ADDED;
 
   /** Offset of the cache port from the client port, which gives 6379 by default. */
@@ -46,13 +48,14 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   private static final int EVENTS_DISTANCE = 266;
 
   /**
-   * The cluster formed by the caches of all nodes.
+   * The configuration of the cache cluster, which consists of the caches of all nodes.
    *
    * @param vnodes the number of virtual nodes (shards), 1 or 256
-   * @param clusterPort the port of node 1 for Redis Cluster clients. The bus port, on which cache
-   *     nodes talk to each other, is one higher. Redis adds 10,000 instead, but that port would
-   *     collide with the cluster port of a second local cluster with port base 12379
-   * @param added the numbers of the nodes that were added later and run only the cache
+   * @param clusterPort the port on which node 1 serves Redis Cluster clients. The next port is the
+   *     bus port, which the cache nodes use to communicate with each other. Redis's convention of
+   *     adding 10,000 is not used, because the result would collide with the cluster port of a
+   *     second local cluster started with {@code --port-base 12379}
+   * @param added the node numbers of the cache-only nodes that {@code trimaran ring add} has added
    */
   record Ring(int vnodes, int clusterPort, List<Integer> added) {
 
@@ -104,14 +107,14 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     return above(portBase, CACHE_DISTANCE, 2);
   }
 
-  /** Returns the default cluster port of node 1. */
+  /** Returns the default port on which node 1 serves Redis Cluster clients. */
   static int clusterPort(int portBase) {
     return above(portBase, CLUSTER_DISTANCE, 5);
   }
 
   /**
-   * Returns {@code port + far}, or {@code port + near} if {@code port + far} is too high to leave
-   * room for the ports of the other nodes.
+   * Returns {@code port + far} if that leaves room below 65536 for the ports of the other nodes,
+   * and {@code port + near} otherwise.
    */
   private static int above(int port, int far, int near) {
     return port + (port + far <= LAST_FIRST_PORT ? far : near);
@@ -185,8 +188,8 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
    * The name and ports of one node. An unused port is 0, and the corresponding address is empty.
    *
    * @param name the node name, such as n1
-   * @param clientPort the port of the key-value store. A cache-only node that was added later
-   *     serves only health probes and metrics on this port
+   * @param clientPort the port of the key-value store. A cache-only node has no key-value store,
+   *     and uses this port for health probes and metrics
    */
   record Member(
       String name,
@@ -199,8 +202,8 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
       int busPort) {
 
     /**
-     * Returns whether the node was added later, in which case it runs only the cache and no Raft
-     * group.
+     * Returns whether the node was added by {@code trimaran ring add}. Such a node runs only the
+     * cache and belongs to no Raft group.
      */
     boolean isAdded() {
       return peerPort == 0;

@@ -45,9 +45,9 @@ final class Liveness {
   }
 
   /**
-   * Returns the start time of a process as a string of kernel ticks followed by the boot ID. This
-   * value is not affected by changes to the wall clock. Returns an empty string if there is no
-   * process table.
+   * Returns the start time of a process, as the number of clock ticks since boot followed by the
+   * kernel's boot ID. This value is not affected by changes to the wall clock. Returns an empty
+   * string if /proc is not available.
    */
   String start(long pid) throws IOException {
     List<String> fields = fields(pid);

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Manages the nodes that {@code trimaran ring} adds to and removes from the cache cluster (the
- * ring) of a local cluster.
+ * Starts and tracks the cache-only nodes of a local cluster. {@code trimaran ring} adds these nodes
+ * to the cache cluster, which is also called the ring, and removes them again.
  */
 public final class LocalRing {
 
@@ -37,7 +37,10 @@ public final class LocalRing {
     return IntStream.rangeClosed(layout.nodes() + 1, Layout.MAX_WITH_ADDED);
   }
 
-  /** Returns the first node name that is used neither in the directory nor in the ring. */
+  /**
+   * Returns the first node name that is not in use. A name is in use if it appears in the local
+   * cluster's layout or in {@code inRing}.
+   */
   public String freeName(Set<String> inRing) {
     Layout layout = cluster.requireLayout();
     return addedNodeNumbers(layout)
@@ -87,8 +90,8 @@ public final class LocalRing {
    * Starts a cache-only node and adds it to the layout, so that {@code up} also starts it.
    *
    * @param name a name returned by {@link #freeName}, or a name for which {@link #mayStart} is true
-   * @return a check for the caller to run while it waits. If the node has exited, the check throws
-   *     an error that contains the last lines of the node's log
+   * @return a liveness check for the caller to run while it waits for the node to join. If the node
+   *     has exited, the check throws an error that contains the last lines of the node's log
    */
   public Runnable start(String name, List<String> serverFlags) throws IOException {
     Spawner.requireFlags(serverFlags, "put server flags after --");

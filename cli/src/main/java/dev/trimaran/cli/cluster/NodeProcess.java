@@ -17,8 +17,8 @@ import java.util.Optional;
 final class NodeProcess {
 
   /**
-   * Maximum difference between two readings of the same start time. They can differ because the
-   * wall clock may be adjusted.
+   * Maximum difference between two readings of a process's start time. The readings can differ if
+   * the wall clock is adjusted between them.
    */
   private static final Duration START_TOLERANCE = Duration.ofSeconds(2);
 
@@ -92,8 +92,9 @@ final class NodeProcess {
   }
 
   /**
-   * Returns whether the process has the recorded start time. The start time from the kernel is
-   * preferred, because the JDK computes its start time from the current wall clock.
+   * Returns whether the process has the recorded start time. The kernel's start time is compared if
+   * it was recorded. The JDK's start time is only a fallback, because it changes when the wall
+   * clock is adjusted.
    */
   private boolean isSameStart(ProcessHandle handle, List<String> recorded) {
     if (recorded.size() > 2) {

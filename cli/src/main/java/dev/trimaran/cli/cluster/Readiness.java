@@ -24,8 +24,8 @@ import java.util.Map;
 
 /**
  * Waits until every node of a local cluster is ready. A node is ready when its key-value store and
- * event store answer linearizable reads and it has received its share of the cache data. Nodes that
- * are leaving the cache cluster are not awaited, and it is not an error if they exit.
+ * event store answer linearizable reads and it has received its share of the cache data. This class
+ * does not wait for nodes that are leaving the cache cluster, and it is not an error if they exit.
  */
 final class Readiness {
 
@@ -39,7 +39,7 @@ final class Readiness {
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
   private static final long PAUSE_MILLIS = 20;
 
-  /** The leader, as reported by the leader itself. */
+  /** The name and term of the node that reports itself as leader. */
   record Leader(String name, long term) {}
 
   private final ClusterDirectory cluster;
@@ -113,7 +113,7 @@ final class Readiness {
     }
   }
 
-  /** Requests the path until the request succeeds, and then closes the client. */
+  /** Sends GET requests for {@code path} until one succeeds, and then closes the HTTP client. */
   private void await(Member member, EventHttpClient http, String path, long deadline)
       throws InterruptedException, IOException {
     try (http) {
@@ -139,8 +139,9 @@ final class Readiness {
   }
 
   /**
-   * Returns whether the failure suggests that the node uses TLS although we connected in plaintext.
-   * This can happen because a configuration file or an environment variable can also enable TLS.
+   * Returns whether the failure suggests that the node uses TLS although the CLI connected in
+   * plaintext. The CLI sees only the node's flags, so it cannot tell if a configuration file or an
+   * environment variable has enabled TLS.
    */
   private boolean mayUseTls(IOException failure) {
     return events instanceof Transport.Clear && TransportErrors.isHangUp(failure);

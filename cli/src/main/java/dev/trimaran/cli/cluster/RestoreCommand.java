@@ -81,7 +81,8 @@ public final class RestoreCommand implements Callable<Integer> {
     ClusterRestore restore = new ClusterRestore(cluster, spawner::startTask);
     if (Files.isDirectory(source.resolve("events"))) {
       for (Layout.Member member : layout.members()) {
-        restore.run(List.of(member)); // One at a time: each reader locks the embedded store.
+        // Restore one node at a time, because each process locks the source store.
+        restore.run(List.of(member));
       }
     } else {
       restore.run(layout.members());

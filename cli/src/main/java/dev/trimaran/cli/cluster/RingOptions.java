@@ -29,7 +29,7 @@ final class RingOptions {
               + " port P+1 (default: --port-base + 4622, normally 7001).")
   @Nullable Integer clusterPort;
 
-  /** Rejects options that are invalid regardless of the existing cluster. */
+  /** Rejects invalid options. These checks do not depend on whether a cluster already exists. */
   void check(List<String> serverFlags) {
     if (vnodes != null && vnodes != UNSHARDED && vnodes != SHARDED) {
       throw usage(

@@ -113,7 +113,7 @@ final class Spawner {
       flags.addAll(List.of("--cache-bus-listen", member.bus()));
       flags.addAll(List.of("--cache-cluster-secret-file", absolute(cluster.secret())));
       if (isWildcard) {
-        // The nodes listen on all addresses, so they advertise loopback, which always exists.
+        // A wildcard address cannot be advertised, so advertise the loopback address.
         flags.addAll(List.of("--cache-bus-advertise", LOOPBACK + member.busPort()));
       }
     }
@@ -125,9 +125,9 @@ final class Spawner {
   }
 
   /**
-   * Returns the dashboard flags. If the dashboard port is in use, the node runs without a
-   * dashboard. The exception is a cluster that allows fault injection, which always needs the
-   * dashboard.
+   * Returns the server flags that configure the dashboard. If the dashboard port is in use, the
+   * flags are omitted and the node runs without a dashboard. With fault injection enabled, the
+   * flags are never omitted, because network faults are injected through the dashboard.
    */
   private List<String> dashboardFlags(Member member) throws IOException {
     boolean isChaos = cluster.chaosFlags().isPresent();

@@ -233,8 +233,8 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the transport (plaintext or TLS) of the event store. It is taken from the flags of this
-   * command or, if they do not specify it, from the nodes that are already running.
+   * Returns the transport (plaintext or TLS) of the event store. If the flags of this command do
+   * not specify a transport, the transport of the running nodes is used.
    */
   private Transport events(ClusterDirectory cluster, boolean isDown) {
     if (authority != null) {
