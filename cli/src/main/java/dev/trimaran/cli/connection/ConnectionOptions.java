@@ -99,7 +99,10 @@ public final class ConnectionOptions {
         directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
   }
 
-  /** Returns whether the user specified endpoints, rather than a directory or the default. */
+  /**
+   * Returns whether the user specified endpoints, either with {@code --endpoints} or in the
+   * environment. Returns false if the addresses come from a cluster directory or from the default.
+   */
   public boolean hasExplicitEndpoints() {
     String variable = System.getenv(VARIABLE);
     return endpoints != null || directory == null && variable != null && !variable.isBlank();
@@ -124,7 +127,10 @@ public final class ConnectionOptions {
     }
   }
 
-  /** Returns a client for several requests. Convert its failures with {@link #error}. */
+  /**
+   * Returns a client that can send several requests. Pass any exception from the client to {@link
+   * #error} to obtain the error to show the user.
+   */
   public EtcdClient client() {
     return new EtcdClient(config());
   }
@@ -134,7 +140,7 @@ public final class ConnectionOptions {
     return KvClientConfig.of(endpoints()).withTimeout(timeout()).withoutWaiting();
   }
 
-  /** Converts a failed request to the error to report. */
+  /** Converts the exception from a failed request to the error to show the user. */
   public CliError error(KvException failure) {
     return RequestErrors.of(failure, endpoints());
   }

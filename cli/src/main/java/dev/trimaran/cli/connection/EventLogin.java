@@ -24,8 +24,8 @@ public final class EventLogin {
   }
 
   /**
-   * Like {@link #credentials()}, but uses the user and password from a connection URL if {@code
-   * --user} was not given. Either argument may be empty.
+   * Returns {@code user:password}. The arguments are the user and password that an event store URL
+   * contains, or empty strings if it contains none. {@code --user} takes precedence over them.
    */
   public String credentials(String urlUser, String urlPassword) {
     if (user != null || urlUser.isEmpty()) {

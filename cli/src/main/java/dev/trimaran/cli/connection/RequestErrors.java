@@ -42,8 +42,8 @@ final class RequestErrors {
                 "no response from " + String.join(", ", endpoints) + ": " + failure.text(),
                 "check trimaran status, then try again, possibly with a longer --timeout")
             : indefinite(failure.text());
-    // A closed connection can mean that the node crashed, but also that the user specified a peer
-    // port by mistake, so add a hint about ports.
+    // A closed connection can mean that the node crashed. It can also mean that the user specified
+    // a peer port instead of a client port, so add a hint about ports.
     boolean isHangUp =
         failure.text().contains("Network closed") || failure.text().contains("Connection reset");
     return isHangUp

@@ -57,7 +57,7 @@ final class CrashMonitor {
 
   /**
    * Describes the result of a crash. The failover time is measured from the last moment at which
-   * the node was seen alive, so it is never underestimated.
+   * the crashed node was seen alive, so it is never underestimated.
    */
   private String verdict(String dead, String leader, long aliveNanos) throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();

@@ -36,8 +36,8 @@ final class DemoCache implements RecordedLoad.Target {
 
   private synchronized Object send(Protocol.Command command, String... words) {
     Connection open = client == null ? connect() : client;
-    // Drop the connection on error, because a late reply could be mistaken for the reply to the
-    // next command.
+    // Keep the connection only if the command succeeds. After an error, a late reply could be
+    // mistaken for the reply to the next command.
     client = null;
     try {
       open.sendCommand(command, words);

@@ -76,8 +76,9 @@ public final class DemoCommand implements Callable<Integer> {
   private @Nullable DemoReadModel readModel;
 
   /**
-   * Set when the user presses q or a signal arrives. A flag is used because a subcommand could
-   * swallow an interrupt.
+   * Whether the demo is shutting down because the user pressed q or a signal arrived. Interrupting
+   * the main thread is not enough, because a subcommand that the demo runs could swallow the
+   * interrupt.
    */
   private volatile boolean isStopping;
 
@@ -234,8 +235,9 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   /**
-   * Creates the demo's consumer group, retrying until it exists. An "already exists" error counts
-   * as success, because an attempt that timed out may have created the group.
+   * Creates the demo's consumer group, retrying until it exists. An "already exists" error (which
+   * has the exit code NOT_FOUND) counts as success, because an attempt that timed out may have
+   * created the group.
    */
   private void createGroup() {
     int exit = ExitCode.FAILED.number();
@@ -310,7 +312,7 @@ public final class DemoCommand implements Callable<Integer> {
     console.out().flush();
   }
 
-  /** Stops everything that writes into the directory before the directory is deleted. */
+  /** Stops the workloads, the read model and the nodes, and then deletes the demo's directory. */
   private void cleanUp() {
     isStopping = true;
     threads.forEach(Thread::interrupt);

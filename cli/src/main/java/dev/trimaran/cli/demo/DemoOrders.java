@@ -23,7 +23,7 @@ import java.util.UUID;
  */
 record DemoOrders(EventLog log) implements RecordedLoad.Target {
 
-  /** The definition of a read model of the orders. */
+  /** The SQL projection that builds a table of orders from the events. */
   static final String PROJECTION =
       """
       -- projection orders

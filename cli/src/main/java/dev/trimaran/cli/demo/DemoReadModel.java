@@ -11,9 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Maintains the demo's read model in a SQLite file. It must be closed before the file is deleted.
- */
+/** Maintains the demo's read model in a SQLite file. Close this object before deleting the file. */
 final class DemoReadModel implements AutoCloseable {
 
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
@@ -23,8 +21,8 @@ final class DemoReadModel implements AutoCloseable {
   private final Thread thread;
 
   DemoReadModel(EventLog log, Path directory) {
-    // SQLite's driver unpacks its native library and does not delete it. Use the demo's directory,
-    // which is deleted at the end.
+    // SQLite's driver unpacks its native library into a temporary directory and does not delete it.
+    // Point the driver at the demo's directory, which is deleted when the demo exits.
     System.setProperty("org.sqlite.tmpdir", directory.toString());
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("orders.db"));
     thread =
@@ -32,8 +30,9 @@ final class DemoReadModel implements AutoCloseable {
   }
 
   /**
-   * Runs the projection until {@link #close} is called. This thread is never interrupted, because
-   * closing the projection in an interrupted thread would not wait for the database writer.
+   * Runs the projection until {@link #close} is called. The thread is stopped with a semaphore
+   * rather than an interrupt, because an interrupted thread would close the projection without
+   * waiting for the database writer to finish.
    */
   private void run(Projector projector) {
     while (stop.availablePermits() == 0) {
@@ -41,7 +40,8 @@ final class DemoReadModel implements AutoCloseable {
         stop.acquireUninterruptibly();
         return;
       } catch (RuntimeException _) {
-        // The cluster is slow or unavailable, or the demo has closed the log to shut down.
+        // Either the cluster is slow or unavailable, or the demo is shutting down and has closed
+        // the event log.
         LockSupport.parkNanos(RETRY_PAUSE.toNanos());
       }
     }

@@ -14,7 +14,7 @@ final class RecordedLoad {
 
     void write(int number);
 
-    /** Returns the numbers below {@code end} that the system has stored. */
+    /** Returns the record numbers below {@code end} that the system has stored. */
     BitSet read(int end);
   }
 

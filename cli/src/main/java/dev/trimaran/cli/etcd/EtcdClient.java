@@ -8,13 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An etcd client that sends one request at a time. It tries the JSON gateway of each endpoint once,
- * in order, until an endpoint responds. A write is retried on the next endpoint only if the failed
- * attempt was certainly not applied.
+ * An etcd client that sends one request at a time. It first uses the JSON gateway (etcd's HTTP
+ * interface), trying each endpoint once, in order, until one responds. A write is retried on the
+ * next endpoint only if the failed attempt was certainly not applied.
  *
- * <p>The client falls back to gRPC in two cases: if an endpoint has no gateway, and if the
- * reachable endpoints are temporarily unavailable, so that the request must be retried until the
- * timeout.
+ * <p>The client falls back to gRPC if an endpoint has no gateway. It also falls back if the
+ * endpoints are reachable but temporarily unable to serve the request, because the gRPC client
+ * keeps retrying until the timeout.
  */
 public final class EtcdClient {
 

@@ -13,10 +13,16 @@ import java.net.URI;
 import java.net.URL;
 import java.net.UnknownHostException;
 
-/** One attempt at a call, sent as an HTTP POST to the JSON gateway of one endpoint. */
+/**
+ * One attempt to call an etcd API method. The request is sent as an HTTP POST to the JSON gateway
+ * of one endpoint.
+ */
 final class GatewayRequest {
 
-  /** Thrown if the endpoint has no JSON gateway. The request has certainly changed nothing. */
+  /**
+   * Thrown if the endpoint has no JSON gateway. In that case, the request is known to have had no
+   * effect.
+   */
   static final class NoGateway extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -105,7 +111,10 @@ final class GatewayRequest {
     }
   }
 
-  /** Handles a connection that broke while or after the body was sent. */
+  /**
+   * Returns the exception for a connection that broke after the client had started to send the
+   * body.
+   */
   private KvException connectionLost(IOException e) throws NoGateway {
     if (e instanceof SocketTimeoutException) {
       return timedOut(call.isSafe());
@@ -131,7 +140,7 @@ final class GatewayRequest {
       }
       throw KvException.of(Status.UNKNOWN.withDescription("HTTP status " + status), false);
     }
-    // The gateway wraps each message of a streaming call in a result or error field.
+    // For a streaming call, the gateway wraps each message in a field named "result" or "error".
     EtcdMessage error = message.isMessage("error") ? message.message("error") : message;
     if (status == OK && !message.has("error")) {
       return message.has("result") ? message.message("result") : message;

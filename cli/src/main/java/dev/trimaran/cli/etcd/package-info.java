@@ -1,14 +1,15 @@
 /**
  * A lightweight etcd client for subcommands that send one or two requests and exit.
  *
- * <pre>
- *   subcommand ── EtcdClient ─┬─ GatewayRequest ── POST /v3/kv/put {"key":"aw==",...}
- *                             └─ GrpcFallback ──── KvClient, if the port has no gateway
- * </pre>
+ * <p>Loading a gRPC client takes several times as long as the rest of a subcommand. This client
+ * therefore prefers the JSON gateway, an HTTP interface to the etcd API that both Trimaran and etcd
+ * provide. Calling the gateway needs only the JDK's HTTP client. Messages keep the field names and
+ * encoding of the gateway (see {@link dev.trimaran.cli.etcd.EtcdMessage}).
  *
- * <p>Loading a gRPC client takes several times as long as the rest of a subcommand. The JSON
- * gateway, which both Trimaran and etcd provide, needs only the JDK's HTTP client. Messages keep
- * the field names and encoding of the gateway (see {@link dev.trimaran.cli.etcd.EtcdMessage}).
+ * <pre>
+ *   subcommand ── EtcdClient ─┬─ GatewayRequest ── HTTP, such as POST /v3/kv/put
+ *                             └─ GrpcFallback ──── gRPC, if the gateway cannot be used
+ * </pre>
  */
 @NullMarked
 package dev.trimaran.cli.etcd;

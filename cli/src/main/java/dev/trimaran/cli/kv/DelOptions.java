@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The arguments of a delete, as a subcommand or as an operation in a transaction. */
+/** The arguments of {@code kv del}, which are also used for a delete inside a transaction. */
 @Command(name = "del")
 final class DelOptions {
 

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The arguments of a read, as a subcommand or as an operation in a transaction. */
+/** The arguments of {@code kv get}, which are also used for a read inside a transaction. */
 @Command(name = "get")
 final class GetOptions {
 

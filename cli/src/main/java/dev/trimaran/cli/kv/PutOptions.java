@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The arguments of a put, as a subcommand or as an operation in a transaction. */
+/** The arguments of {@code kv put}, which are also used for a put inside a transaction. */
 @Command(name = "put")
 final class PutOptions {
 
