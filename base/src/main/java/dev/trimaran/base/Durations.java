@@ -3,9 +3,11 @@ package dev.trimaran.base;
 import java.time.Duration;
 
 /**
- * Converts the durations that callers pass as timeouts. {@code ChronoUnit.FOREVER.getDuration()} is
- * a common way to say "no timeout", but {@link Duration#toNanos} throws for it, and {@code
- * Long.MAX_VALUE} nanoseconds overflow when they are added to the time of a clock.
+ * Converts timeouts to nanoseconds without overflow.
+ *
+ * <p>Callers often pass {@code ChronoUnit.FOREVER.getDuration()} to mean "no timeout", but {@link
+ * Duration#toNanos} throws an exception for that value. Substituting {@code Long.MAX_VALUE} would
+ * not work either, because adding it to the current time overflows.
  */
 public final class Durations {
 

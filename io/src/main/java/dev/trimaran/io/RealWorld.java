@@ -49,7 +49,8 @@ public final class RealWorld implements Closeable {
               config.self(), config.clusterId(), config.listen(), config.limits(), randomness);
       config.peers().forEach(network::peer);
       RealWorld real = new RealWorld(config.self(), disk, network, randomness);
-      disk.runLogInline(config.peers().isEmpty()); // without peers, blocking delays no heartbeats
+      // a node without peers sends no heartbeats, so it may block
+      disk.runLogInline(config.peers().isEmpty());
       return real;
     } catch (IOException | RuntimeException e) {
       if (network != null) {

@@ -94,7 +94,7 @@ public final class Decoder {
     byte[] copy = new byte[text.remaining()];
     text.get(text.position(), copy);
     if (isAscii(copy)) {
-      return new String(copy, ISO_8859_1); // ASCII needs only a copy, so skip UTF-8 validation
+      return new String(copy, ISO_8859_1); // ASCII is always valid UTF-8, so skip validation
     }
     try {
       return UTF_8.newDecoder().decode(text).toString();

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Recovers the original text of command-line arguments. The JVM decodes arguments with the locale's
- * encoding. In the C locale, which cron and minimal containers use, every non-ASCII byte becomes
- * U+FFFD. Linux keeps the original bytes in {@code /proc/self/cmdline}, so this class reads them
- * from there and decodes them as UTF-8. Other encodings are rejected.
+ * Recovers the original text of command-line arguments.
+ *
+ * <p>The JVM decodes arguments with the locale's encoding. Cron jobs and minimal containers use the
+ * C locale, in which every non-ASCII byte becomes U+FFFD. Linux keeps the original bytes in {@code
+ * /proc/self/cmdline}, so this class reads that file and decodes the arguments as UTF-8. An
+ * argument that is not valid UTF-8 is rejected.
  */
 public final class CommandLineText {
 

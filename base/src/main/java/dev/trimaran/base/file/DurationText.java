@@ -43,7 +43,8 @@ public final class DurationText {
   }
 
   /**
-   * Parses a duration. A number without a unit is interpreted in {@code unit} and may be negative.
+   * Parses a duration or a plain number. A plain number is a count of {@code unit} and may be
+   * negative.
    *
    * @throws IllegalArgumentException if the text is neither a duration nor a number
    */
@@ -88,7 +89,10 @@ public final class DurationText {
     return new BigDecimal(number).multiply(BigDecimal.valueOf(unit.getDuration().toNanos()));
   }
 
-  /** Builds a duration that is guaranteed to fit into a {@code long} of milliseconds. */
+  /**
+   * Converts nanoseconds to a duration, rejecting values whose length in milliseconds overflows a
+   * {@code long}.
+   */
   private static Duration duration(BigDecimal nanos, String text) {
     BigDecimal[] parts = nanos.divideAndRemainder(BigDecimal.valueOf(1_000_000));
     try {

@@ -36,7 +36,10 @@ public final class PemFile {
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*+(?:-(?!----)[^-]*+)*+)-----END \\1-----");
   private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE");
 
-  /** The DER tag of a sequence. A file that starts with this byte is assumed to be binary. */
+  /**
+   * The first byte of a binary (DER) certificate or key, which is the tag of an ASN.1 sequence. A
+   * file that starts with this byte is assumed not to be PEM.
+   */
   private static final int DER = 0x30;
 
   private PemFile() {}

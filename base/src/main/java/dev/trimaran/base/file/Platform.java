@@ -9,7 +9,8 @@ public final class Platform {
 
   /**
    * Returns whether the path is on a file system with Windows semantics, where a directory cannot
-   * be opened or synced and an open file cannot be replaced. All other JDK platforms follow POSIX.
+   * be opened or synced and an open file cannot be replaced. A false result means that POSIX
+   * semantics apply.
    */
   public static boolean hasWindowsRules(Path path) {
     return System.getProperty("os.name", "").startsWith("Windows")

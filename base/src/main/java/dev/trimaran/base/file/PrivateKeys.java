@@ -14,10 +14,11 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Parses private keys in the three formats that OpenSSL writes. The JDK reads only PKCS #8 (RFC
- * 5958). The two older formats are PKCS #1 (RFC 8017) for RSA and SEC 1 (RFC 5915) for elliptic
- * curves. PKCS #8 is an envelope around the older formats, so this class converts an older key by
- * wrapping it in that envelope.
+ * Parses private keys in the three formats that OpenSSL writes: PKCS #8 (RFC 5958), the older PKCS
+ * #1 (RFC 8017) for RSA, and the older SEC 1 (RFC 5915) for elliptic curves.
+ *
+ * <p>The JDK reads only PKCS #8. Because PKCS #8 is an envelope around the older formats, this
+ * class converts an older key by wrapping it in that envelope.
  */
 final class PrivateKeys {
 
@@ -88,7 +89,10 @@ final class PrivateKeys {
     throw last;
   }
 
-  /** Returns the name of a key's curve, taken from the key or from an EC PARAMETERS block. */
+  /**
+   * Returns the DER-encoded identifier of a key's curve, taken from the key or from an EC
+   * PARAMETERS block.
+   */
   private static byte[] curve(byte[] key, List<Block> blocks) throws GeneralSecurityException {
     ByteBuffer rest = content(SEQUENCE, ByteBuffer.wrap(key));
     content(INTEGER, rest);

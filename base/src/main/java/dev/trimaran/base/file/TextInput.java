@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class TextInput implements Closeable {
 
   /**
-   * The maximum input size. It is far larger than any handwritten file. The limit makes reading
-   * fail quickly when the user names a disk device or a log file by mistake.
+   * The maximum input size, which is far larger than any handwritten file. The limit makes reading
+   * fail quickly if the user passes the path of a disk device or a log file by mistake.
    */
   static final int MAX_BYTES = 64 << 20;
 

@@ -10,8 +10,8 @@ public interface Clock {
   long nanoTime();
 
   /**
-   * Returns wall-clock time in milliseconds since 1970-01-01 UTC. The value may jump, so safety
-   * must never depend on it.
+   * Returns wall-clock time in milliseconds since 1970-01-01 UTC. The value may jump forward or
+   * backward, so correctness must never depend on it.
    */
   long currentTimeMillis();
 }

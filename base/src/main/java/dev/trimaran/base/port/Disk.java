@@ -18,8 +18,8 @@ import java.util.List;
 public interface Disk {
 
   /**
-   * The queue in which an operation runs. Bulk work has its own queue so that it never delays the
-   * log.
+   * The queue in which an operation runs. Bulk work has its own queue so that it never delays
+   * writes to the write-ahead log.
    */
   enum IoQueue {
     /** The queue for the write-ahead log. */
@@ -47,8 +47,8 @@ public interface Disk {
   DiskFile open(String path, IoQueue queue) throws IOException;
 
   /**
-   * Renames a file atomically, replacing {@code to}. The change is durable after {@link
-   * #syncDirectory}.
+   * Renames a file atomically, replacing the target file if it exists. The change is durable after
+   * {@link #syncDirectory}.
    */
   void rename(String from, String to, IoQueue queue, Completion completion);
 

@@ -35,8 +35,9 @@ public interface DiskFile {
   }
 
   /**
-   * Rewrites existing bytes in place. After a sync has failed, the next sync may report success
-   * without storing the affected pages. Rewriting the bytes marks those pages as dirty again.
+   * Rewrites existing bytes in place, so that the next sync writes them to disk. This is needed
+   * after a failed sync, because the operating system may have marked the unwritten pages as clean.
+   * A later sync would then report success without storing them.
    */
   default void writeAgain(long position, long length, Completion completion) {
     ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length));

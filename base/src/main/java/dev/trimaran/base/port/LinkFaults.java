@@ -1,13 +1,13 @@
 package dev.trimaran.base.port;
 
 /**
- * Delay and loss injected into the network frames (messages) that a node sends, for testing a live
- * cluster. Implementations are thread-safe.
+ * Injects delay and loss into the network messages (frames) that a node sends. It is used to test a
+ * running cluster. Implementations are thread-safe.
  */
 @FunctionalInterface
 public interface LinkFaults {
 
-  /** The result of {@link #delayMs} for a frame that should be dropped. */
+  /** The value that {@link #delayMs} returns for a frame that should be dropped. */
   long LOST = -1;
 
   /** Injects no faults. */

@@ -19,7 +19,7 @@ public interface Network {
     /** Delivers a frame from a peer. The receiver takes ownership of the buffer. */
     void received(NodeId from, ByteBuffer frame);
 
-    /** Reports that the connection to a peer was refused, reset or abandoned. */
+    /** Reports that a connection to a peer could not be established or has been lost. */
     void unreachable(NodeId peer);
   }
 

@@ -7,7 +7,10 @@ package dev.trimaran.base.port;
 @FunctionalInterface
 public interface Poller {
 
-  /** The result of {@link #poll} when no work is due until the loop is woken. */
+  /**
+   * The value that {@link #poll} returns to indicate that no further poll is needed until the loop
+   * is woken.
+   */
   long IDLE = Long.MAX_VALUE;
 
   /**

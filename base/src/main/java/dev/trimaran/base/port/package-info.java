@@ -1,10 +1,12 @@
 /**
- * The ports: the interfaces through which a node uses its environment.
+ * The interfaces through which a node accesses its environment. They are called ports, as in the
+ * ports-and-adapters architecture. {@link dev.trimaran.base.port.World} bundles them, and two
+ * modules implement them:
  *
  * <pre>
- *   node ──&gt; World: Clock, Randomness, Disk, Network, Loops
- *              ├── module io:          system clock, files, TCP, threads
- *              └── module simulation:  virtual time, random faults derived from a seed
+ *   node ──uses──&gt; World: Clock, Randomness, Disk, Network, Loops
+ *                    ├── in production (module io): system clock, files, TCP, threads
+ *                    └── in tests (module simulation): virtual time, seeded random faults
  * </pre>
  *
  * <p>A node accesses the clock, the disk and the network only through these interfaces. The same

@@ -56,7 +56,8 @@ public final class SeededRandomness implements Randomness {
   @Override
   public int nextInt(int bound) {
     Checks.argument(bound > 0, "bound must be positive");
-    // Lemire's multiplication method on 32 bits, rejecting the few values that would be biased.
+    // Lemire's multiply-and-shift method for 32 bits. The loop discards the few random values that
+    // would bias the result.
     long product = (nextLong() >>> 32) * bound;
     long low = product & 0xffffffffL;
     if (low < bound) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /**
  * Adds the cause and a remedy to file system errors, whose messages often contain only a path. The
- * advice never suggests switching to another directory, because the node would then start without
+ * remedy never suggests using a different data directory, because the node would then start without
  * its data.
  */
 final class AccessErrors {
@@ -52,7 +52,8 @@ final class AccessErrors {
   }
 
   private static String describeDenial(Path denied, Path root) {
-    // If the file is missing or unreachable, the nearest visible ancestor denied the access.
+    // If the file is missing or cannot be reached, report the nearest ancestor directory that is
+    // visible. Its permissions caused the error.
     Path blockingPath = denied;
     while (!Files.exists(blockingPath) && blockingPath.getParent() != null) {
       blockingPath = blockingPath.getParent();

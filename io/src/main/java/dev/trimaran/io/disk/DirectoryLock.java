@@ -86,7 +86,7 @@ final class DirectoryLock implements Closeable {
   @Override
   public void close() throws IOException {
     if (!channel.isOpen()) {
-      return; // already closed; someone else may own the lock now
+      return; // already closed; another node may hold the lock by now
     }
     try {
       channel.close();

@@ -86,9 +86,10 @@ public final class FileDisk implements Disk, Closeable {
   }
 
   /**
-   * Sets whether the log's disk operations may run directly on the event loop that submits them, as
-   * long as syncs are fast. This saves a thread handoff, but blocks the event loop during the sync.
-   * Enable it only if the event loop has no other urgent work, such as sending heartbeats.
+   * Sets whether operations on the write-ahead log may run directly on the event loop that submits
+   * them. They run there only while syncs are fast. This avoids a handoff to the I/O thread, but
+   * blocks the event loop during each sync. Enable it only if the event loop has no other urgent
+   * work, such as sending heartbeats.
    */
   public void runLogInline(boolean inlineAllowed) {
     queue(Disk.IoQueue.LOG).allowInline(inlineAllowed);
@@ -158,7 +159,8 @@ public final class FileDisk implements Disk, Closeable {
   private FileChannel openChannel(Path file) throws IOException {
     Path directory = parent(file);
     createDirectories(directory);
-    // Fail at startup, not hours later when the node needs another file in this directory.
+    // Check for write access now, so that a permission problem is reported at startup. Otherwise it
+    // would only appear when the node creates its next file here, possibly hours later.
     directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
     names.prepare(directory);
     return FileChannel.open(file, READ_AND_WRITE, ownerOnly(file, "rw-------"));

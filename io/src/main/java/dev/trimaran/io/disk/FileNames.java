@@ -17,7 +17,10 @@ sealed interface FileNames extends Closeable permits PosixFileNames, WindowsFile
     T run() throws IOException;
   }
 
-  /** Runs a lookup so that it sees each rename either completely or not at all. */
+  /**
+   * Runs a lookup atomically with respect to renames. The lookup never observes a partly completed
+   * rename.
+   */
   <T> T lookUp(Lookup<T> lookup) throws IOException;
 
   /**
