@@ -31,8 +31,8 @@ public final class DiskFaults {
   }
 
   /**
-   * Makes all subsequent syncs of this directory and the files below it fail. Pass null to clear
-   * the fault.
+   * Makes all subsequent syncs fail for the given directory and for the files in it, including
+   * those in subdirectories. Pass null to clear the fault.
    */
   public void failSyncsOf(@Nullable String directory) {
     node.image.unsyncable = directory;

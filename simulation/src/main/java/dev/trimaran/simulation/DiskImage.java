@@ -155,7 +155,9 @@ final class DiskImage {
     reopen();
   }
 
-  /** Makes failed files writable again, as when a new process opens them. */
+  /**
+   * Clears the error state of every file, so that a restarted process can write to the files again.
+   */
   void reopen() {
     for (FileImage file : names.values()) {
       file.broken = null;

@@ -8,14 +8,14 @@ import java.util.Deque;
 /** One I/O queue of a disk. It executes one operation at a time, in submission order. */
 final class DiskQueue implements ScheduledEvent {
 
-  /** An operation; it takes effect when it runs. */
+  /** A disk operation. It changes the disk when the queue runs it, not when it is submitted. */
   @FunctionalInterface
   interface Operation {
 
     /**
      * Applies the operation.
      *
-     * @return a hash for the trace
+     * @return a hash of the operation, which is recorded in the simulation's {@link Trace}
      * @throws IOException if the operation fails
      */
     long run() throws IOException;
@@ -62,8 +62,8 @@ final class DiskQueue implements ScheduledEvent {
   }
 
   /**
-   * Simulates a power failure: a random prefix of the pending writes reaches the file, and the rest
-   * is lost.
+   * Simulates a power failure. A random number of the oldest pending writes are applied to their
+   * files, and the remaining writes are lost.
    */
   void crash(DiskImage image) {
     while (!pending.isEmpty() && image.random().nextDouble() < image.settings.survival()) {

@@ -24,7 +24,10 @@ public record DiskSettings(
     double syncFailure,
     long capacityBytes) {
 
-  /** A healthy NVMe drive on which half of the unsynced data survives a crash. */
+  /**
+   * Settings that model a healthy NVMe drive. Each unsynced change has a 50% chance of surviving a
+   * crash.
+   */
   public static final DiskSettings HEALTHY =
       new DiskSettings(2_000, 20_000, 100_000, 400_000, 0.5, 0, 0, Long.MAX_VALUE);
 

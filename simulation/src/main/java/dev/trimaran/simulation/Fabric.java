@@ -22,8 +22,8 @@ final class Fabric {
   }
 
   /**
-   * All nodes, by ID. Used only for lookups, because iterating could make the simulation depend on
-   * hash order.
+   * All nodes, by ID. Do not iterate over this map, because the hash order could make the
+   * simulation nondeterministic.
    */
   private final Map<NodeId, SimulatedNode> nodes;
 

@@ -1,5 +1,6 @@
 /**
- * A deterministic simulation of a cluster, running on one thread in virtual time.
+ * A deterministic simulation of a cluster, running on one thread in virtual time. The main objects
+ * are nested as follows:
  *
  * <pre>
  *   Simulation
@@ -12,9 +13,9 @@
  *
  * <p>A node accesses its environment only through the interfaces in {@link
  * dev.trimaran.base.port.World}, so production code runs here unchanged. Everything that takes time
- * is an event, such as the arrival of a frame, the completion of a write or the poll of an event
- * loop. The scheduler runs one event at a time and then advances the clock to the next event. Hours
- * of cluster time therefore take seconds, and tests never sleep.
+ * is an event, such as the arrival of a network message, the completion of a write or the poll of
+ * an event loop. The scheduler runs one event at a time and then advances the clock directly to the
+ * next event. Simulating several hours therefore takes only seconds, and tests never sleep.
  *
  * <p>All delays, losses and failures are derived from one seed. The same seed and the same code
  * produce the same run and the same trace hash, so every failure can be replayed and debugged.

@@ -10,7 +10,7 @@ public interface LinkFaults {
   /** The value that {@link #delayMs} returns for a frame that should be dropped. */
   long LOST = -1;
 
-  /** Injects no faults. */
+  /** An instance that injects no faults. */
   LinkFaults NONE = _ -> 0;
 
   /** Returns the delay of the next frame to the peer in milliseconds, or {@link #LOST}. */

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The thread that executes the operations of one I/O queue in order. Operations that arrive during
  * a sync form the next batch, so they share one sync (group commit).
  *
- * <p>If inline execution is allowed and syncs are fast, the event loop that submitted the
- * operations executes them itself, right after its current poll. This saves a thread handoff.
+ * <p>As an optimization, the event loop that submitted the operations may execute them on its own
+ * thread, right after its current poll. This is called inline execution and avoids a thread
+ * handoff. It happens only if {@link #allowInline} has enabled it and recent batches were fast.
  */
 final class IoQueueThread implements Runnable {
 
@@ -27,8 +28,8 @@ final class IoQueueThread implements Runnable {
   private Deque<Operation> spare = new ArrayDeque<>();
 
   /**
-   * The thread that is executing a batch, which is the queue's own thread or an event loop's
-   * thread. Null if no batch is running.
+   * The thread that is currently executing a batch, or null if no batch is running. It is either
+   * the queue's own thread or, during inline execution, an event loop's thread.
    */
   private @Nullable Thread worker;
 
@@ -50,8 +51,9 @@ final class IoQueueThread implements Runnable {
   }
 
   /**
-   * The queue's thread. If the last completion callback of a batch wakes an idle event loop, this
-   * thread may poll that loop inline after the batch.
+   * The queue's own thread. The last completion callback of a batch may wake an idle event loop. In
+   * that case, this thread can poll the loop after the batch, which avoids waking the loop's
+   * thread.
    */
   private static final class Worker extends Thread implements InlineExecutor {
 
@@ -60,8 +62,8 @@ final class IoQueueThread implements Runnable {
     private final Deque<Runnable> deferred = new ArrayDeque<>();
 
     /**
-     * The remaining operations of the current batch. A task can be deferred only when no operations
-     * remain.
+     * The operations of the current batch that have not run yet. {@link #defer} accepts a task only
+     * when this queue is empty.
      */
     private Deque<Operation> remaining = NO_OPERATIONS;
 

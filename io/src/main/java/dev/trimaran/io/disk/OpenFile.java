@@ -14,16 +14,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open file. Only the thread of the file's I/O queue performs writes. Readers use a separate
- * channel, because interrupting a thread during a read closes the channel, which would break the
- * writes too.
+ * An open file. Only the thread of the file's I/O queue performs writes. Reads use a separate
+ * channel, because Java closes a channel when a thread is interrupted while reading from it. With a
+ * shared channel, such an interrupt would make all later writes fail.
  */
 final class OpenFile implements DiskFile {
 
   /**
-   * The buffer of zeros for preallocation. It is small because Linux can cache the bytes of one
-   * large write as a single large page, which makes later small writes and syncs in that range
-   * slow.
+   * A buffer of zeros, used to preallocate space. The buffer is deliberately small. Linux may cache
+   * the data of a large write as a single large page, and later small writes and syncs within that
+   * page are slow.
    */
   private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(8 << 10).asReadOnlyBuffer();
 

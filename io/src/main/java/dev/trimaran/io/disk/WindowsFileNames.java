@@ -23,10 +23,11 @@ import org.slf4j.LoggerFactory;
  * File name operations on Windows, which differs from POSIX in four ways:
  *
  * <ul>
- *   <li>A directory cannot be opened, so it cannot be synced. NTFS journals name changes in order,
- *       so this class syncs the renamed file instead of its directory, as PostgreSQL does.
- *   <li>A deleted file may keep its name until its last channel is closed. This class therefore
- *       first moves the file to a trash directory, which Windows allows even for an open file.
+ *   <li>A directory cannot be opened, so it cannot be synced. Because NTFS journals directory
+ *       changes in order, this class can sync the renamed file instead. PostgreSQL does the same.
+ *   <li>The name of a deleted file may remain in use until the last channel to the file is closed.
+ *       To free the name immediately, this class first moves the file to a trash directory. Windows
+ *       allows moving an open file.
  *   <li>An open file cannot be replaced. This class first moves the old file to the trash, under a
  *       name that encodes its original path. If the process crashes before the new file is in
  *       place, recovery moves the old file back.
@@ -39,8 +40,8 @@ final class WindowsFileNames implements FileNames {
   static final String TRASH = ".trash";
 
   /**
-   * The name prefix for a replaced file in the trash. Such a file is restored at startup if its
-   * replacement is missing.
+   * The prefix added to the name of a file that is moved to the trash because another file replaces
+   * it. At startup, such a file is restored if its replacement is missing.
    */
   static final String REPLACED = "replaced-";
 
@@ -61,7 +62,8 @@ final class WindowsFileNames implements FileNames {
   }
 
   /**
-   * Undoes an interrupted replacement and empties the trash. The caller holds the directory lock.
+   * Undoes any file replacement that a crash interrupted, and empties the trash. The caller must
+   * hold the directory lock.
    */
   static WindowsFileNames recover(Path root) throws IOException {
     WindowsFileNames names = new WindowsFileNames(root);

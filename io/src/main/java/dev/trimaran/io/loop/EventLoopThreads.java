@@ -7,8 +7,9 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread factory for a Netty event loop group. When one of these threads passes requests to a
- * node, it may also run the node's event loop itself, which saves a thread handoff.
+ * The thread factory for a Netty event loop group. Its threads implement {@link InlineExecutor}.
+ * After such a thread has passed requests to a Trimaran node, it may also poll the node's event
+ * loop, which avoids a thread handoff.
  */
 public final class EventLoopThreads extends DefaultThreadFactory {
 

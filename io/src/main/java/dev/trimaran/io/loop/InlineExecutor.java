@@ -1,9 +1,9 @@
 package dev.trimaran.io.loop;
 
 /**
- * A thread that can run another thread's event loop. When an inline executor hands work to an idle
- * event loop, it can poll that loop itself as soon as its own current work is done. This is faster
- * than waking the loop's own thread.
+ * A thread that can poll an event loop in place of the loop's own thread. When such a thread
+ * submits work to an idle event loop, it can poll that loop as soon as it has finished its current
+ * task. This is faster than waking the loop's own thread.
  */
 public interface InlineExecutor {
 

@@ -30,8 +30,8 @@ public final class LoopThread extends Thread {
   }
 
   /**
-   * Runs the deferred task, if any. Called after each poll. Does nothing on an {@link
-   * InlineExecutor}, which runs its own deferred tasks.
+   * Runs the deferred task, if any. This method is called after each poll. It does nothing if the
+   * current thread is an {@link InlineExecutor}, because such a thread runs its own deferred tasks.
    */
   static void runDeferred() {
     if (Thread.currentThread() instanceof LoopThread loop && loop.deferred != null) {

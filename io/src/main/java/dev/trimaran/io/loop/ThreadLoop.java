@@ -8,12 +8,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * An event loop and its thread. If an {@link InlineExecutor} wakes the loop while the loop's thread
- * is parked, the executor may run the poll instead of that thread. The loop has three states:
+ * An event loop and its thread. The loop cycles through three states:
  *
  * <pre>
- *   POLLING --no more work--> PARKED --wake()--> WOKEN --either thread polls--> POLLING
+ *   POLLING --no more work--> PARKED --wake() is called--> WOKEN --poll starts--> POLLING
  * </pre>
+ *
+ * <p>Normally the loop's own thread performs each poll. However, if an {@link InlineExecutor} wakes
+ * a parked loop, the executor may perform the next poll while the loop's thread stays parked.
  */
 final class ThreadLoop implements Loops.Loop, Runnable {
 
@@ -28,7 +30,10 @@ final class ThreadLoop implements Loops.Loop, Runnable {
   private final Quickness quickness = new Quickness();
   private final Runnable pollInline = this::pollInline;
 
-  /** Held during a poll. The state becomes POLLING or PARKED only under this lock. */
+  /**
+   * The lock that is held during a poll. The state may change to POLLING or PARKED only while this
+   * lock is held.
+   */
   private final ReentrantLock polling = new ReentrantLock();
 
   /** The time of the next poll, unless the loop is woken earlier. */
@@ -161,8 +166,8 @@ final class ThreadLoop implements Loops.Loop, Runnable {
         }
         LockSupport.parkNanos(this, remainingNanos);
       }
-      // Clear the interrupt flag. An interrupt is not a reason to poll, and parking is impossible
-      // while the flag is set.
+      // Clear the interrupt flag, because the thread cannot park while the flag is set. An
+      // interrupt does not trigger a poll.
       if (Thread.interrupted() && !running) {
         return;
       }

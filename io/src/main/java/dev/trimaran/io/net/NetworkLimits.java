@@ -11,8 +11,9 @@ import java.time.Duration;
  * @param maxQueuedBytes the maximum size of one peer's send queue; frames that do not fit are
  *     dropped
  * @param connectTimeout the timeout for connecting and for the handshake
- * @param stallTimeout the timeout for a stalled connection. The connection is closed and reopened
- *     if the peer sends nothing or accepts no queued data for this long.
+ * @param stallTimeout how long a connection may stall before it is closed and reopened. A
+ *     connection is stalled if nothing is received from the peer, or if the peer does not accept
+ *     any of the queued data.
  * @param firstRetry the delay before the first reconnect attempt; the delay doubles with each
  *     further attempt
  * @param maxRetry the maximum delay between reconnect attempts

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The send queue of one peer. Any thread may add frames. The event loop writes all frames added
- * since its last run and then flushes once.
+ * The send queue of one peer. Any thread may add frames. The network's event loop writes all queued
+ * frames to the channel and then flushes the channel once.
  */
 final class Outbox implements Runnable {
 

@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the connection to another node. Of two nodes, the one with the smaller ID opens the
- * connection and reopens it after a failure. The node with the larger ID accepts connections and
- * keeps only the newest. Except for {@link #outbox}, this class may be used only on the network's
- * event loop.
+ * Manages the connection to another node. In each pair of nodes, the node with the smaller ID opens
+ * the connection and reopens it after a failure. The node with the larger ID accepts connections
+ * and keeps only the newest connection. Except for {@link #outbox}, this class may be used only on
+ * the network's event loop.
  */
 final class Peer {
 
-  /** The number of liveness checks per stall timeout. */
+  /** The number of times that {@link #checkLiveness} runs within one stall timeout. */
   private static final int CHECKS_PER_TIMEOUT = 4;
 
   final NodeId id;
@@ -34,7 +34,7 @@ final class Peer {
   /** Whether the peer sends keepalives. Older releases do not. */
   private boolean sendsKeepalives;
 
-  /** The number of consecutive liveness checks since the last byte from the peer. */
+  /** The number of liveness checks since data was last received from the peer. */
   private int silentChecks;
 
   /** The number of consecutive liveness checks in which the send queue made no progress. */
@@ -68,7 +68,8 @@ final class Peer {
       network
           .connect(this, target)
           .addListener(done -> {
-            if (!done.isSuccess()) { // runs on another thread if no socket could be opened
+            // if no socket could be opened, this listener runs on another thread
+            if (!done.isSuccess()) {
               network.loop().execute(() -> disconnected(null));
             }
           });
@@ -106,7 +107,10 @@ final class Peer {
     silentChecks = 0;
   }
 
-  /** Records that the peer sends keepalives. From now on, a long silence counts as a failure. */
+  /**
+   * Records that the peer sends keepalives. From now on, the connection is closed if nothing is
+   * received for longer than the stall timeout.
+   */
   void sendsKeepalives() {
     sendsKeepalives = true;
   }
@@ -162,9 +166,10 @@ final class Peer {
   }
 
   /**
-   * Closes the connection if it has stalled, and otherwise sends a keepalive. Closing speeds up
-   * recovery from a network partition: TCP's retransmission delay grows to as much as two minutes,
-   * so a new connection works again sooner than the old one would.
+   * Closes the connection if it has stalled, and otherwise sends a keepalive. Closing the
+   * connection speeds up recovery from a network partition. During a partition, TCP's
+   * retransmission delay grows to as much as two minutes, so the old connection could stay idle
+   * long after the network has recovered.
    */
   private void checkLiveness() {
     Channel channel = outbox.channel();
