@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of one simulated file. This class holds the bytes that are visible to readers. For
- * each page that has changed since the last sync, it also holds the durable bytes, which a crash
- * may restore. Pages that were never written use no memory.
+ * The content of one simulated file. This class holds the current bytes, which readers see. For
+ * each page that has changed since the last sync, it also holds the previously synced bytes,
+ * because a crash may revert the page to them. Pages that were never written use no memory.
  */
 final class FileImage {
 
@@ -42,7 +42,10 @@ final class FileImage {
   private long size;
   private long durableSize;
 
-  /** The failure that has made the file unwritable until it is reopened, or null. */
+  /**
+   * The error that all writes fail with until the file is reopened, or null if the file is
+   * writable.
+   */
   @Nullable IOException broken;
 
   long size() {
@@ -103,8 +106,9 @@ final class FileImage {
   }
 
   /**
-   * Simulates a failed sync by marking the dirty pages as clean without storing them. Linux behaves
-   * the same way: it reports the failure once and does not retry the pages.
+   * Simulates a failed sync. Later syncs skip the pages that were dirty, unless those pages are
+   * written again. This models Linux, which reports the failure once and then treats the unwritten
+   * pages as clean.
    */
   void syncFailed() {
     shadows.values().forEach(shadow -> shadow.syncFailed = true);
@@ -137,7 +141,7 @@ final class FileImage {
     unreadable.set((int) (position / SECTOR));
   }
 
-  /** Inverts one bit in both the visible and the durable content. */
+  /** Inverts one bit, both in the current content and in the content that would survive a crash. */
   void flip(long position, int bit) {
     int number = (int) (position / PAGE);
     byte mask = (byte) (1 << bit);

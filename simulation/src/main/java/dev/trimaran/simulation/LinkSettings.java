@@ -3,14 +3,15 @@ package dev.trimaran.simulation;
 import dev.trimaran.base.Checks;
 
 /**
- * The delay and fault rates of one direction of a link between two nodes.
+ * The delay and fault rates for one direction of a simulated link between two nodes. A frame is one
+ * network message.
  *
  * @param minDelayNanos the minimum delay of a frame
  * @param maxDelayNanos the maximum delay of a frame; delays are uniformly distributed
  * @param loss the probability that a frame is lost
  * @param duplication the probability that a frame arrives twice
- * @param reordering the probability that a frame may arrive out of order; all other frames keep
- *     their order
+ * @param reordering the probability that a frame is exempt from in-order delivery, so that it can
+ *     overtake or be overtaken by other frames
  */
 public record LinkSettings(
     long minDelayNanos, long maxDelayNanos, double loss, double duplication, double reordering) {

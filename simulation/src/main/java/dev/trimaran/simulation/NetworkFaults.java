@@ -5,7 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/** Injects faults into the simulated network. Partitions are silent: no node is notified. */
+/**
+ * Injects faults into the simulated network. Nodes are not notified when a network partition starts
+ * or ends.
+ */
 public final class NetworkFaults {
 
   private final Fabric fabric;
@@ -41,8 +44,8 @@ public final class NetworkFaults {
   }
 
   /**
-   * Partitions a node from all other nodes known to the simulation. The node does not have to be
-   * running yet.
+   * Blocks the links between a node and all other nodes known to the simulation. The node does not
+   * have to be running yet.
    */
   public void isolate(NodeId node) {
     for (SimulatedNode other : List.copyOf(all)) {
@@ -52,7 +55,10 @@ public final class NetworkFaults {
     }
   }
 
-  /** Blocks all links between the groups. A node that is in no group keeps all its links. */
+  /**
+   * Blocks all links between nodes in different groups. The links of a node that is not in any
+   * group are unaffected.
+   */
   public void partition(List<List<NodeId>> groups) {
     for (int i = 0; i < groups.size(); i++) {
       for (int j = i + 1; j < groups.size(); j++) {

@@ -39,7 +39,7 @@ final class Recording implements Trace.Listener {
     fields[at + 3] = payload;
   }
 
-  /** Returns the index of the first event that differs from {@code other}. */
+  /** Returns the index of the first event that differs between this recording and {@code other}. */
   int firstDifference(Recording other) {
     int length = Math.min(count, other.count) * WIDTH;
     int at = Arrays.mismatch(fields, 0, length, other.fields, 0, length);

@@ -26,7 +26,10 @@ final class Scheduler {
     return now;
   }
 
-  /** Schedules an event that belongs to no node, {@code delay} nanoseconds from now. */
+  /**
+   * Schedules an event to run {@code delay} nanoseconds from now. The event is not tied to any
+   * node, so crashes and pauses do not affect it.
+   */
   void schedule(long delay, ScheduledEvent event, long token) {
     schedule(delay, event, token, null);
   }

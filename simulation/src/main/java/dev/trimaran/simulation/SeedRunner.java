@@ -5,9 +5,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a simulation scenario twice for each seed and compares the hashes of the two runs. If they
- * differ, the scenario depends on something other than its seed, such as an iteration order, a real
- * clock or a thread. Failures of such a scenario cannot be replayed.
+ * Checks that a simulation scenario is deterministic. This class runs the scenario twice for each
+ * seed and compares the {@link Trace} hashes of the two runs. Different hashes mean that the
+ * scenario depends on something other than its seed, such as hash iteration order, a real clock or
+ * thread scheduling. Failures of such a scenario cannot be replayed.
  */
 public final class SeedRunner {
 

@@ -5,8 +5,8 @@ import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.random.SeededRandomness;
 
 /**
- * The clocks of one node. The monotonic clock has a random origin and may run fast or slow; the
- * wall clock may also be wrong.
+ * The monotonic clock and the wall clock of one simulated node. The monotonic clock has a random
+ * origin. Both clocks may run fast or slow, and the wall clock may also jump.
  */
 final class SimulatedClock implements Clock {
 

@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The simulated {@link Disk}, as seen by one incarnation (one process of a node, from start to
- * crash).
+ * The simulated {@link Disk} of one {@link Incarnation}, which is one process of a node from its
+ * start until it crashes.
  */
 final class SimulatedDisk implements Disk {
 

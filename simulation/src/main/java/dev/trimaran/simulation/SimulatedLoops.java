@@ -7,7 +7,10 @@ import dev.trimaran.base.port.Poller;
 /** Event loops that are driven by the scheduler. */
 final class SimulatedLoops implements Loops {
 
-  /** The minimum duration of a poll, so that time advances even if a loop is always due. */
+  /**
+   * The minimum virtual time between two polls. It ensures that time advances even if a loop always
+   * asks to be polled again immediately.
+   */
   private static final long POLL_NANOS = 1_000;
 
   private static final long MAX_WAKE_NANOS = 20_000;

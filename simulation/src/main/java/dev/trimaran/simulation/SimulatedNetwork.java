@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated {@link Network}, as seen by one incarnation (one process of a node, from start to
- * crash).
+ * The simulated {@link Network} of one {@link Incarnation}, which is one process of a node from its
+ * start until it crashes.
  */
 final class SimulatedNetwork implements Network {
 

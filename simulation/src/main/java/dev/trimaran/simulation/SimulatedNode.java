@@ -4,8 +4,8 @@ import dev.trimaran.base.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated machine. It consists of a clock and a disk, which survive a crash, and the currently
- * running process (the incarnation), if there is one.
+ * A simulated machine. It has a clock, a disk and at most one running process, called its
+ * incarnation. The clock and the disk survive a crash.
  */
 final class SimulatedNode {
 

@@ -3,9 +3,10 @@ package dev.trimaran.simulation;
 import dev.trimaran.base.port.Randomness;
 
 /**
- * The kinds of faults enabled in one run, chosen at random for each seed. Enabling only a few kinds
- * of faults lets a run reach states that it would never reach with all kinds enabled (Groce et al.,
- * "Swarm Testing", 2012).
+ * The kinds of faults that are enabled in one simulation run, chosen at random for each seed. This
+ * technique is called swarm testing (Groce et al., "Swarm Testing", 2012). Faults can mask one
+ * another, so a run with only some kinds enabled reaches states that a run with all kinds would
+ * miss.
  *
  * @param link the settings of every link
  * @param disk the settings of every disk

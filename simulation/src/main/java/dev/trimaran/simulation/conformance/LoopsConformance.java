@@ -16,7 +16,10 @@ public abstract class LoopsConformance {
 
   private static final long MILLI = 1_000_000;
 
-  /** A poller that records its polls and computes its result from the current time. */
+  /**
+   * A poller that records the time of each poll. A given function computes the time of the next
+   * poll.
+   */
   private static final class CountingPoller implements Poller {
     private final LongUnaryOperator nextPollTime;
     private final List<Long> times = new ArrayList<>();

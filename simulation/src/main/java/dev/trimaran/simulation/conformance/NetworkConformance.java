@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** Conformance tests for a {@link Network}, both without faults and after a peer has stopped. */
+/**
+ * Conformance tests for a {@link Network}. They cover normal operation and the behavior after a
+ * peer has stopped.
+ */
 public abstract class NetworkConformance {
 
   /** The first of the three test nodes. */
@@ -24,7 +27,7 @@ public abstract class NetworkConformance {
   /** The third test node. */
   protected static final NodeId C = new NodeId(3);
 
-  /** A receiver that records frames and unreachable notifications. */
+  /** A receiver that records incoming frames and notifications that a peer is unreachable. */
   protected static final class Recorder implements Network.Receiver {
 
     private final List<String> seen = new ArrayList<>();
@@ -47,7 +50,10 @@ public abstract class NetworkConformance {
       return List.copyOf(seen);
     }
 
-    /** Returns only the frames from {@link #seen}. */
+    /**
+     * Returns the frames received so far, in the format of {@link #seen} but without the
+     * notifications.
+     */
     public List<String> frames() {
       return seen().stream().filter(line -> !line.startsWith("unreachable")).toList();
     }
@@ -62,7 +68,7 @@ public abstract class NetworkConformance {
   /** Waits until {@code condition} is true, and fails the test on a timeout. */
   protected abstract void await(BooleanSupplier condition);
 
-  /** Opens a node's network. */
+  /** Opens a node's network and returns a recorder of everything that the node receives. */
   protected final Recorder opened(NodeId node) {
     Recorder recorder = new Recorder();
     network(node).open(recorder);

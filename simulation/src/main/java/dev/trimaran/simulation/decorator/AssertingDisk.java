@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A disk that checks that it is used correctly. Callers must not modify a buffer while it is being
- * written, must not use a closed file, and must sync a file before renaming it. This class also
- * checks that the underlying disk completes each operation only once.
+ * A disk decorator that verifies that callers use the disk correctly. Callers must not modify a
+ * buffer while it is being written, must not use a closed file, and must sync a file before
+ * renaming it. This class also checks that the underlying disk completes each operation only once.
  */
 public final class AssertingDisk implements Disk {
 

@@ -7,9 +7,10 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network that checks that it is used correctly. Callers must open the network exactly once
- * before use, must not use it after closing it, and must not modify a frame after sending it. Sent
- * frames are checked for modification in {@link #check} and when the network is closed.
+ * A network decorator that verifies that callers use the network correctly. Callers must open the
+ * network exactly once before use, must not use it after closing it, and must not modify a frame
+ * after sending it. Sent frames are checked for modification in {@link #check} and when the network
+ * is closed.
  */
 public final class AssertingNetwork implements Network {
 

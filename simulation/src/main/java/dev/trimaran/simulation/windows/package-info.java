@@ -1,5 +1,6 @@
 /**
- * A file system with the rules of Windows, for testing code that uses real files on any platform.
+ * A file system that emulates Windows semantics, so that code that uses real files can be tested
+ * for Windows on any platform.
  */
 @NullMarked
 package dev.trimaran.simulation.windows;
