@@ -50,7 +50,7 @@ record Denial(Reason reason, String target) {
         };
   }
 
-  /** Returns the error for a request sent by a script. */
+  /** Returns the error reply for a denied request that a script sent. */
   String scriptErrorReply() {
     return "ERR The user executing the script can't "
         + switch (reason) {

@@ -8,7 +8,10 @@ final class Rules {
 
   private Rules() {}
 
-  /** Converts words to rules. The words of a parenthesized selector are joined into one rule. */
+  /**
+   * Groups the space-separated words of a user definition into rules. Each word is one rule, except
+   * that all words between a pair of parentheses form a single rule, which defines a selector.
+   */
   static List<String> joinSelectors(List<String> words) {
     List<String> rules = new ArrayList<>();
     for (String word : words) {

@@ -93,15 +93,16 @@ final class Selector {
     return false;
   }
 
-  /** Returns whether the command is allowed and may read every key. */
+  /** Returns whether this selector allows the command and grants read access to every key. */
   boolean readsAllKeys(String command) {
     return (allCommands || commands.contains(command) || firstArguments.containsKey(command))
         && keys.stream().anyMatch(key -> key.pattern.equals("*") && key.read);
   }
 
   /**
-   * Returns whether a channel is allowed. A channel pattern is allowed only if it equals one of the
-   * configured patterns, or if all channels are allowed.
+   * Returns whether this selector allows access to a channel. If {@code pattern} is true, {@code
+   * channel} is itself a pattern, as in {@code PSUBSCRIBE}. Such a pattern is allowed only if it is
+   * identical to one of this selector's channel patterns, or if this selector allows all channels.
    */
   boolean allowsChannel(byte[] channel, boolean pattern) {
     for (String each : channels) {

@@ -80,8 +80,8 @@ public final class User implements Identity {
   }
 
   /**
-   * Returns the selectors: the sets of permissions that the user has in addition to the root set. A
-   * request is allowed if at least one set allows it.
+   * Returns the user's additional sets of permissions, which Redis calls selectors. A request is
+   * allowed if the user's main set of permissions ({@link #root()}) or any selector allows it.
    */
   List<Selector> selectors() {
     return selectors;
@@ -104,7 +104,10 @@ public final class User implements Identity {
     unlimited = other.unlimited;
   }
 
-  /** Returns whether the user is enabled and either has this password or needs no password. */
+  /**
+   * Returns whether the password authenticates this user. A disabled user accepts no password, and
+   * an enabled user with the {@code nopass} rule accepts any password.
+   */
   boolean accepts(byte[] password) {
     if (!enabled) {
       return false;

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registry of ACL users. A user named {@code default} always exists, and new connections start
- * as that user.
+ * The registry of ACL users. A user named {@code default} always exists and is the initial user of
+ * every connection.
  */
 public final class Users {
 
@@ -50,7 +50,7 @@ public final class Users {
     return user;
   }
 
-  /** Returns the {@code ACL LIST} line of each user, by user name. */
+  /** Returns a map from each user's name to the line that {@code ACL LIST} prints for that user. */
   public SortedMap<String, String> descriptions() {
     SortedMap<String, String> lines = new TreeMap<>();
     byName.forEach((name, user) -> lines.put(name, user.text()));
@@ -139,7 +139,7 @@ public final class Users {
     log.setMaxEntries(max);
   }
 
-  /** Returns the user that new connections start as. */
+  /** Returns the user named {@code default}, which is the initial user of every connection. */
   public User defaultUser() {
     return Objects.requireNonNull(byName.get(DEFAULT));
   }

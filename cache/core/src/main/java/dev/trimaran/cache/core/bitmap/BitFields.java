@@ -158,8 +158,8 @@ final class BitFields {
       call.changed(KeyEvent.STRING, "setbit", 1);
       call.dirty(changes - 1);
     } else if (string.grown()) {
-      // No field changed its value, so no event is published. The string grew, however, so the
-      // command must still be written to the append-only log.
+      // No field changed its value, so no keyspace event is published. However, the string grew, so
+      // the command must still be written to the append-only log.
       call.dirty(1);
     }
   }

@@ -14,13 +14,19 @@ final class BitOffset {
 
   private BitOffset() {}
 
-  /** Parses a bit offset, which must be within the maximum string length. */
+  /**
+   * Parses argument {@code index} as a bit offset. The offset must not lie beyond the maximum
+   * length of a string.
+   */
   static long of(Call call, int index, ValueLimits limits) {
     Arguments args = call.arguments();
     return parse(args.array(), args.offset(index), args.length(index), 1, limits);
   }
 
-  /** Parses a bit offset that may also have the form {@code #n}, meaning n times {@code width}. */
+  /**
+   * Parses argument {@code index} as a bit offset. The argument is either a plain number of bits or
+   * has the form {@code #n}, which stands for {@code n * width} bits.
+   */
   static long of(Call call, int index, int width, ValueLimits limits) {
     Arguments args = call.arguments();
     int offset = args.offset(index);

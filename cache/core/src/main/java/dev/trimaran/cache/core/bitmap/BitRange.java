@@ -16,7 +16,10 @@ record BitRange(long from, long to) {
   private static final Word BIT = Word.of("BIT");
   private static final Word BYTE = Word.of("BYTE");
 
-  /** Returns whether the unit at argument {@code index} is {@code BIT} rather than {@code BYTE}. */
+  /**
+   * Parses argument {@code index} as the unit of a range. Returns true for {@code BIT} and false
+   * for {@code BYTE}.
+   */
   static boolean inBits(Call call, int index) {
     boolean bits = call.arguments().is(index, BIT);
     if (!bits && !call.arguments().is(index, BYTE)) {
@@ -29,7 +32,13 @@ record BitRange(long from, long to) {
     return from > to;
   }
 
-  /** Resolves a client's bounds against a string that is {@code bytes} bytes long. */
+  /**
+   * Converts the {@code start} and {@code end} arguments of a command to a range of bits within a
+   * string.
+   *
+   * @param bits true if {@code start} and {@code end} are in bits, false if they are in bytes
+   * @param bytes the length of the string, in bytes
+   */
   static BitRange of(long start, long end, boolean bits, int bytes) {
     long total = bits ? bytes * 8L : bytes;
     long first = Math.max(0, start < 0 ? total + start : start);

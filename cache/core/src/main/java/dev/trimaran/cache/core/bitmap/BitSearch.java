@@ -7,7 +7,7 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.ValueType;
 
-/** {@code BITCOUNT} and {@code BITPOS}. */
+/** Implements {@code BITCOUNT} and {@code BITPOS}. */
 final class BitSearch {
 
   private static final CommandException INVALID_BIT =

@@ -31,8 +31,9 @@ final class Bits {
   }
 
   /**
-   * Returns the position of the first bit in the inclusive range {@code from} to {@code to} that is
-   * 1 (if {@code set} is true) or 0 (otherwise). Returns -1 if there is no such bit.
+   * Returns the position of the first 1 bit if {@code set} is true, or of the first 0 bit if it is
+   * false. Only positions {@code from} to {@code to}, inclusive, are searched. Returns -1 if there
+   * is no such bit.
    */
   static long find(byte[] array, int offset, long from, long to, boolean set) {
     int flipMask = set ? 0 : 0xFF;

@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** {@code GETBIT} and {@code SETBIT}. */
+/** Implements {@code GETBIT} and {@code SETBIT}. */
 final class SingleBits {
 
   private static final CommandException INVALID_BIT =
