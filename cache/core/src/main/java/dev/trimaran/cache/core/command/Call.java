@@ -63,13 +63,14 @@ public final class Call {
   }
 
   /**
-   * Prepares this object for the next call. Clears the change count and the journaled and blocked
-   * flags.
+   * Prepares this object for the next call. Resets the change count, {@link #journalled()} and
+   * {@link #blocked()}.
    */
   public Call begin(Session session, Arguments arguments, Reply reply, boolean mayBlock) {
     Keyspace selected = databases.database(session.database());
-    // These references rarely change within a pipeline. Assign them only if they have changed,
-    // because with the G1 garbage collector each write to a reference field costs a memory fence.
+    // These references rarely change between pipelined requests. Assign them only if they have
+    // changed, because with the G1 garbage collector each write to a reference field costs a memory
+    // fence.
     if (this.session != session
         || this.arguments != arguments
         || this.reply != reply
@@ -203,15 +204,21 @@ public final class Call {
         deadlineMs);
   }
 
-  /** Creates or replaces the value of a key. */
+  /**
+   * Stores a collection as the value of a key, replacing any existing value. {@code key} is the
+   * index of the argument that holds the key.
+   */
   public long put(int key, CollectionValue collection, long deadlineMs) {
     return keys.put(
         arguments.array(), arguments.offset(key), arguments.length(key), collection, deadlineMs);
   }
 
-  // Effects.
+  // Reporting changes.
 
-  /** Reports that the value of a key was changed, and counts the change. */
+  /**
+   * Reports that the command changed the value of a key, publishes the keyspace event named {@code
+   * event}, and increments the change count of this call.
+   */
   public void changed(KeyEvent kind, String event, int key) {
     changed(keys, kind, event, key);
   }
@@ -221,7 +228,10 @@ public final class Call {
     dirty++;
   }
 
-  /** Publishes an additional event for a change that has already been reported. */
+  /**
+   * Publishes an additional keyspace event for a change that was already reported through {@link
+   * #changed}.
+   */
   public void event(Keyspace database, KeyEvent kind, String event, int key) {
     effects.event(database, kind, event, eventKey.of(arguments, key));
   }
@@ -243,7 +253,10 @@ public final class Call {
     return effects;
   }
 
-  /** Adds to the number of changes ({@code rdb_changes_since_last_save}). */
+  /**
+   * Adds to the change count of this call, which contributes to the {@code INFO} field {@code
+   * rdb_changes_since_last_save}.
+   */
   public void dirty(long changes) {
     dirty += changes;
   }
@@ -273,7 +286,10 @@ public final class Call {
 
   // Blocking.
 
-  /** Returns whether the call may block. Calls in a transaction or a script may not. */
+  /**
+   * Returns whether this call is allowed to block. Blocking is not allowed inside a transaction or
+   * a script.
+   */
   public boolean mayBlock() {
     return mayBlock;
   }
@@ -293,9 +309,9 @@ public final class Call {
   }
 
   /**
-   * Blocks a call that must keep state while it waits. When one of the command's keys is modified,
-   * {@code onChange} runs instead of the command. {@code onChange} must either reply or block
-   * again.
+   * Blocks the call without writing a reply. Use this variant if the command must keep state while
+   * it waits. When one of the command's keys is modified, the engine runs {@code onChange} instead
+   * of running the command again. {@code onChange} must either reply or block again.
    */
   public void block(long deadlineMs, Handler onTimeout, Handler onChange) {
     block(deadlineMs, onTimeout);
@@ -314,7 +330,10 @@ public final class Call {
     return onTimeout;
   }
 
-  /** Returns the handler to run when a key changes, or null if the command itself runs again. */
+  /**
+   * Returns the handler to run when one of the blocked command's keys is modified. Returns null if
+   * the command should instead run again from the start.
+   */
   public @Nullable Handler onChange() {
     return onChange;
   }

@@ -41,8 +41,8 @@ public record CommandSpec(
   public CommandSpec {
     EnumSet<Flag> copy = EnumSet.noneOf(Flag.class);
     copy.addAll(flags);
-    // The set is not wrapped in an unmodifiable view, which would slow down the several flag tests
-    // that every request makes.
+    // Every request tests several flags. The set is stored without an unmodifiable wrapper, because
+    // a wrapper would slow down these tests.
     flags = copy;
     keys = List.copyOf(keys);
     subcommands = List.copyOf(subcommands);
@@ -75,7 +75,8 @@ public record CommandSpec(
   }
 
   /**
-   * Returns the key positions in the legacy form, for clients that do not support {@link KeySpec}s.
+   * Returns the key positions as a first index, a last index and a step. Older Redis clients read
+   * this form because they do not support key specifications ({@link KeySpec}).
    */
   public KeyRange keyRange() {
     return KeyRange.of(keys);
@@ -118,14 +119,15 @@ public record CommandSpec(
     }
 
     /**
-     * Declares the first argument as the only key. The key is read if the command has the {@code
-     * READONLY} flag, and read and updated otherwise.
+     * Declares that the command's only key is the first argument after the command name. If the
+     * {@code READONLY} flag has already been set, the key is declared as read. Otherwise, it is
+     * declared as read and updated.
      */
     public Builder key() {
       return key(flags.contains(Flag.READONLY) ? KeyUse.READ : KeyUse.READ_AND_UPDATE);
     }
 
-    /** Declares the first argument as the only key. */
+    /** Declares that the command's only key is the first argument after the command name. */
     public Builder key(KeyUse use) {
       return keys(KeySpec.at(1, use));
     }
@@ -142,7 +144,7 @@ public record CommandSpec(
       return this;
     }
 
-    /** Sets the one-sentence summary and the argument syntax. */
+    /** Sets the command's documentation: a one-sentence summary and the argument syntax. */
     public Builder does(String description, String arguments) {
       summary = description;
       syntax = arguments;
@@ -154,7 +156,7 @@ public record CommandSpec(
       return this;
     }
 
-    /** Builds a command that is run by {@code handler}. */
+    /** Builds the specification of a command that is implemented by {@code handler}. */
     public CommandSpec runs(Handler handler) {
       return build(handler);
     }

@@ -32,7 +32,7 @@ public final class CommandTable {
     names[slot] = name;
   }
 
-  /** Adds a background task, which the engine runs on each tick of its timer. */
+  /** Adds a background task, which the cache engine runs on each timer tick. */
   public void add(PeriodicTask task) {
     periodicTasks.add(task);
   }

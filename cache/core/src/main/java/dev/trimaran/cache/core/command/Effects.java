@@ -6,8 +6,9 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * Receives a command's reports of the changes that it makes. The engine forwards each report to the
- * components that depend on keys, such as {@code WATCH}, client tracking and blocked requests.
+ * The interface through which a command reports the changes that it makes. The engine forwards each
+ * report to the features that react to key changes, such as {@code WATCH}, client tracking and
+ * blocking commands.
  */
 public interface Effects {
 
@@ -50,9 +51,10 @@ public interface Effects {
   default void flushed() {}
 
   /**
-   * Reports an attempt to delete a key that does not exist. No data changes. However, another
-   * client may be loading a value for the key from the backing database, and the deletion means
-   * that this value is out of date.
+   * Reports an attempt to delete a key that does not exist. No data changes, but the attempt still
+   * matters. After a cache miss, another client may be fetching the key's value from the
+   * application's database in order to cache it. The deletion signals that the fetched value is out
+   * of date.
    */
   default void deletedMissingKey(Keyspace keys, byte[] key, int offset, int length) {}
 

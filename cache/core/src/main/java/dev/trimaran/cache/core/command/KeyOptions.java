@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the keys of the few commands whose options name a key or determine how a key is accessed.
+ * Finds the keys of commands whose keys depend on their options. An option may name an additional
+ * key (as in {@code SORT ... STORE}) or change how a key is accessed (as in {@code SET ... GET}).
  */
 final class KeyOptions {
 
@@ -33,8 +34,9 @@ final class KeyOptions {
   }
 
   /**
-   * Returns how {@code SET} accesses its key. The access counts as a read only with {@code GET} or
-   * a comparison option such as {@code IFEQ}, because those options reveal the old value.
+   * Returns how {@code SET} accesses its key. The command always writes the key. It also reads the
+   * key if it has the {@code GET} option or a comparison option such as {@code IFEQ}, because those
+   * options reveal the old value.
    */
   private static KeyUse set(Arguments request) {
     for (int i = 3; i < request.count(); i++) {

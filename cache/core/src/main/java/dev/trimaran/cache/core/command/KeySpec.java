@@ -23,14 +23,17 @@ public record KeySpec(int at, int last, int step, boolean counted, String keywor
     return new KeySpec(first, last, step, false, "", use);
   }
 
-  /** Describes keys that follow their count, which is the argument at {@code index}. */
+  /**
+   * Describes a list of keys that is preceded by the number of keys. That number is the argument at
+   * {@code index}.
+   */
   public static KeySpec counted(int index, KeyUse use) {
     return new KeySpec(index, 0, 1, true, "", use);
   }
 
   /**
-   * Describes a list of keys that follows a keyword and is followed by a list of equal length, as
-   * in {@code XREAD STREAMS key1 key2 id1 id2}.
+   * Describes keys that come after a keyword. The keys are the first half of the remaining
+   * arguments, as in {@code XREAD STREAMS key1 key2 id1 id2}.
    */
   public static KeySpec after(String keyword, int earliest, KeyUse use) {
     return new KeySpec(earliest, -1, 1, false, keyword, use);

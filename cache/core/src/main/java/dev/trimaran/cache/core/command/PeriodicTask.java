@@ -6,14 +6,14 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * Background work on behalf of commands, such as removing expired hash fields. The engine runs the
- * task on each tick of its timer.
+ * Background work that some commands require, such as removing expired hash fields. The cache
+ * engine runs the task on each timer tick.
  */
 public interface PeriodicTask {
 
   /**
-   * Performs about {@code limit} steps of the work that is due at {@link Databases#now}, and
-   * returns the number of steps performed.
+   * Performs the work that is due at the current time ({@link Databases#now}), stopping after about
+   * {@code limit} steps. Returns the number of steps performed.
    */
   int run(Databases databases, Effects effects, int limit);
 

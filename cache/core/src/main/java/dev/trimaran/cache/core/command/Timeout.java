@@ -21,8 +21,8 @@ public final class Timeout {
   private Timeout() {}
 
   /**
-   * Converts a timeout in seconds to a deadline in milliseconds since the epoch, or 0 for no
-   * deadline.
+   * Parses argument {@code index} as a timeout in seconds, and returns the deadline in milliseconds
+   * since the Unix epoch. Returns 0, meaning no deadline, if the timeout is 0.
    */
   public static long deadlineMs(Call call, int index) {
     Arguments arguments = call.arguments();
@@ -41,7 +41,10 @@ public final class Timeout {
     return ms == 0 ? 0 : call.now() + (long) ms;
   }
 
-  /** Converts a timeout in whole milliseconds to a deadline, or 0 for no deadline. */
+  /**
+   * Parses argument {@code index} as a timeout in milliseconds, and returns the deadline in
+   * milliseconds since the Unix epoch. Returns 0, meaning no deadline, if the timeout is 0.
+   */
   public static long deadlineOfMilliseconds(Call call, int index) {
     long ms = call.integer(index, NOT_AN_INTEGER);
     if (ms < 0) {

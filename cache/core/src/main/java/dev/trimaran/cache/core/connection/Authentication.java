@@ -17,7 +17,7 @@ import dev.trimaran.cache.core.session.Identity;
 import dev.trimaran.cache.core.session.Session;
 import org.jspecify.annotations.Nullable;
 
-/** {@code AUTH} and {@code HELLO}. */
+/** Implements {@code AUTH} and {@code HELLO}. */
 final class Authentication {
 
   /** The Redis version whose commands and replies the cache implements. */

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** The engine operations that the connection commands need. */
 public interface Clients {
 
-  /** Discards a session's transaction, and cancels its subscriptions, tracking and monitoring. */
+  /**
+   * Discards a session's open transaction, cancels its subscriptions, and turns off client tracking
+   * and {@code MONITOR} mode.
+   */
   void reset(Session session);
 
   /**
@@ -28,7 +31,7 @@ public interface Clients {
    */
   boolean allowsAnonymous();
 
-  /** Returns the user that new connections start as. */
+  /** Returns the default user, which is the initial user of every connection. */
   Identity defaultUser();
 
   /** Returns whether a user with this name exists. */

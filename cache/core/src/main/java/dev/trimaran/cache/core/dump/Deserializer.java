@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 final class Deserializer {
 
   /**
-   * The RDB code for a list node that holds a single element directly, rather than a listpack of
-   * elements.
+   * The RDB code that marks a list node as a single element. Other nodes hold several elements in a
+   * listpack, a compact Redis encoding.
    */
   private static final int ONE_ELEMENT = 1;
 
@@ -72,9 +72,9 @@ final class Deserializer {
   }
 
   /**
-   * Reads the elements of a list that is stored as a sequence of nodes. Each node is a ziplist or a
-   * listpack (Redis's two compact encodings). In the listpack variant, a node may instead be a
-   * single large element.
+   * Reads the elements of a list that is stored as a sequence of nodes. Each node uses one of
+   * Redis's two compact encodings. If {@code listpacks} is false, each node is a ziplist.
+   * Otherwise, each node is either a listpack or a single large element.
    */
   private static List<byte[]> readListNodes(RdbInput in, boolean listpacks) {
     List<byte[]> elements = new ArrayList<>();

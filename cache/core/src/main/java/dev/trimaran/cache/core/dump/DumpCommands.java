@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.keyspace.Access;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** {@code DUMP} and {@code RESTORE}. */
+/** Implements {@code DUMP} and {@code RESTORE}. */
 public final class DumpCommands {
 
   private DumpCommands() {}

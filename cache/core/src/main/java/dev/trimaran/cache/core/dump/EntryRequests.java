@@ -6,10 +6,10 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.ValueType;
 
 /**
- * Converts a stored entry to the requests that recreate it. The requests work regardless of the
- * value that the key has when they run. A string becomes {@code SET}, followed by {@code
- * SOFTEXPIREAT} if the entry has a soft TTL (the time after which its value is considered stale). A
- * collection becomes {@code RESTORE}.
+ * Converts a stored entry to the requests that recreate it. The requests overwrite any value that
+ * the key already has. A string is converted to a {@code SET} request. If the entry has a soft TTL
+ * (a time after which its value is considered stale), a {@code SOFTEXPIREAT} request follows. A
+ * collection is converted to a {@code RESTORE} request.
  */
 public final class EntryRequests {
 
