@@ -18,7 +18,7 @@ import dev.trimaran.cache.core.rdb.BadPayloadException;
 import dev.trimaran.cache.core.rdb.RdbInput;
 import dev.trimaran.cache.core.rdb.RdbType;
 
-/** {@code RESTORE}. */
+/** Implements {@code RESTORE}, which creates a key from a value serialized by {@code DUMP}. */
 final class Restore implements Handler {
 
   private static final Word REPLACE = Word.of("REPLACE");
@@ -81,7 +81,10 @@ final class Restore implements Handler {
     call.reply().ok();
   }
 
-  /** Decodes the payload into a byte array for a string, or into a collection. */
+  /**
+   * Decodes the serialized value in the request. Returns a {@code byte[]} if the value is a string,
+   * and a {@link CollectionValue} otherwise.
+   */
   private Object value(Call call) {
     Arguments args = call.arguments();
     RdbInput in = new RdbInput(args.array(), args.offset(3), args.length(3));

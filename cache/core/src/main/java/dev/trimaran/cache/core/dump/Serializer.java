@@ -10,7 +10,10 @@ import dev.trimaran.cache.core.sortedset.SortedSetValue;
 import dev.trimaran.cache.core.stream.StreamPayload;
 import dev.trimaran.cache.core.stream.StreamValue;
 
-/** Serializes a value in the plain (not compact) RDB encoding of its type. */
+/**
+ * Serializes values in RDB, the format that Redis uses for {@code DUMP}. Each value is written in
+ * the plain encoding of its type, rather than in a compact encoding.
+ */
 public final class Serializer {
 
   private final RdbOutput out = new RdbOutput();

@@ -9,8 +9,10 @@ import java.util.List;
 /**
  * A request that is blocked until one of its keys changes.
  *
- * @param order the sequence number among all blocked requests; lower numbers are served first
- * @param deadlineMs the time at which {@code onTimeout} replies, or 0 for no timeout
+ * @param order the request's position in the order in which requests blocked; requests with lower
+ *     numbers are served first
+ * @param deadlineMs the time at which the request times out and {@code onTimeout} writes its reply,
+ *     or 0 for no timeout
  * @param onChange the handler that runs when one of the keys has changed
  */
 record BlockedRequest(

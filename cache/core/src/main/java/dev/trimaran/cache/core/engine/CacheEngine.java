@@ -44,10 +44,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A single-threaded cache. The engine runs client requests in the order in which they are passed
- * in, and takes the current time as an argument; it has no socket, clock or file of its own. The
- * surrounding code that provides those is called the <i>shell</i>. Pushed messages and deferred
- * replies are written to the client's {@link Outbox}. Changes to the data are written to the {@link
- * Journal}.
+ * in, and takes the current time as an argument. It has no socket, clock or file of its own; the
+ * surrounding code that provides these resources is called the <i>shell</i>. Push messages and the
+ * replies to blocked requests are written to the client's {@link Outbox}. Changes to the data are
+ * written to the {@link Journal}.
  */
 public final class CacheEngine {
 
@@ -77,9 +77,10 @@ public final class CacheEngine {
   /**
    * Creates an engine.
    *
-   * @param store creates the databases, which report expired and evicted keys to the given listener
+   * @param store a function that creates the databases; its argument is the listener to which the
+   *     databases must report expired and evicted keys
    * @param table all commands except those that the engine registers itself
-   * @param limits the limits that {@code table} was created with
+   * @param limits the same limits that were used to create {@code table}
    */
   public CacheEngine(
       Function<StoreListener, MaintainedDatabases> store,
@@ -212,7 +213,8 @@ public final class CacheEngine {
   }
 
   /**
-   * Discards a client's transaction, and cancels its subscriptions, tracking and {@code MONITOR}.
+   * Discards a client's open transaction, cancels its subscriptions, and turns off client tracking
+   * and {@code MONITOR} mode.
    */
   void reset(Client client) {
     Transactions.end(client, watches);
@@ -223,9 +225,10 @@ public final class CacheEngine {
   }
 
   /**
-   * Prefetches the keys of a client's next requests into the CPU cache. If all of the requests use
-   * the same key, the caller passes the collection members that they access in {@code members}, and
-   * those members are prefetched instead.
+   * Loads the data that a client's next requests will access into the CPU cache. Normally, this
+   * method prefetches the entries named by {@code keys}. If all of the requests access the same
+   * collection, the caller instead lists the accessed elements in {@code members}, and this method
+   * prefetches those elements.
    */
   public void prefetch(Client client, Arguments keys, Arguments members) {
     Keyspace database = databases.database(client.session.database());
@@ -237,9 +240,11 @@ public final class CacheEngine {
   }
 
   /**
-   * Runs one request and writes its reply. A request that blocks gets its reply later. A script
-   * that exceeds {@code busy-reply-threshold} calls this method reentrantly for the requests of
-   * other clients. Those requests do not advance the time or change any key.
+   * Runs one request and writes its reply. If the request blocks, its reply is written later.
+   *
+   * <p>This method is reentrant. When a script runs longer than {@code busy-reply-threshold}, this
+   * method is called for other clients' requests while the script is still running. Such nested
+   * calls do not advance the engine's time or change any key.
    */
   public void request(Client client, Arguments request, Reply reply, long nowMs) {
     if (scriptRun.isBusy()) {
@@ -303,9 +308,9 @@ public final class CacheEngine {
   }
 
   /**
-   * Handles a request that does not run on this node. If {@code error} is not null, the request is
-   * rejected with that error. Returns whether the request passed the checks and may run on another
-   * node.
+   * Performs the local processing of a request that will not run on this node. If {@code error} is
+   * not null, the request is rejected with that error. Returns whether the request passed the
+   * checks and may be forwarded to another node.
    */
   boolean handleRemote(
       Client client, Arguments request, Reply reply, long nowMs, @Nullable CommandException error) {
@@ -369,8 +374,8 @@ public final class CacheEngine {
   }
 
   /**
-   * Returns the client whose request is running. That client is not necessarily the last client
-   * that sent a request, because {@code CLIENT PAUSE} postpones requests.
+   * Returns the client whose request is running. This may differ from the client that most recently
+   * sent a request, because a request postponed by {@code CLIENT PAUSE} runs later.
    */
   public Client current() {
     return Objects.requireNonNull(current, "no request is running");
@@ -378,8 +383,9 @@ public final class CacheEngine {
 
   /**
    * Removes expired keys, evicts keys while the store is above its memory limit, replies to blocked
-   * requests that have timed out, and runs postponed requests. Each call does a limited amount of
-   * work. If work remains, {@link #nextTick} returns a time that is already due.
+   * requests that have timed out, and runs the requests that {@code CLIENT PAUSE} postponed. Each
+   * call does a limited amount of work. If work remains, {@link #nextTick} returns a time that is
+   * not in the future, so that this method is called again immediately.
    */
   public void tick(long nowMs) {
     advance(nowMs);

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * A change to one key. The engine reuses the instance, so a consumer must copy any data that it
  * keeps.
  *
- * <p>Most changes both modify the value and have an event. Some commands publish additional events
- * without a further modification, such as {@code del} after the last element has been removed.
+ * <p>Most instances describe both a modification of the value and the keyspace event to publish for
+ * it. Some describe only an additional event. For example, a command that removes the last element
+ * of a collection also publishes a {@code del} event.
  */
 final class Change {
 
@@ -28,7 +29,7 @@ final class Change {
   /** Whether the key's value was modified. */
   boolean modifies;
 
-  /** The event class, or null if the change has no event. */
+  /** The class of the keyspace event to publish, or null if no event is published. */
   @Nullable KeyEvent kind;
 
   String event = "";
@@ -38,9 +39,10 @@ final class Change {
   }
 
   /**
-   * Reuses this object for the next change. References that have not changed are not assigned
-   * again. With the G1 garbage collector, each write to a reference field causes a memory fence,
-   * which would have to wait until the cache entry has been written to memory.
+   * Overwrites this object with the description of the next change. Reference fields are assigned
+   * only if their values differ, because with the G1 garbage collector each write to a reference
+   * field causes a memory fence. The fence would stall the CPU until the preceding writes to the
+   * key's entry had reached memory.
    */
   @SuppressWarnings("ReferenceEquality")
   Change of(Keyspace keys, View key, @Nullable KeyEvent kind, String event) {

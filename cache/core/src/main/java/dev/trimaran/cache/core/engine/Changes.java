@@ -21,9 +21,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns each report from a command or the store into a {@link Change}, and dispatches the change to
- * all components that depend on keys, always in the same order. Requests that reproduce the changes
- * are written to the journal, which feeds the append-only log and the replicas.
+ * Distributes key changes within the engine. When a command or the store reports a change, this
+ * class creates a {@link Change} and passes it to each component that reacts to key changes, always
+ * in the same order. It also writes requests that reproduce the changes to the journal, which feeds
+ * the append-only log and the replicas.
  */
 final class Changes implements Effects, StoreListener {
 
@@ -86,8 +87,9 @@ final class Changes implements Effects, StoreListener {
       return;
     }
     if (change.modifies) {
-      // Only a command invalidates a lease (a client's right to store the value that it is loading
-      // for a missing key). Expiry and eviction do not imply that the backing database changed.
+      // A lease lets one client fetch a missing value from the application's database and store it.
+      // A change made by a command invalidates the lease. Expiry and eviction leave it valid,
+      // because they do not imply that the application's database has changed.
       if (change.cause == Change.Cause.COMMAND) {
         leases.invalidate(keys, key.array(), key.offset(), key.length());
       }
@@ -142,7 +144,8 @@ final class Changes implements Effects, StoreListener {
   @Override
   public void beforeFlush(Keyspace keys, Keyspace other) {
     if (!otherNodes.isSharded()) {
-      // Skipped in a sharded cluster, where only part of the database is removed.
+      // A sharded cluster skips this notification, because there a flush removes only part of the
+      // database.
       table.beforeFlush(keys, other);
     }
     journal.beforeFlush(keys.number());

@@ -40,8 +40,9 @@ public final class Client implements Subscriber, ClientState {
   private boolean inRequest;
 
   /**
-   * Buffers messages that are pushed during a request whose reply is discarded because of {@code
-   * CLIENT REPLY}. The messages must still be delivered.
+   * A temporary buffer for push messages that arrive while one of this client's requests is running
+   * with replies turned off ({@code CLIENT REPLY}). The request's reply is discarded, but these
+   * messages must still be delivered.
    */
   private @Nullable Reply pushes;
 
@@ -78,7 +79,9 @@ public final class Client implements Subscriber, ClientState {
     };
   }
 
-  /** Returns whether the request is queued in a transaction that may run on another node. */
+  /**
+   * Returns whether the command will be queued in a transaction that may later run on another node.
+   */
   boolean queuesForRemote(CommandSpec spec) {
     return queueing
         && session.port() != Session.Port.STANDALONE
@@ -200,9 +203,10 @@ public final class Client implements Subscriber, ClientState {
   }
 
   /**
-   * Completes a request whose reply was written after {@code mark}. If the client has turned
-   * replies off, the reply is discarded but published messages are kept. After a pub/sub command,
-   * also updates the outbox's subscription status.
+   * Completes a request. The request's reply starts at offset {@code mark} in {@code reply}. If the
+   * client has turned replies off, the reply is discarded but published messages are kept. After a
+   * pub/sub command, this method also informs the outbox whether the client is still listening for
+   * messages.
    */
   void finishRequest(@Nullable CommandSpec spec, Reply reply, int mark) {
     inRequest = false;

@@ -66,9 +66,10 @@ final class CommandChecks {
   }
 
   /**
-   * Checks authentication and permissions. Inside a transaction, also checks that the command may
-   * be queued. While a script is busy (running longer than {@code busy-reply-threshold}), also
-   * checks that the command may run during the script. Throws the error reply on failure.
+   * Checks authentication and permissions, and throws the error reply if a check fails. If a
+   * transaction is open, this method also checks that the command is allowed in a transaction. If a
+   * script is busy (has run longer than {@code busy-reply-threshold}), it also checks that the
+   * command is allowed while a script is running.
    *
    * @param busyError the error to throw while a script is busy, or null if no script is busy
    */
@@ -98,7 +99,8 @@ final class CommandChecks {
     if (mayGrowMemory) {
       checkSize(request);
     }
-    // Nothing is evicted during CLIENT PAUSE. Writes are postponed and checked again afterward.
+    // Nothing is evicted during CLIENT PAUSE. Writes are postponed and checked again when the pause
+    // ends.
     if (!databases.frozen()
         && (mayGrowMemory || client.runsMatching(spec, CommandSpec::runsScript))) {
       wasFull = !databases.makeRoom(largeBytes(client, request));
@@ -114,8 +116,8 @@ final class CommandChecks {
   }
 
   /**
-   * Rejects a value that would not fit even into an empty cache. This check comes first so that no
-   * keys are evicted in vain.
+   * Rejects a value that would not fit even into an empty cache. This check runs before eviction,
+   * so that no keys are evicted for a write that is bound to fail.
    */
   private void checkSize(Arguments request) {
     long limit = databases.maxBytes();
@@ -162,8 +164,9 @@ final class CommandChecks {
   }
 
   /**
-   * Returns whether memory was full when it was checked before the current script started. The
-   * check is not repeated during the script, because no keys are evicted while a script runs.
+   * Returns the result of the memory check that ran before the current script started: true if
+   * memory was full. The check is not repeated during the script, because no keys are evicted while
+   * a script runs.
    */
   boolean wasFull() {
     return wasFull;
@@ -203,8 +206,8 @@ final class CommandChecks {
   }
 
   /**
-   * Returns the error that a write receives while writes cannot be persisted. Returns null if
-   * writes are allowed.
+   * Returns the error for rejecting writes because of a disk problem, or null if writes are
+   * allowed.
    */
   private @Nullable CommandException writeError() {
     return switch (process.diskProblem()) {

@@ -23,7 +23,8 @@ public record EngineContext(
     Interpreter interpreter) {
 
   /**
-   * Creates a context without a clock, a host process or scripting. All command durations are zero.
+   * Creates a context without a clock, a host process or scripting. Because there is no clock,
+   * every command is measured as taking no time.
    */
   public static EngineContext of(Randomness randomness, Journal journal) {
     return new EngineContext(randomness, journal, () -> 0, HostProcess.NONE, Interpreter.NONE);

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** The section {@code INFO hotkeys}: the hottest and the biggest keys. */
+/**
+ * Registers the {@code hotkeys} section of {@code INFO}, which lists the most frequently accessed
+ * keys and the largest keys.
+ */
 final class HotKeyInfo {
 
   private static final int MAX_KEYS = 5;

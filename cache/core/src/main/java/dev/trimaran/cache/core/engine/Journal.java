@@ -4,7 +4,10 @@ import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
 
-/** Receives the requests that reproduce the cache's state when they are replayed in order. */
+/**
+ * Records changes to the cache as a sequence of requests. Replaying the requests in order
+ * reproduces the cache's state.
+ */
 public interface Journal {
 
   /** Appends a request. The arguments are valid only until this method returns. */

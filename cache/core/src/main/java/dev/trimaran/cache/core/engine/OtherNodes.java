@@ -25,7 +25,10 @@ public interface OtherNodes {
   /** Reports that databases were flushed. */
   default void flushed() {}
 
-  /** Throws the error reply if a script's request accesses keys outside the script's slot. */
+  /**
+   * Throws the error reply if a request sent by a script accesses a key outside the hash slot of
+   * the script's declared keys.
+   */
   default void checkInScript(Arguments script, CommandSpec spec, Arguments request) {}
 
   /** Returns the consistency levels for clients that have not set their own. */

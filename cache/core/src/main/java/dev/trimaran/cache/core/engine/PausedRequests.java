@@ -27,8 +27,8 @@ final class PausedRequests {
   }
 
   /**
-   * Starts or extends a pause. If a pause is already active, the later end time and the stricter
-   * mode apply.
+   * Starts or extends a pause. If a pause is already active, the combined pause ends at the later
+   * of the two end times, and is limited to writes only if both pauses are.
    */
   void pause(long until, boolean writes, long nowMs) {
     boolean wasActive = untilMs > nowMs;

@@ -29,8 +29,8 @@ record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
   }
 
   /**
-   * Closes a client after its pending replies have been sent. Sending them can take a long time, so
-   * the client's subscriptions are canceled immediately.
+   * Closes a client's connection after its pending replies have been sent. Because sending them can
+   * take a long time, this method cancels the client's subscriptions immediately.
    */
   private void disconnect(Session session) {
     if (session.clientState() instanceof Client client) {

@@ -56,8 +56,8 @@ public final class RoutedEngine {
   }
 
   /**
-   * Opens a proxy for the remote client with the given ID. {@code CLIENT LIST} does not show
-   * proxies.
+   * Opens a proxy, a local client that runs requests on behalf of the remote client with the given
+   * ID. {@code CLIENT LIST} does not show proxies.
    */
   public Client openProxy(long id, Outbox outbox) {
     Client proxy = new Client(id, outbox);
@@ -108,7 +108,10 @@ public final class RoutedEngine {
     return engine.handleRemote(client, request, reply, nowMs, null);
   }
 
-  /** Replies to a request with an error. An open transaction will fail as a result. */
+  /**
+   * Replies to a request with an error. If the client has an open transaction, that transaction
+   * will fail.
+   */
   public void reject(
       Client client, Arguments request, Reply reply, CommandException error, long nowMs) {
     engine.handleRemote(client, request, reply, nowMs, error);
@@ -175,7 +178,7 @@ public final class RoutedEngine {
 
   /**
    * Reports that a key changed on another node. {@code clientId} is the ID of the client that
-   * changed it, or 0.
+   * changed the key, or 0 if no client is identified.
    */
   public void modified(View key, long clientId) {
     Session session = engine.sessions().byId(clientId);
@@ -189,17 +192,17 @@ public final class RoutedEngine {
   }
 
   /**
-   * Invalidates all keys of all tracking clients. Called when this node may have missed
-   * notifications of changes on other nodes.
+   * Invalidates the entire client-side cache of every client that has tracking enabled. Called when
+   * this node may have missed notifications of changes on other nodes.
    */
   public void invalidateTracked() {
     changes.tracking.flushed();
   }
 
   /**
-   * Invalidates all leases, which allow clients to store the values that they are loading for
-   * missing keys. Called when this node stops being a primary, because those values must then no
-   * longer be stored.
+   * Invalidates all leases. A lease allows a client to store the value that it is loading for a
+   * missing key. This method is called when this node stops being a primary, because the node must
+   * then no longer accept those values.
    */
   public void invalidateLeases() {
     for (int database = 0; database < engine.databases().count(); database++) {
@@ -215,9 +218,10 @@ public final class RoutedEngine {
   // Replicas.
 
   /**
-   * Applies a replicated effect without checking permissions, journaling it or notifying clients.
+   * Applies a request received from the primary. Permissions are not checked, the request is not
+   * journaled, and clients are not notified.
    *
-   * @throws CommandException if the effect cannot be applied to the local data
+   * @throws CommandException if the request cannot be applied to the local data
    */
   public void apply(int database, Arguments effect) {
     if (database >= engine.databases().count()) {
@@ -238,8 +242,9 @@ public final class RoutedEngine {
   // Definitions that all nodes share: users and function libraries.
 
   /**
-   * Returns all users and libraries, keyed by kind and name. Library code is encoded with one byte
-   * per character.
+   * Returns the definitions of all ACL users and function libraries. The map keys have the form
+   * {@code "user NAME"} or {@code "library NAME"}. A library's source code is decoded as ISO
+   * 8859-1, so that each character represents one byte.
    */
   public SortedMap<String, String> definitions() {
     SortedMap<String, String> all = libraryDefinitions();

@@ -4,32 +4,35 @@
  * and files. The shell passes in requests, and calls {@code tick} at the time that {@code nextTick}
  * returns.
  *
+ * <p>A request passes through the following classes, from top to bottom:
+ *
  * <pre>
- *   request -> Dispatcher      finds the command, checks the argument count
- *           -> CommandChecks   authentication, permissions, memory, subscribed mode
- *           -> PausedRequests  holds the request during CLIENT PAUSE
- *           -> Client.queue    holds the request between MULTI and EXEC
- *           -> Runner -------> command handler (in another package) -> Keyspace
- *                |  |
- *                |  +-> Journal          requests that reproduce the change
- *                +----> BlockedRequests  requests that wait for a key
+ *   Dispatcher      finds the command and checks the argument count
+ *   CommandChecks   checks authentication, permissions, memory and subscribed mode
+ *   PausedRequests  holds the request if CLIENT PAUSE is in effect
+ *   Client          queues the request if a transaction (MULTI) is open
+ *   Runner          calls the command's handler, which reads or changes the Keyspace
+ *     |
+ *     +-> Journal          records the change, if the command changed data
+ *     +-> BlockedRequests  holds the request, if the command must wait for a key
  * </pre>
  *
  * <p>Each request runs to completion before the next one starts, so commands need no locks and
  * transactions need no private copy of the data. When a command blocks, the engine saves a copy of
- * the request. After another request has changed one of the keys that the blocked request is
- * waiting for, the blocked request runs again from the start.
+ * the request. When another request later changes a key that the command is waiting for, the saved
+ * request runs again from the start.
  *
- * <p>Each change is reported once, through {@link dev.trimaran.cache.core.command.Effects} or
- * {@link dev.trimaran.cache.core.keyspace.StoreListener}. {@link
- * dev.trimaran.cache.core.engine.CacheEngine} forwards the report to {@code WATCH}, client
- * tracking, leases, keyspace events and blocked requests.
+ * <p>Each change to a key is reported once: commands report through {@link
+ * dev.trimaran.cache.core.command.Effects}, and the store reports through {@link
+ * dev.trimaran.cache.core.keyspace.StoreListener}. {@link
+ * dev.trimaran.cache.core.engine.CacheEngine} forwards the report to the features that react to
+ * changes: {@code WATCH}, client tracking, leases, keyspace events and blocking commands.
  *
  * <p>The journal is the sequence of requests that is sent to the append-only log and to replicas. A
  * change that depends on time, randomness or rounding is journaled as an equivalent deterministic
- * request. For example, an expired key is journaled as {@code DEL}, and a relative TTL is journaled
- * as an absolute expiry time. Replaying the journal therefore produces the same state, no matter
- * when the replay happens.
+ * request. For example, the expiry of a key is journaled as {@code DEL}, and a relative TTL is
+ * journaled as an absolute expiry time. Replaying the journal therefore produces the same state, no
+ * matter when the replay happens.
  *
  * <p>See docs/internals/cache.md.
  */
