@@ -70,8 +70,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   /**
-   * Rejects a request to add a user or role. An empty name gets the same error as in etcd, and any
-   * other name gets an "unimplemented" error.
+   * Rejects a request to add a user or role. If the name is empty, the error is the one that etcd
+   * returns. Otherwise the error is "unimplemented".
    */
   private static void rejectAdd(StreamObserver<?> observer, String name, KvError emptyNameError) {
     observer.onError(

@@ -22,8 +22,8 @@ final class AutoCompaction {
   private static final Duration MAX_INTERVAL = Duration.ofHours(1);
 
   /**
-   * The number of revision samples taken between two compactions. A revision is therefore compacted
-   * at most one tenth of the interval late.
+   * The number of times the current revision is sampled between two compactions. Sampling delays
+   * the compaction of a revision by at most one tenth of the compaction interval.
    */
   private static final int SAMPLES = 10;
 
@@ -35,7 +35,7 @@ final class AutoCompaction {
   private long nextSample;
   private long nextCompaction;
 
-  /** The revision that was current one period ago. */
+  /** The revision that was current one retention period ago. */
   private long revisionOnePeriodAgo = NOTHING;
 
   /**

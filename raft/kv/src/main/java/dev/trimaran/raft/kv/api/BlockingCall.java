@@ -19,10 +19,10 @@ import java.util.function.Consumer;
  * A call to the Lock or Election service. The call runs as blocking code on a virtual thread,
  * because it sends several requests to the store and may wait between them.
  *
- * <p>A call is <em>aborted</em> when its client cancels it or when it fails. It is also aborted
- * when the client requires a Raft leader and this node has lost contact with the leader. Aborting a
- * call wakes up any method of this class that is waiting. A write in progress is not interrupted,
- * because the call must find out whether that write created a key that has to be removed again.
+ * <p>A call is <em>aborted</em> when its client cancels it or when it fails. If the client set
+ * etcd's require-leader option, the call is also aborted when this node loses contact with the Raft
+ * leader. Any method of this class that is waiting then throws an exception. A write in progress is
+ * allowed to finish, because it may create a key that the aborted call must delete.
  */
 final class BlockingCall<R> {
 
@@ -30,7 +30,7 @@ final class BlockingCall<R> {
   private final WatchHub hub;
   private final CompletableFuture<Status> aborted = new CompletableFuture<>();
 
-  /** Released whenever the condition that {@link #await} is waiting for may have changed. */
+  /** Signals {@link #await} to check its condition again. */
   private final Semaphore wakeUps = new Semaphore(0);
 
   private BlockingCall(ServerCallStreamObserver<R> observer, WatchHub hub) {

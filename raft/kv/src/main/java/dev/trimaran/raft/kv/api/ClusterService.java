@@ -14,7 +14,9 @@ import dev.trimaran.raft.client.etcd.MemberUpdateResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/** The {@code Cluster} service. It lists the members, which cannot change after the first start. */
+/**
+ * The {@code Cluster} service, which lists the cluster members. Members cannot be added or removed.
+ */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private final ServiceContext services;

@@ -25,7 +25,8 @@ import io.grpc.stub.StreamObserver;
  */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
-  // These are etcd's messages. jetcd matches the first two to choose its exception classes.
+  // The texts are copied from etcd and must not change. The Java client jetcd chooses its exception
+  // class by matching the texts of NOT_LEADER and NO_LEADER.
   private static final Status NOT_LEADER = Status.UNKNOWN.withDescription("election: not leader");
   private static final Status NO_LEADER = Status.UNKNOWN.withDescription("election: no leader");
   private static final Status MISSING_LEADER_KEY =
@@ -125,9 +126,9 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   }
 
   /**
-   * Sends the current leader, then each new leader and each proclaimed value. The stream reads
-   * these changes from the store's history at the client's pace, so nothing is buffered for a slow
-   * client.
+   * Streams the current election leader to the client, followed by every change of the leader or of
+   * the value that it publishes. Changes are read from the store's history only as fast as the
+   * client accepts them, so nothing is buffered for a slow client.
    */
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> observer) {

@@ -3,7 +3,9 @@ package dev.trimaran.raft.kv.api;
 import dev.trimaran.base.Checks;
 import java.time.Duration;
 
-/** How much history to keep: the leader automatically compacts older revisions. */
+/**
+ * A policy for how much history the store keeps. The leader automatically compacts older revisions.
+ */
 public sealed interface HistoryRetention {
 
   /** Keeps all history until a client requests a compaction. */

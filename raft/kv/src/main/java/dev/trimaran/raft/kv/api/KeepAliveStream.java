@@ -18,7 +18,10 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private final LeaderLeases leases;
   private final ServerCallStreamObserver<LeaseKeepAliveResponse> observer;
 
-  /** Completes when all requests so far are answered; fails when the stream has failed. */
+  /**
+   * Completes when all requests received so far have been answered. Completes exceptionally if the
+   * stream has failed.
+   */
   private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
   private boolean closed;

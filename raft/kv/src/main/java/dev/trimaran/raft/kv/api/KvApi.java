@@ -108,7 +108,9 @@ public final class KvApi implements AutoCloseable {
     return definitions;
   }
 
-  /** Returns the members, with the names and addresses that they have published. */
+  /**
+   * Returns the cluster members, with the names and addresses that they have recorded in the store.
+   */
   public MemberList membership() {
     return membership;
   }

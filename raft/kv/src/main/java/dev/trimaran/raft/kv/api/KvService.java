@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class KvService extends KVGrpc.KVImplBase {
 
   /**
-   * The maximum number of keys in a short range. A short range is read directly on the thread that
-   * completes the read-index request. Longer ranges are read on a virtual thread.
+   * The maximum number of keys in a range read that counts as short. Short reads run directly on
+   * the calling thread or in the read-index callback. Longer reads run on a virtual thread.
    */
   private static final int SHORT_RANGE = 64;
 

@@ -8,13 +8,16 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/** Rejects calls that require a leader while no leader is known. See {@link LeaderMonitor}. */
+/**
+ * A gRPC interceptor for etcd's require-leader option. It rejects a call that sets this option if
+ * this node knows of no Raft leader. See {@link LeaderMonitor}.
+ */
 final class LeaderGuard implements ServerInterceptor {
 
   private static final Metadata.Key<String> HAS_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** Whether the call in this context requires a leader. */
+  /** Whether the current gRPC call has set the require-leader option. */
   private static final Context.Key<Boolean> REQUIRED =
       Context.keyWithDefault("requires-leader", false);
 

@@ -173,10 +173,10 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /**
-   * Confirms a "lease not found" result by waiting for a read index and repeating the lookup. The
-   * first result may be wrong, because the lease grant may have been committed but not yet applied
-   * on this node, for example after a leader change. Returns null if this node cannot confirm the
-   * result.
+   * Double-checks a "lease not found" result. The lease may have been granted in a log entry that
+   * is committed but not yet applied on this node, for example after a leader change. This method
+   * therefore waits until the node has caught up, and repeats the lookup. The future yields null if
+   * this node cannot confirm the result.
    */
   private CompletableFuture<@Nullable LeaseTimeToLiveResponse> confirmNotFound(
       byte kind, LeaseTimeToLiveRequest request, LeaseTimeToLiveResponse localState) {
@@ -222,8 +222,8 @@ final class LeaderLeases implements LeaseTable.Listener {
       services.reader().counters().add(Counter.LEASES_RENEWED, 1);
     }
     if (kind == RENEW && lease.remainingSeconds() > 0) {
-      // Clear the lease's checkpoint. Otherwise the next leader would restore the shorter TTL that
-      // was recorded before this renewal.
+      // A checkpoint in the log holds the remaining TTL from before this renewal. Clear it, or the
+      // next leader would restore that shorter TTL.
       checkpoint(List.of(LeaseCheckpoint.newBuilder().setID(id).build()));
     }
     return response.build();

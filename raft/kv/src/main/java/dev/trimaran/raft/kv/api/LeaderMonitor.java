@@ -5,13 +5,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Detects the loss of the leader on behalf of clients that send the metadata {@code hasleader:
- * true}. These clients prefer an error to a response from an isolated node.
+ * Detects that this node has lost contact with the Raft leader. Clients that send the gRPC metadata
+ * {@code hasleader: true} want an error in that case, because an isolated node may have stale data.
  *
- * <p>A unary call fails immediately while no leader is known. A stream is closed or rejected only
- * after three election timeouts without a leader. The delay is needed because clients reopen their
- * streams right after a leader crashes, and etcd's client permanently abandons a watch that fails
- * with "no leader".
+ * <p>For such clients, a unary call fails immediately while no leader is known. A stream is closed
+ * or rejected only after three election timeouts without a leader. Clients reopen their streams
+ * right after a leader crashes, while the election is still running. Without the delay they would
+ * get "no leader", and etcd's client never retries a watch after that error.
  */
 final class LeaderMonitor {
 
@@ -49,7 +49,10 @@ final class LeaderMonitor {
     streams.remove(callback);
   }
 
-  /** Must be called from a single thread, several times per election timeout. */
+  /**
+   * Checks for the loss of the leader. Must be called from a single thread, several times per
+   * election timeout.
+   */
   void tick(long now) {
     if (!leaderless()) {
       lastSeen = now;

@@ -16,16 +16,16 @@ import java.util.function.Supplier;
  * memory, and uses the leader's monotonic clock.
  *
  * <p>A <em>checkpoint</em> is a log entry that records the remaining TTL of a lease. A new leader
- * restarts the timer of every lease from the last checkpoint and adds one election timeout, so that
- * a leader change never shortens a lease. All times are values of {@code Clock.nanoTime()}. This
- * class is thread-safe.
+ * restarts the timer of each lease with the TTL from its last checkpoint, or with the full TTL if
+ * there is no checkpoint. It also adds one election timeout, so that a leader change never shortens
+ * a lease. All times are values of {@code Clock.nanoTime()}. This class is thread-safe.
  */
 final class LeaseClock {
 
   private static final long SECOND = 1_000_000_000L;
   private static final long MAX_SECONDS = Long.MAX_VALUE / 4 / SECOND;
 
-  /** How often the remaining time of a long lease is written to the log. */
+  /** The interval between checkpoints of a long-lived lease. */
   static final long CHECKPOINT_NANOS = 300 * SECOND;
 
   /** How long to wait for an expired lease to be revoked before reporting it as expired again. */
@@ -47,8 +47,8 @@ final class LeaseClock {
   }
 
   /**
-   * The time at which a lease is next checked. Outdated queue entries are discarded when they
-   * become due.
+   * A queue entry that holds the time at which a lease is next checked. If the lease is removed in
+   * the meantime, the entry stays in the queue and is discarded at that time.
    */
   private record Due(long id, long at) {}
 

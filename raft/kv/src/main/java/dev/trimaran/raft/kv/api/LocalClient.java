@@ -31,7 +31,7 @@ record LocalClient(KvService kv, LeaseService leases) {
     return call(kv::deleteRange, request);
   }
 
-  /** Returns the id of a new lease. */
+  /** Grants a new lease and returns its ID. */
   long grantLease(long ttlSeconds) {
     var request = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
     return call(leases::leaseGrant, request).getID();

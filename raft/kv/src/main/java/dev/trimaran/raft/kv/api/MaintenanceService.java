@@ -81,7 +81,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 .build());
   }
 
-  /** Hashes the current contents of the store, because there is no database file to hash. */
+  /**
+   * Returns a hash of the store's current contents. etcd hashes its database file for this call,
+   * but this store has no such file.
+   */
   @Override
   public void hash(HashRequest request, StreamObserver<HashResponse> observer) {
     replyWithHash(

@@ -13,8 +13,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The members of the initial cluster, each with the name and client addresses that it has
- * published.
+ * The list of cluster members. IDs and peer URLs come from the initial configuration. Each member
+ * publishes its own name and client addresses by writing them to the Raft log.
  */
 public final class MemberList {
 

@@ -13,10 +13,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frees memory after a compaction. The store frees a limited amount of memory each time it applies
- * a batch of log entries, so it makes no progress without writes. When there are no writes, for
- * example because the store is full, the leader proposes no-op commands to keep the compaction
- * going.
+ * Ensures that a compaction finishes freeing memory even when the store is idle. The store frees a
+ * limited amount of memory each time it applies a batch of log entries, so it makes no progress
+ * without writes. When there are no writes, for example because the store is full, the leader
+ * proposes no-op commands to keep the compaction going.
  */
 final class PhysicalCompaction {
 
@@ -37,7 +37,10 @@ final class PhysicalCompaction {
     this.services = services;
   }
 
-  /** Called several times per second. */
+  /**
+   * Starts proposing no-op commands if this node is the leader and a compaction is unfinished.
+   * Called several times per second.
+   */
   void tick() {
     boolean isLeader = services.node().view().role() == Role.LEADER;
     if (isLeader && !services.reader().isCompacted() && proposing.compareAndSet(false, true)) {

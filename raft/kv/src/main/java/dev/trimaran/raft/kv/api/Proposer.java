@@ -24,7 +24,7 @@ final class Proposer {
     this.limits = limits;
   }
 
-  /** Whether a request of this many bytes is too large to be replicated. */
+  /** Returns whether a request of the given size is too large to be replicated. */
   boolean tooLarge(int requestBytes) {
     return requestBytes > limits.maxRequestBytes() - ENVELOPE_BYTES;
   }
@@ -32,8 +32,8 @@ final class Proposer {
   /**
    * Proposes a command, and replies on the thread that completes the proposal.
    *
-   * @param empty the response to use when the result consists only of a header
-   * @param reply adds the header to the response
+   * @param empty the response to use if the state machine returns no response body
+   * @param reply a function that adds the header to the response
    */
   <R extends MessageLite> void propose(
       byte[] command, StreamObserver<R> observer, R empty, BiFunction<R, KvResult, R> reply) {
@@ -55,8 +55,8 @@ final class Proposer {
   }
 
   /**
-   * Returns the response in a result, or {@code empty} if the result has none. The cast is safe
-   * because the state machine returns the matching response type for each command.
+   * Extracts the response from {@code result}, or returns {@code empty} if there is none. The cast
+   * is safe because the state machine returns the matching response type for each command.
    */
   @SuppressWarnings("unchecked")
   static <R extends MessageLite> R response(KvResult result, R empty) {

@@ -37,7 +37,7 @@ final class ReplyMemory implements ServerInterceptor {
   public <Q, R> Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     if (!call.getMethodDescriptor().getType().serverSendsOneMessage()) {
-      return next.startCall(call, headers); // a stream sends only as much as its client accepts
+      return next.startCall(call, headers); // streams are limited by flow control
     }
     var counted = new Counted<>(call);
     return new SimpleForwardingServerCallListener<>(next.startCall(counted, headers)) {

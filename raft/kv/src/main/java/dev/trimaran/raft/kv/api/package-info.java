@@ -1,16 +1,19 @@
 /**
- * The etcd v3 gRPC services of one node.
+ * The etcd v3 gRPC services of one node. Requests are validated in the same order as in etcd, and
+ * then handled according to their type:
  *
- * <pre>
- *   request ── validate (in etcd's order) ─┬─ write: encode once ── propose ── result ─┐
- *                                          ├─ read: readIndex ── the local store ──────┼─ reply
- *                                          └─ lease TTL: query the leader ─────────────┘
- * </pre>
+ * <ul>
+ *   <li>A write is encoded and proposed to the Raft log. The reply is sent after it has been
+ *       applied.
+ *   <li>A linearizable read waits until this node has caught up with the leader's commit index, and
+ *       then reads the local store.
+ *   <li>A query for the remaining TTL of a lease is forwarded to the leader.
+ * </ul>
  *
- * Handlers never block: the thread that completes the future of a call also writes the reply. Only
- * large range reads and calls to the Lock and Election services run on a virtual thread. Lock and
- * Election add no commands to the log. They are built on the KV and Lease services (see {@code
- * WaitQueue}). See {@code docs/internals/mvcc.md}.
+ * <p>Handlers never block. When an asynchronous operation finishes, the thread that finished it
+ * also writes the reply. Large range reads and calls to the Lock and Election services run on a
+ * virtual thread. Those two services have no log commands of their own, because they are built on
+ * the KV and Lease services (see {@code WaitQueue}). See {@code docs/internals/mvcc.md}.
  */
 @NullMarked
 package dev.trimaran.raft.kv.api;
