@@ -65,8 +65,8 @@ final class RequestChecks {
   }
 
   /**
-   * Validates the operations of one branch. A nested transaction may use only the part of the
-   * operation limit that its parent has not used.
+   * Validates the operations of one branch of a transaction. Each level of nesting reduces the
+   * limit on the number of operations by the size of the enclosing transaction.
    */
   private static @Nullable KvError operations(List<RequestOp> operations, int maxOps) {
     for (RequestOp operation : operations) {
@@ -85,7 +85,10 @@ final class RequestChecks {
     return null;
   }
 
-  /** Whether a transaction only reads. As in etcd, a nested transaction counts as a write. */
+  /**
+   * Returns whether a transaction is read-only. As in etcd, a transaction that contains a nested
+   * transaction is never treated as read-only.
+   */
   static boolean isReadOnly(TxnRequest request) {
     return onlyRanges(request.getSuccessList()) && onlyRanges(request.getFailureList());
   }

@@ -6,20 +6,20 @@ import dev.trimaran.raft.node.RaftNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that all services share.
+ * The objects that all gRPC services of one node share.
  *
- * @param node this member of the Raft group
- * @param reader reads the applied state
- * @param headers builds response headers
- * @param proposals replicates commands
+ * @param node the local Raft node
+ * @param reader read access to the key-value store
+ * @param headers the builder of response headers
+ * @param proposals the helper that proposes commands to the Raft log
  * @param limits the request and storage limits
  */
 record ServiceContext(
     RaftNode node, KvReader reader, Headers headers, Proposer proposals, ApiLimits limits) {
 
   /**
-   * Returns the error that otherwise valid requests get while the CORRUPT alarm is active. Returns
-   * null if the alarm is not active.
+   * Returns {@link KvError#CORRUPT} if the CORRUPT alarm is active, and null otherwise. Callers
+   * reject the request with the returned error.
    */
   @Nullable KvError alarmError() {
     return reader.corrupt() ? KvError.CORRUPT : null;

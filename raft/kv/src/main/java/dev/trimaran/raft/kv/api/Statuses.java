@@ -35,7 +35,7 @@ final class Statuses {
     return exception == null ? new Stackless(asStatus(error)) : exception;
   }
 
-  /** Returns the status for the cause of a failed future. */
+  /** Converts the exception of a failed future to a gRPC status exception. */
   static StatusRuntimeException of(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
@@ -55,9 +55,9 @@ final class Statuses {
   }
 
   /**
-   * Maps a Raft failure to an etcd error. A request that gave up waiting for a leader gets etcd's
-   * timeout error. The "no leader" error is never returned here, because it is reserved for lease
-   * requests and for clients that send the {@code hasleader} metadata.
+   * Maps a Raft failure to an etcd error. A request that gave up waiting for a leader is mapped to
+   * etcd's timeout error, not to "no leader". Only lease requests and clients that set etcd's
+   * require-leader option receive "no leader", and those errors are created elsewhere.
    */
   static KvError toKvError(RaftException failure) {
     return switch (failure.reason()) {

@@ -26,11 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The queue of clients that are competing for one lock or election. Each client has the key {@code
- * name/LEASE}, where LEASE is the client's lease ID in hexadecimal. The client whose key has the
- * lowest create revision is the <em>owner</em>: it holds the lock or has won the election. etcd's
- * client libraries and {@code etcdctl lock} use the same key layout, so their locks and the locks
- * of the Lock service are mutually exclusive.
+ * The queue of clients that are competing for one lock or election. Each client writes the key
+ * {@code NAME/LEASE}, where NAME is the name of the lock or election and LEASE is the client's
+ * lease ID in hexadecimal. The client whose key was created first is the <em>owner</em>: it holds
+ * the lock or has won the election. etcd's client libraries and {@code etcdctl lock} use the same
+ * key layout, so a lock that they hold also blocks callers of the Lock service, and vice versa.
  *
  * <p>The queue is kept entirely in the store, so it survives a leader change and the loss of any
  * node. A waiting client watches only its predecessor's key and its own key, so releasing a lock
@@ -59,19 +59,24 @@ final class WaitQueue {
   WaitQueue(LocalClient store, ByteString name) {
     this.store = store;
     this.prefix = name.concat(ByteString.copyFromUtf8("/"));
-    this.prefixEnd = name.concat(ByteString.copyFromUtf8("0")); // The byte after '/'.
+    // '0' is the character that follows '/'.
+    this.prefixEnd = name.concat(ByteString.copyFromUtf8("0"));
   }
 
-  /** The owner's key, and the header of a response that confirmed the ownership. */
+  /**
+   * The result of acquiring a lock or winning an election: the owner's key, and the header of the
+   * response that showed this key at the head of the queue.
+   */
   record Ownership(KeyValue key, ResponseHeader header) {}
 
   /**
-   * Joins the queue and waits until this caller is the owner. A lease that is already in the queue
-   * keeps its position, so a client can retry a failed call on any node.
+   * Joins the queue and waits until the caller is the owner. If the queue already contains a key
+   * for the caller's lease, that key keeps its position, so a client can retry a failed call on any
+   * node.
    *
-   * <p>The key is written even if it already exists. An earlier, canceled call may still be running
-   * {@link #remove}, which could otherwise delete the key after this call has returned it to the
-   * client. Writing the key changes its mod revision, which turns that removal into a no-op.
+   * <p>The key is written even if it already exists. The reason is that an earlier, canceled call
+   * may still be about to delete the key in {@link #remove}. That method deletes the key only if
+   * its modification revision is unchanged, so writing the key again prevents the deletion.
    */
   Ownership acquire(BlockingCall<?> call, long requestedLease, ByteString value) {
     long lease = requestedLease == 0 ? store.grantLease(DEFAULT_TTL_SECONDS) : requestedLease;
@@ -165,11 +170,12 @@ final class WaitQueue {
   }
 
   /**
-   * Waits for the first revision after {@code seen} that may have changed the owner or the owner's
-   * value, and reads the owner at that revision. If that revision has already been compacted, reads
-   * the current owner instead.
+   * Waits for the next change that may affect the owner or the owner's value, and reads the owner
+   * as of that change. If the revision of that change has already been compacted, reads the current
+   * owner instead.
    *
-   * @param seen a result of this method or of {@link #owner}
+   * @param seen the previous result of this method or of {@link #owner}; only later changes are
+   *     considered
    */
   RangeResponse nextOwner(BlockingCall<?> call, RangeResponse seen) {
     KeySpan keys = seen.getKvsCount() == 0 ? Ranges.span(prefix, prefixEnd) : span(seen.getKvs(0));

@@ -3,10 +3,16 @@ package dev.trimaran.raft.kv.api;
 import dev.trimaran.raft.kv.watch.WatchHub;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs {@link WatchHub#catchUp} on its own thread until no watch can make further progress. */
+/**
+ * Delivers missed events to watches that lag behind the store. It calls {@link WatchHub#catchUp} on
+ * a virtual thread until no watch can make further progress.
+ */
 final class WatchCatchUp {
 
-  /** The number of changes to read before the hub's lock is briefly released. */
+  /**
+   * The number of changes to process in one call to {@link WatchHub#catchUp}. Other threads can
+   * acquire the hub's lock between calls.
+   */
   private static final int SLICE = 1_000;
 
   private final WatchHub hub;

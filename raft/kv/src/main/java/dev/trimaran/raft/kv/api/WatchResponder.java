@@ -43,8 +43,8 @@ final class WatchResponder implements WatchSink {
 
   /**
    * Returns whether a progress notification is due. Called once per progress interval. A watch that
-   * is not yet registered with the hub gets no notification, because it may still have past events
-   * to receive.
+   * is not yet registered with the {@link WatchHub} gets no notification, because the notification
+   * would claim that the watch has received all past events.
    */
   boolean wantsProgress() {
     boolean due = progress && idle && handle != null;

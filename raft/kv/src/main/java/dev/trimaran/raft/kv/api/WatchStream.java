@@ -23,12 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One gRPC stream that carries any number of watches. gRPC delivers requests one at a time. Events
- * arrive from the {@link WatchHub} while its lock is held, either on the thread that applies log
- * entries or on the catch-up thread.
+ * One gRPC stream that carries any number of watches. gRPC delivers the client's requests one at a
+ * time. The {@link WatchHub} delivers events while holding its own lock, either on the thread that
+ * applies log entries or on the thread of {@link WatchCatchUp}.
  *
- * <p>This object's lock orders the responses. To avoid deadlock, a thread that needs both locks
- * must acquire the hub's lock first.
+ * <p>Responses are sent while holding this object's lock, which keeps them in order. To avoid
+ * deadlock, a thread that needs both locks must acquire the hub's lock first.
  */
 final class WatchStream implements StreamObserver<WatchRequest> {
 
@@ -88,9 +88,9 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   }
 
   /**
-   * Creates a watch. The confirmation is sent before the watch is registered with the hub, so that
-   * the client receives the confirmation before any event. By default, the watch starts after the
-   * revision in the confirmation.
+   * Creates a watch and confirms it to the client. The confirmation is sent before the watch is
+   * registered with the hub, so that it arrives before any event. If the request specifies no start
+   * revision, the watch reports the changes after the revision in the confirmation's header.
    */
   private void create(WatchCreateRequest request) {
     long revision = services.reader().revision();
@@ -137,7 +137,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   private @Nullable String rejectionReason(WatchCreateRequest request) {
     if (request.getStartRevision() < 0) {
-      return KvError.COMPACTED.text(); // As etcd does since 3.4.38.
+      return KvError.COMPACTED.text(); // etcd returns the same error since version 3.4.38.
     }
     ByteString end = request.getRangeEnd();
     ByteString key = request.getKey().isEmpty() ? ZERO : request.getKey();
@@ -206,7 +206,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   private synchronized void sendProgress(long revision) {
     if (!progressWanted) {
-      return; // the request thread and the catch-up thread can both get here
+      return; // another thread has already answered the progress request
     }
     progressWanted = false;
     send(
@@ -216,7 +216,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
             .build());
   }
 
-  /** Must be called from a single thread, several times per progress interval. */
+  /**
+   * Answers a pending progress request, and sends the periodic progress notifications that are due.
+   * Must be called from a single thread, several times per progress interval.
+   */
   void tick(long now) {
     respondToProgressRequest();
     if (now - lastNotified >= services.limits().progressInterval().toNanos()) {

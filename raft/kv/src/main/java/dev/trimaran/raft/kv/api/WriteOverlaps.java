@@ -89,9 +89,9 @@ final class WriteOverlaps {
   }
 
   /**
-   * Returns whether a delete covers a key. As in etcd, this check takes the range end literally. A
-   * delete with the range end "\0", which normally means "no upper bound", therefore covers no key
-   * here.
+   * Returns whether a delete request includes {@code key}. The range end "\0" normally means "no
+   * upper bound", but etcd compares it as an ordinary key in this check, and so does this method. A
+   * delete with that range end is therefore never reported as overlapping a put.
    */
   private static boolean covers(DeleteRangeRequest delete, ByteString key) {
     if (delete.getRangeEnd().isEmpty()) {

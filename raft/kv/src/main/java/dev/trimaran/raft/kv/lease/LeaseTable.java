@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated leases and their attached keys. Only the applier thread (the thread that applies
- * committed log entries) modifies the table, but any thread may read it.
+ * The replicated table of leases and the keys attached to each lease. Only the applier thread (the
+ * thread that applies committed log entries) modifies the table, but any thread may read it.
  */
 public final class LeaseTable {
 

@@ -16,8 +16,8 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
 /**
- * Encodes commands for the log. The kind codes are part of the on-disk format and must never
- * change.
+ * Encodes commands for the Raft log. The first byte of a command identifies its kind. These byte
+ * values are part of the on-disk format and must never change.
  */
 public final class KvCommand {
 
@@ -60,9 +60,9 @@ public final class KvCommand {
   }
 
   /**
-   * Encodes the revocation of an expired lease by the leader of {@code term}. The command has no
-   * effect if it is appended to the log in any other term, because a new leader restarts the timer
-   * of every lease.
+   * Encodes a command that revokes an expired lease. {@code term} is the Raft term in which the
+   * leader found the lease expired. The command has no effect if it is appended to the log in a
+   * different term, because a new leader restarts the timer of every lease.
    */
   public static byte[] leaseExpire(long term, long id) {
     return ByteBuffer.allocate(17).put(LEASE_EXPIRE).putLong(term).putLong(id).array();
@@ -76,7 +76,7 @@ public final class KvCommand {
     return encode(ALARM, request);
   }
 
-  /** Encodes the publication of a member's name and URLs. */
+  /** Encodes a command that records a member's name and URLs in the store. */
   public static byte[] publishMember(Member member) {
     return encode(PUBLISH_MEMBER, member);
   }

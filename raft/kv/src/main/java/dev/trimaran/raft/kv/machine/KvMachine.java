@@ -56,7 +56,9 @@ public final class KvMachine implements StateMachine {
     return reader;
   }
 
-  /** Returns the lease table, which the leader's lease clock listens to. */
+  /**
+   * Returns the lease table. The leader registers a listener on this table to track lease expiry.
+   */
   public LeaseTable leases() {
     return leases;
   }
@@ -101,7 +103,7 @@ public final class KvMachine implements StateMachine {
     };
   }
 
-  // ---- writes under the quota
+  // ---- writes that are subject to the quota
 
   private KvResult put(PutRequest request) {
     return reader.noSpace()

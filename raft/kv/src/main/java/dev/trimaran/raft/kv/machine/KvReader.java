@@ -17,12 +17,15 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the applied state from any thread. Errors are returned as results, never thrown. */
+/**
+ * Read access to the key-value state machine, usable from any thread. Errors are returned as
+ * results, never thrown.
+ */
 public final class KvReader {
 
   /**
-   * The size that is reported for an empty store, which equals one page of etcd's database file.
-   * These bytes do not count against the quota.
+   * The size that is reported for an empty store. The value is the size of one page in etcd's
+   * database file. These bytes do not count against the quota.
    */
   private static final long EMPTY_STORE_BYTES = 4096;
 
@@ -51,8 +54,8 @@ public final class KvReader {
   }
 
   /**
-   * Returns the size reported by the Status call and the metrics. The size is never 0, because
-   * monitoring tools divide by it and assume that etcd's database file is never empty.
+   * Returns the store size to report in the Status call and in metrics. The size is never 0,
+   * because monitoring tools written for etcd divide by it.
    */
   public long reportedSizeBytes() {
     return EMPTY_STORE_BYTES + store.sizeBytes();
@@ -113,9 +116,9 @@ public final class KvReader {
   public record Hash(int hash, long revision, long compactRevision, @Nullable KvError error) {}
 
   /**
-   * Hashes the versions up to {@code revision}. The value 0 selects the current revision. All nodes
-   * with the same compacted revision compute the same hash, even if they have not yet freed the
-   * same versions.
+   * Hashes the key versions up to {@code revision}. The value 0 selects the current revision. Nodes
+   * that have compacted up to the same revision compute the same hash, regardless of how much of
+   * the compacted data each node has freed so far.
    */
   public Hash hashKv(long revision) {
     return store.read(now -> {
@@ -215,7 +218,7 @@ public final class KvReader {
   }
 
   private boolean isRaised(AlarmType type) {
-    // A plain loop, because every read calls this method.
+    // Uses a loop instead of a stream for speed, because every read calls this method.
     for (AlarmMember alarm : membersAndAlarms.alarms()) {
       if (alarm.getAlarm() == type) {
         return true;

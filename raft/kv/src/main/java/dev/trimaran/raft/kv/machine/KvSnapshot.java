@@ -20,11 +20,11 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * A snapshot of the state at one revision, produced as a stream of chunks. The stream consists of a
- * header (format, revisions, leases, members, alarms), each key with its versions from oldest to
- * newest, and an end marker. Changes after the snapshot's revision are left out. While the snapshot
- * is open, it holds a {@link Pins.Pin}, which prevents compaction from freeing the versions that
- * the snapshot needs.
+ * A snapshot of the store at one revision, produced as a stream of chunks. The stream starts with a
+ * header (format, revisions, leases, members, alarms). The keys follow, each with its versions from
+ * oldest to newest, and an end marker comes last. Changes after the snapshot's revision are left
+ * out. While the snapshot is open, it holds a {@link Pins.Pin}, which prevents compaction from
+ * freeing the versions that the snapshot needs.
  */
 final class KvSnapshot implements StateMachine.Snapshot {
 

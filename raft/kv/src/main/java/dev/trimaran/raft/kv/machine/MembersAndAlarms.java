@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The names and addresses that members have published, and the active alarms. Both lists are copied
- * on write, so any thread can read them.
+ * The replicated lists of cluster members and active alarms. Both lists are copied on write, so any
+ * thread can read them.
  */
 final class MembersAndAlarms {
 

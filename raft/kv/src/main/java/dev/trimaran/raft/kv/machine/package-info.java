@@ -1,13 +1,17 @@
 /**
- * The replicated state machine, which applies committed commands and returns their results.
+ * The replicated state machine of the key-value store.
+ *
+ * <p>{@code KvMachine} applies each committed log entry to the state, which consists of key
+ * versions, leases, members and alarms. It returns a {@code KvResult} for the client that proposed
+ * the entry. Other threads read the state through {@code KvReader}.
  *
  * <pre>
- *   log entry ──► KvMachine ──► versions, leases, members, alarms ──► KvReader (any thread)
- *                     └──► KvResult
+ *   log entry ──► KvMachine ──updates──► state ◄──reads── KvReader
+ *                     └──returns──► KvResult
  * </pre>
  *
- * A command in the log consists of one byte for its kind, followed by the API request as the client
- * sent it. Every node applies the same commands in the same order on a single thread, and so
+ * <p>Each log entry holds a command, which consists of a one-byte type code followed by the encoded
+ * request. Every node applies the same commands in the same order on a single thread, and so
  * reaches the same state. See {@code docs/internals/mvcc.md}.
  */
 @NullMarked

@@ -43,7 +43,7 @@ public enum KvError {
   ROLE_EMPTY(Code.INVALID_ARGUMENT, "etcdserver: role name is empty"),
   ROLE_NOT_FOUND(Code.FAILED_PRECONDITION, "etcdserver: role name not found");
 
-  /** gRPC status codes that the API uses, by number. */
+  /** The gRPC status codes that the API uses, with their numeric values. */
   public enum Code {
     CANCELLED(1),
     INVALID_ARGUMENT(3),

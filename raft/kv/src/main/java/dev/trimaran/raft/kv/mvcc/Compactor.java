@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * versions after the compacted revision. It also keeps the newest version at or before that
  * revision, unless that version is a tombstone (a deletion marker).
  *
- * <p>The compactor walks the revision log from the start, so its cost depends only on the number of
- * freed changes. The changes of the compacted revision itself stay in the log, because a watch may
- * start at that revision and must receive all of its changes, including deletes.
+ * <p>The compactor finds these versions by walking the revision log from its oldest entry, so the
+ * cost depends only on the number of compacted changes. Changes made exactly at the compacted
+ * revision stay in the log, because a watch may start at that revision and must receive all of its
+ * changes, including deletes.
  */
 final class Compactor {
 
