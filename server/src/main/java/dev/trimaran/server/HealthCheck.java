@@ -12,8 +12,8 @@ import java.util.List;
 
 /**
  * Implements {@code trimaran server --health-check URL}. Container health checks use this command,
- * because the image does not contain curl. Every failure exits with code 1, because Docker reserves
- * exit code 2.
+ * because the container image does not include curl. Docker reserves exit code 2 in health checks,
+ * so even a usage error exits with code 1.
  */
 final class HealthCheck {
 

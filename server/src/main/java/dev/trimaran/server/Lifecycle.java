@@ -46,8 +46,8 @@ final class Lifecycle {
       LOG.debug("cause of the startup failure", e);
       return false;
     } catch (Error e) {
-      // Report the failure so that the process exits. Otherwise the threads of the roles that have
-      // already started would keep the process alive, and /livez would keep succeeding.
+      // Catch errors too, so that the caller exits the process. Otherwise the threads of the roles
+      // that have already started would keep the process alive, and /livez would keep succeeding.
       LOG.error("{} cannot start", name, e);
       return false;
     }
@@ -83,7 +83,7 @@ final class Lifecycle {
 
   /**
    * Disables Netty's leak detection, which records a stack trace for every 128th buffer and adds 2%
-   * to the cost of a small request. The server tests leave leak detection enabled.
+   * to the cost of a small request. Leak detection remains enabled in tests of the server.
    */
   private static void disableLeakDetection() {
     if (System.getProperty("io.netty.leakDetection.level") == null) {

@@ -40,8 +40,8 @@ public final class Main {
   private static final String RESTORE = "--restore-events";
 
   /**
-   * The flag that the container image's entry point passes. The remaining arguments are the
-   * container's command.
+   * The flag that marks a start from the container image. The image's entry point passes this flag
+   * first, followed by the container's command.
    */
   private static final String IMAGE = "--image";
 

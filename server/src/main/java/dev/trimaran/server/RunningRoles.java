@@ -54,7 +54,8 @@ final class RunningRoles implements AutoCloseable {
   private void startAll(ServerConfig config) throws IOException {
     List<Consumer<PrometheusRegistry>> metrics = new ArrayList<>();
     Map<String, Supplier<String>> checks = Map.of();
-    // Open Raft first: it rejects a wrong data directory before the cache creates files in it.
+    // Open the Raft host first. It detects a data directory that belongs to another node, and this
+    // must happen before the cache creates files there.
     RaftHost opened = config.replicates() ? RaftHost.open(config, dashboard.instruments()) : null;
     host = opened;
     if (config.roles().contains(Role.CACHE)) {
@@ -96,9 +97,9 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when the stores are serving requests and this member has
-   * published its addresses to the cluster. The future fails if a role has already stopped, for
-   * example because the cluster rejected the node.
+   * Returns a future that completes when the key-value store and the event store, if enabled, are
+   * serving requests and this member has published its addresses to the cluster. The future fails
+   * if a role has already stopped, for example because the cluster rejected the node.
    */
   CompletableFuture<Void> ready() {
     CompletableFuture<Void> first =
@@ -113,8 +114,8 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when any role stops, or fails if a fatal error stopped the
-   * role.
+   * Returns a future that completes when any role stops. It completes exceptionally if the role
+   * stopped because of a fatal error.
    */
   CompletableFuture<Void> anyStopped() {
     CompletableFuture<Void> any = new CompletableFuture<>();
@@ -156,9 +157,10 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Stops all roles. The cache hands its virtual nodes (shards) over to other nodes while the two
-   * stores stop. The cache is closed last, because writing its final snapshot can take a long time
-   * and must not delay the Raft groups' leadership transfer.
+   * Stops all roles. The cache starts handing its virtual nodes (shards) over to other nodes, and
+   * the event store and the key-value store are stopped in the meantime. The cache is closed last,
+   * because writing its final snapshot can take a long time and must not delay the transfer of Raft
+   * leadership.
    */
   @Override
   public void close() {

@@ -3,18 +3,21 @@
  * store in one process. Each of these three systems is a <em>role</em> that can be enabled
  * separately.
  *
+ * <p>{@code Main} resolves the configuration from flags, environment variables and a file. {@code
+ * RunningRoles} starts the configured roles and the web dashboard, and connects them to real disks,
+ * sockets and clocks. {@code Lifecycle} prints the {@code ready:} lines and shuts the roles down on
+ * a signal. The key-value store and the event store share one {@code RaftHost}. In the diagram, an
+ * arrow points from a class to a class that it uses.
+ *
  * <pre>
- *   Main ──► config ──► Lifecycle ──► RunningRoles ─┬─► CacheServer
- *                                                   ├─► EventServer ─┬─► RaftHost
- *                                                   ├─► KvServer ────┘
- *                                                   └─► Dashboard
+ *   Main ──► Lifecycle ──► RunningRoles ─┬─► CacheServer
+ *                                        ├─► EventServer ─┬─► RaftHost
+ *                                        ├─► KvServer ────┘
+ *                                        └─► Dashboard
  * </pre>
  *
- * {@code Main} resolves the configuration from flags, environment variables and a file. {@code
- * RunningRoles} starts the configured roles and connects them to real disks, sockets and clocks.
- * {@code Lifecycle} prints the {@code ready:} lines and shuts the roles down on a signal. If any
- * role fails, during startup or later, the whole process exits. No other module depends on this
- * module. See {@code docs/reference/configuration.md} for the settings.
+ * <p>If any role fails, during startup or later, the whole process exits. No other module depends
+ * on this module. See {@code docs/reference/configuration.md} for the settings.
  */
 @NullMarked
 package dev.trimaran.server;

@@ -8,10 +8,11 @@
  *   defaults ────┘    each Setting)
  * </pre>
  *
- * Each setting is taken from the first source that provides it, in the order shown. The source is
- * kept so that an error can name the flag, variable or key that the user actually wrote. A {@link
- * dev.trimaran.server.config.Dialect} defines the names of the flags and variables. There are two
- * dialects: Trimaran's own names, and etcd's names. See {@code docs/reference/configuration.md}.
+ * <p>Flags take precedence over environment variables, followed by the configuration file and the
+ * defaults. The source of each value is kept so that an error can name the flag, variable or key
+ * that the user actually wrote. Flags and variables can be given under Trimaran's own names or
+ * under etcd's names. Each of these two naming schemes is a {@link
+ * dev.trimaran.server.config.Dialect}. See {@code docs/reference/configuration.md}.
  */
 @NullMarked
 package dev.trimaran.server.config;

@@ -15,22 +15,25 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores all versions of all keys. A single thread writes, and calls {@link #publish} after each
- * batch of commands to make the changes visible to readers.
+ * Stores all versions of all keys. There is a single writer thread, which calls {@link #publish}
+ * after each batch of commands to make the changes visible to readers.
  *
- * <p>Readers hold a shared lock. Only compaction and snapshot restores acquire this lock
- * exclusively, and compaction holds it only briefly. A long-running read <em>pins</em> its
- * revision, which prevents compaction from freeing the versions that the read needs.
+ * <p>Readers share a read-write lock. Its write lock is acquired only to restore a snapshot and,
+ * briefly, to free compacted versions. A long-running read <em>pins</em> its revision, which
+ * prevents compaction from freeing the versions that the read needs.
  */
 public final class MvccStore {
 
   /** The revision of an empty store, as in etcd. */
   public static final long FIRST_REVISION = 1;
 
-  /** The number of keys that a scan visits before it yields to compaction. */
+  /** The number of keys that a scan visits before it lets a waiting compaction acquire the lock. */
   private static final int SLICE = 1024;
 
-  /** How long compaction waits for readers before it defers its work to the next call. */
+  /**
+   * The maximum time that {@link #compactSome} waits for readers to release the lock. After this
+   * time, it returns without freeing anything.
+   */
   private static final long MAX_WAIT_MS = 2;
 
   private final ConcurrentNavigableMap<byte[], Version> index =
@@ -44,8 +47,9 @@ public final class MvccStore {
   private final Compactor compactor = new Compactor(index, log, bytes);
 
   /**
-   * The writer's revision, which is ahead of {@link #published} inside a batch. The invariant
-   * {@code published <= current} holds except during a restore.
+   * The latest revision that the writer has created. It is ahead of {@link #published} while a
+   * batch of commands is being applied. The invariant {@code published <= current} holds except
+   * during a restore.
    */
   private long current = FIRST_REVISION;
 
@@ -53,10 +57,10 @@ public final class MvccStore {
   private volatile long publishedEnd;
   private volatile long compacted = -1;
 
-  /** The number of times that the whole state has been replaced. */
+  /** The number of times that the store's contents have been replaced by a snapshot. */
   private volatile long era;
 
-  // ---- any thread
+  // ---- methods that any thread may call
 
   /** Returns the revision that readers see. */
   public long revision() {
@@ -83,10 +87,11 @@ public final class MvccStore {
   }
 
   /**
-   * Runs {@code reading}, and prevents compaction from freeing the versions that are visible to it.
-   * If a snapshot replaces the whole state during a long scan, {@code reading} runs again.
+   * Runs {@code reading} under the read lock, so that compaction cannot free the versions that it
+   * reads. If a snapshot is restored during a long scan, the result is discarded and {@code
+   * reading} runs again.
    *
-   * @param reading receives the published revision
+   * @param reading the function to run; its argument is the revision that readers currently see
    */
   public <R> R read(LongFunction<R> reading) {
     while (true) {
@@ -103,20 +108,23 @@ public final class MvccStore {
     }
   }
 
-  /** Returns a counter that increases whenever the whole state is replaced. */
+  /** Returns the number of times that the store's contents have been replaced by a snapshot. */
   public long era() {
     return era;
   }
 
-  /** Receives the live versions of a span. */
+  /** A callback that receives the versions found by a scan. */
   @FunctionalInterface
   public interface Visitor {
 
-    /** Returns false to stop. */
+    /** Processes one version, and returns whether the scan should continue. */
     boolean visit(Version version);
   }
 
-  /** Visits the live versions as of {@code revision} in the order of their keys. */
+  /**
+   * Visits the keys in {@code span} as they were at {@code revision}, in key order. Deleted keys
+   * are skipped.
+   */
   public void scan(KeySpan span, long revision, Visitor visitor) {
     if (span.single()) {
       Version only = Version.atOrBefore(index.get(span.key()), revision);
@@ -178,20 +186,20 @@ public final class MvccStore {
     return Math.min(log.firstFrom(revision), publishedEnd);
   }
 
-  /** Returns the position after the last published change. */
+  /** Returns the position in the revision log that follows the last published change. */
   public long publishedEnd() {
     return publishedEnd;
   }
 
   /**
-   * Returns the change at a position between {@link #positionOf} (inclusive) and {@link
-   * #publishedEnd} (exclusive).
+   * Returns the change at the given position of the revision log. The position must be at least a
+   * value returned by {@link #positionOf}, and less than {@link #publishedEnd}.
    */
   public Version change(long position) {
     return log.get(position);
   }
 
-  // ---- the writer
+  // ---- methods for the writer thread
 
   /** Returns the writer's revision, which readers may not see yet. */
   public long writerRevision() {
@@ -210,8 +218,8 @@ public final class MvccStore {
   }
 
   /**
-   * Rejects further reads before {@code revision}. Later calls to {@link #compactSome} free the
-   * versions that are no longer readable.
+   * Compacts the store at {@code revision}, so that reads at earlier revisions are rejected from
+   * now on. Memory is freed by later calls to {@link #compactSome}.
    */
   public void compact(long revision) {
     Checks.that(
@@ -271,7 +279,7 @@ public final class MvccStore {
     return pins.add(revision);
   }
 
-  /** Replaces the whole state. */
+  /** An action that replaces the store's contents with a snapshot. */
   @FunctionalInterface
   public interface Restoring {
     void run() throws java.io.IOException;
@@ -287,7 +295,7 @@ public final class MvccStore {
     }
   }
 
-  /** Removes everything, before a restore. */
+  /** Removes all data in preparation for restoring a snapshot. */
   public void clear() {
     era++;
     index.clear();

@@ -15,7 +15,8 @@ final class RevisionLog {
 
   /**
    * The fixed-size arrays (chunks) that store the log, starting with the chunk that contains {@link
-   * #start}. When the log grows, this record is replaced instead of modified.
+   * #start}. When the array of chunks must be resized, a new instance of this record replaces the
+   * old one.
    */
   private record Chunks(long first, @Nullable Version[][] arrays) {}
 

@@ -97,8 +97,8 @@ public final class Version {
   record Revision(long main, int sub) {}
 
   /**
-   * The create revision, version count and lease of a key, which a new version derives from the
-   * previous version and the write.
+   * The metadata that a key carries from one version to the next: its create revision, its version
+   * count and its lease ID.
    */
   record Lineage(long create, long count, long lease) {
 

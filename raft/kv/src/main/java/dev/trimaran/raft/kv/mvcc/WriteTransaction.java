@@ -5,8 +5,8 @@ import dev.trimaran.raft.kv.mvcc.Version.Revision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of one revision, in order. A transaction that changes nothing does not consume a
- * revision.
+ * A transaction on the store. All of its changes share one new revision. If it changes nothing, the
+ * store's revision does not advance.
  */
 public final class WriteTransaction implements AutoCloseable {
 
@@ -20,15 +20,15 @@ public final class WriteTransaction implements AutoCloseable {
   }
 
   /**
-   * Returns the revision that reads inside the transaction see, which is also the revision in the
-   * transaction's response. This is the previous revision until the transaction makes its first
-   * change, and {@link #writeRevision} afterwards.
+   * Returns the store's revision as seen from inside this transaction. Before the first change,
+   * this is the revision at which the transaction started. After the first change, it is {@link
+   * #writeRevision}. The value is used for reads and for the response header.
    */
   public long revision() {
     return changes == 0 ? main - 1 : main;
   }
 
-  /** Returns the revision that this transaction's changes get. */
+  /** Returns the revision that is assigned to this transaction's changes. */
   public long writeRevision() {
     return main;
   }
@@ -49,7 +49,7 @@ public final class WriteTransaction implements AutoCloseable {
     store.add(new Version(shared, value, new Revision(main, changes++), lineage, before));
   }
 
-  /** Deletes a key, given the version that {@link #get} has returned. */
+  /** Deletes a key. {@code live} must be the key's current version, as returned by {@link #get}. */
   public void delete(Version live) {
     var at = new Revision(main, changes++);
     store.add(new Version(live.key(), null, at, Lineage.TOMBSTONE, live));

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates the compares of a transaction. */
+/** Evaluates the comparisons that select the branch of a transaction. */
 final class Compares {
 
   private Compares() {}
@@ -23,8 +23,9 @@ final class Compares {
   }
 
   /**
-   * Returns whether all keys in the comparison's range satisfy the comparison. For a missing key,
-   * the version, revisions and lease count as zero, and a comparison of values always fails.
+   * Returns whether all keys in the comparison's range satisfy the comparison. If the range
+   * contains no key, the version, revisions and lease are taken to be zero, and a comparison of
+   * values fails.
    */
   private static boolean holds(MvccStore store, long revision, Compare compare) {
     var all =

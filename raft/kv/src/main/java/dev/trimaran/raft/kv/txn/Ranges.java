@@ -42,8 +42,8 @@ public final class Ranges {
   }
 
   /**
-   * Same as {@link #revisionError}, but for a range inside a transaction, where etcd treats a
-   * negative revision as compacted.
+   * Performs the check of {@link #revisionError} for a range read inside a transaction. The
+   * difference is that etcd reports a negative revision as compacted inside a transaction.
    */
   static @Nullable KvError nestedRevisionError(MvccStore store, RangeRequest request, long now) {
     boolean negative = request.getRevision() < 0;

@@ -121,8 +121,12 @@ public final class Writes {
     return new Outcome(revision, response.build(), null);
   }
 
-  // ---- branch selection; all compares see the state before the transaction
+  // ---- branch selection; all comparisons see the state from before the transaction
 
+  /**
+   * The branches chosen for a transaction and its nested transactions, in execution order. True
+   * selects the success branch.
+   */
   private static final class Path {
     private final List<Boolean> taken;
     private int next;

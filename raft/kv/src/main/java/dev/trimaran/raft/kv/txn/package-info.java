@@ -1,4 +1,6 @@
-/** etcd's semantics for range reads, compares and transactions, implemented on the MVCC store. */
+/**
+ * Range reads, comparisons and transactions with etcd's semantics, implemented on the MVCC store.
+ */
 @NullMarked
 package dev.trimaran.raft.kv.txn;
 

@@ -6,7 +6,7 @@ import dev.trimaran.raft.kv.mvcc.Version;
 import dev.trimaran.raft.kv.txn.Ranges;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a change to an API event, which is built once and shared by all watches. */
+/** One change to a key. Its API event is built on first use and then shared by all watches. */
 final class Change {
 
   final Version version;
@@ -15,7 +15,10 @@ final class Change {
   private @Nullable Event withPrevious;
 
   /**
-   * @param compacted the compacted revision; an event at or before it has no previous value
+   * Creates a change for the given version.
+   *
+   * @param compacted the revision of the last compaction; events at or before this revision do not
+   *     include the key's previous value
    */
   Change(Version version, long compacted) {
     this.version = version;

@@ -24,20 +24,23 @@ public final class WatchHub {
    */
   private static final int SLICE_WATCHES = 256;
 
-  /** The target size of the keys and values in one slice, in bytes. A revision is never split. */
+  /**
+   * The target size of the keys and values in one slice, in bytes. A slice can be larger, because
+   * it always includes all changes of a revision.
+   */
   private static final long SLICE_BYTES = 1 << 20;
 
   /**
-   * The factor by which a slice may exceed its target size if many watches need the same large
-   * revision.
+   * The maximum number of bytes sent for one slice, as a multiple of {@link #SLICE_BYTES}. This
+   * limit matters when many watches need the same large revision.
    */
   private static final int MAX_SLICE_OVERSHOOT = 8;
 
   private final MvccStore store;
 
   /**
-   * The lock is fair, so a write waits for at most one slice, no matter how many watches are
-   * catching up.
+   * Guards the state of this hub. The lock is fair, so a write waits for at most one slice, no
+   * matter how many watches are catching up.
    */
   private final ReentrantLock lock = new ReentrantLock(true);
 
@@ -107,10 +110,10 @@ public final class WatchHub {
   }
 
   /**
-   * Reports the revision up to which all the given watches have received every event. Reports
-   * nothing if a watch lags behind. Also reports nothing if a watch starts at a future revision,
-   * because a client that resumed from the reported revision would receive events that it did not
-   * request.
+   * Calls {@code report} with the revision up to which all the given watches have received every
+   * event. The call is skipped if a watch lags behind. It is also skipped if a watch starts at a
+   * future revision, because a client that resumed from the reported revision would receive events
+   * from before its start revision.
    *
    * @param report called under the hub's lock, so that the report cannot overtake any event
    */
@@ -126,7 +129,7 @@ public final class WatchHub {
     }
   }
 
-  /** Called when a sink is ready again. */
+  /** Requests a catch-up run. Called when a sink that was full can accept events again. */
   public void wake() {
     catchUpWanted.run();
   }
@@ -144,9 +147,12 @@ public final class WatchHub {
     }
   }
 
-  // ---- the applier
+  // ---- methods for the thread that applies commands
 
-  /** Sends the events of a batch that has become visible. */
+  /**
+   * Sends the events of the latest batch of commands to the synced watches. Called after the store
+   * has published the batch.
+   */
   public void published() {
     lock.lock();
     try {
@@ -274,8 +280,8 @@ public final class WatchHub {
   }
 
   /**
-   * Selects the watches for a slice. A watch is selected if its sink is ready and its next revision
-   * is in the range from {@code first.next} to {@code last}.
+   * Selects the watches for a slice. A watch is selected if its sink is ready and the next revision
+   * that it needs is between {@code first.next} and {@code last}, inclusive.
    */
   private List<Watcher> selectSlice(Watcher first, long last) {
     List<Watcher> slice = new ArrayList<>();
@@ -292,8 +298,9 @@ public final class WatchHub {
   }
 
   /**
-   * Sends the events of a slice. Watches that do not fit into the slice's byte budget keep their
-   * position and are served first next time.
+   * Sends the events that the watches of a slice have collected. Once the limit set by {@link
+   * #MAX_SLICE_OVERSHOOT} is exceeded, the remaining watches discard their events. They keep their
+   * place in the queue and read those events again in a later slice.
    */
   private void send(List<Watcher> slice, long upTo, boolean finished) {
     long sent = 0;

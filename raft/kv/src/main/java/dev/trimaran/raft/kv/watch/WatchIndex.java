@@ -46,7 +46,7 @@ final class WatchIndex {
     }
   }
 
-  /** Moves a watch to the end of the order. */
+  /** Moves a watch to the end of the iteration order. */
   void moveToEnd(Watcher watch) {
     if (all.remove(watch)) {
       all.add(watch);

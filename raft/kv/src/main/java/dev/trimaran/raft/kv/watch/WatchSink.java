@@ -23,6 +23,9 @@ public interface WatchSink {
    */
   void events(Watcher watch, List<Event> events, long revision);
 
-  /** Reports that the watch was canceled because its next events have been compacted. */
+  /**
+   * Notifies the sink that the watch was canceled, because compaction has removed events that the
+   * watch had not yet received.
+   */
   void compacted(Watcher watch, long compactRevision, long revision);
 }

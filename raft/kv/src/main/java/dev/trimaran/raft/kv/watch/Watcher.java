@@ -21,9 +21,7 @@ public final class Watcher {
 
   long gatheredBytes;
 
-  /**
-   * Whether this watch is in the group of lagging watches that the hub is currently catching up.
-   */
+  /** Whether the hub is currently reading past changes for this watch. */
   boolean inSlice;
 
   Watcher(WatchSpec spec, WatchSink sink) {

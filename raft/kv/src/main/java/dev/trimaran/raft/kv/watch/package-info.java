@@ -3,17 +3,19 @@
  * events of one revision are never split across deliveries, so a client can resume from the last
  * revision that it received.
  *
+ * <p>Each watch delivers its events to a <em>sink</em>, which is usually a gRPC stream. A watch is
+ * in one of two states. A <em>synced</em> watch is up to date and receives its events as commands
+ * are applied. An <em>unsynced</em> watch lags behind, because it started at a past revision or
+ * because its sink was full. It reads the missed events from the store's revision log.
+ *
  * <pre>
- *   applied batch ──► synced watches ── sink is full ──► unsynced watches ◄── revision log
- *                           ▲                                   │
- *                           └──────────── caught up ────────────┘
+ *   synced ──── the sink is full ────► unsynced
+ *      ▲                                  │
+ *      └──── the watch has caught up ─────┘
  * </pre>
  *
- * Each watch delivers its events to a <em>sink</em>, which is usually a gRPC stream. A
- * <em>synced</em> watch receives its events as commands are applied. A watch is <em>unsynced</em>
- * if it starts at a past revision or if its sink is full. An unsynced watch catches up by reading
- * the revision log in <em>slices</em> of limited size, so it delays a write by at most the time
- * needed for one slice. See {@code docs/internals/mvcc.md}.
+ * <p>Unsynced watches read the revision log in portions of limited size, called <em>slices</em>. A
+ * write therefore waits at most for one slice to be processed. See {@code docs/internals/mvcc.md}.
  */
 @NullMarked
 package dev.trimaran.raft.kv.watch;
