@@ -103,9 +103,10 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Handles a command using all events that match a query, across streams. This is known as a
-   * dynamic consistency boundary. The resulting events are appended only if no other matching event
-   * has been written since the query was read.
+   * Handles a command whose decision depends on all events that match a query, regardless of their
+   * stream. Such a set of events is known as a dynamic consistency boundary. The resulting events
+   * are appended only if no other matching event has been written since the matching events were
+   * read.
    *
    * @throws dev.trimaran.events.toolkit.decider.ConflictException if every attempt conflicted with
    *     a concurrent write
@@ -115,8 +116,8 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Returns the current state of a stream, computed by applying the stream's events with the
-   * decider.
+   * Returns the current state of a stream. The state is computed by passing each of the stream's
+   * events to {@link Decider#evolve}.
    */
   public <S, E> S state(String stream, Decider<?, S, E> decider) {
     return handler.state(stream, decider);

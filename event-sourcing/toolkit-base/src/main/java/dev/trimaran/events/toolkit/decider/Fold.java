@@ -39,15 +39,15 @@ final class Fold<S, E> {
   private @Nullable KnownEvent lastKnownEvent;
 
   /**
-   * The snapshot to start from. It is used only after the first page has confirmed that the stream
-   * still contains the snapshot's last event.
+   * The snapshot to start from. It is used only after a read of the stream has confirmed that the
+   * last event covered by the snapshot still exists.
    */
   private @Nullable Snapshot<S> snapshot;
 
   /**
-   * Loads a snapshot in the legacy JSON format, which did not preserve all values exactly. Such a
-   * snapshot is used only if the stream has been truncated, so that the state cannot be rebuilt
-   * from the events.
+   * Loads a snapshot in the legacy JSON format, which did not preserve all values exactly. A legacy
+   * snapshot is therefore a last resort: it is used only if the stream has been truncated and the
+   * state cannot be rebuilt from the events.
    */
   private Supplier<@Nullable Snapshot<S>> legacySnapshotLoader = () -> null;
 
@@ -112,9 +112,9 @@ final class Fold<S, E> {
   }
 
   /**
-   * Reads the next page. For a stream, the read starts at the last known event to verify that this
-   * event still exists. The check is needed because the stream may be deleted and rewritten between
-   * any two pages.
+   * Reads the next page of events. A stream may be deleted and rewritten between any two reads. To
+   * detect this, the read starts at the last event that was applied and verifies that this event
+   * still exists.
    */
   private Page read() {
     KnownEvent anchor = lastKnownEvent;
@@ -162,7 +162,10 @@ final class Fold<S, E> {
     return stored != null;
   }
 
-  /** Resets the fold, because the stream no longer contains the events that were read. */
+  /**
+   * Returns to the initial state. Called when the stream no longer contains the events that were
+   * read.
+   */
   private void reset() {
     lastKnownEvent = null;
     snapshot = null;
@@ -176,8 +179,9 @@ final class Fold<S, E> {
   }
 
   /**
-   * Returns whether the stream has an event with this id among the events that the snapshot covers.
-   * The snapshot lists those ids. If its list is incomplete, this method reads the stream instead.
+   * Returns whether one of the events that the snapshot covers has the given id. A snapshot stores
+   * a list of event ids for this purpose. If that list is incomplete, this method searches the
+   * stream instead.
    */
   private boolean isCoveredBySnapshot(UUID id) {
     boolean found = firstRevisionAfterSnapshot > 0 && commands.contains(id);
@@ -213,9 +217,11 @@ final class Fold<S, E> {
 
   /**
    * Saves a snapshot and returns whether it was saved. Nothing is saved if no event has been read
-   * since the last snapshot, or if the state contains the data of several data subjects. Such a
-   * snapshot would have to be erased with any one of its subjects, but a snapshot can belong to
-   * only one.
+   * since the last snapshot.
+   *
+   * <p>Nothing is saved either if the state contains the personal data of several people. Erasing
+   * any of those people would have to erase the snapshot, but a snapshot can be linked to only one
+   * person.
    */
   boolean saveSnapshot(SnapshotStore snapshots) {
     RecordedEvent event = newest;

@@ -29,8 +29,9 @@ sealed interface Scope {
   Append append(List<ProposedEvent> events, long last);
 
   /**
-   * Deserializes a stored event and upcasts it to its current version, which can yield several
-   * event objects. Returns only the objects that belong to this scope.
+   * Deserializes a stored event and converts it to its current version. The conversion (upcasting)
+   * can split the event into several objects. Only the objects that belong to this scope are
+   * returned.
    */
   List<Object> within(RecordedEvent event, EventSerializer events);
 

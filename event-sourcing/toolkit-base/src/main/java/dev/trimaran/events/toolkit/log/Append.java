@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An atomic write of events to one or more streams.
  *
- * @param writes the writes, in the order in which their events are added to the log. Every expected
- *     revision is compared with its stream as it was before the whole append
+ * @param writes the writes to the individual streams, in the order in which their events are added
+ *     to the log. All expected revisions are checked before any of the events are written
  * @param condition an optional condition that is checked in addition to the expected revisions
  */
 public record Append(List<StreamAppend> writes, @Nullable AppendCondition condition) {

@@ -21,10 +21,10 @@ public interface EventLog extends AutoCloseable {
   AppendResult append(Append append);
 
   /**
-   * Soft-deletes a stream, which then reads as empty. The stream can be written to again, and its
+   * Soft-deletes a stream, which then appears empty. The stream can be written to again, and its
    * revisions continue from where they left off. Queries may still return the deleted events until
-   * a scavenge (the store's disk cleanup) removes them. A retry of an append from before the
-   * deletion is still detected as a duplicate.
+   * a scavenge (the store's disk cleanup) removes them. If an append succeeded before the deletion
+   * and is retried afterward, the retry is still detected as a duplicate.
    *
    * @return {@link AppendResult.Written} with the stream's last revision, or {@link
    *     AppendResult.Refused} if the expected revision did not match

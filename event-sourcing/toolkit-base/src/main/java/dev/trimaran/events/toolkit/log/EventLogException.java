@@ -1,8 +1,8 @@
 package dev.trimaran.events.toolkit.log;
 
 /**
- * Thrown when the store cannot complete a request. Concurrency conflicts are reported as an {@link
- * AppendResult} instead.
+ * Thrown when the event store cannot complete a request. A concurrency conflict does not cause this
+ * exception; it is returned as an {@link AppendResult}.
  */
 public final class EventLogException extends RuntimeException {
 
@@ -21,8 +21,8 @@ public final class EventLogException extends RuntimeException {
     /** The caller does not have the required permission. */
     DENIED,
     /**
-     * The request is invalid and can never succeed. The message names the exceeded limit or the
-     * mistake.
+     * The request is invalid and can never succeed. The exception's message says what is wrong, for
+     * example which limit was exceeded.
      */
     INVALID
   }

@@ -9,10 +9,11 @@ import java.util.List;
  * @param next the revision or position at which the next page starts, or -1 if a backward read has
  *     passed the first event
  * @param end whether there are currently no more events in this direction
- * @param last for a stream, its last revision. The value is {@link #NONE} if the stream is empty or
- *     soft-deleted, and {@link #ENDED} if it is permanently deleted. For a query, the position of
- *     the last event in the log, or {@link #NONE} if the log is empty. If {@code end} is true, all
- *     matching events up to that position have been returned
+ * @param last the current end of the stream or log. When a stream is read, this is the stream's
+ *     last revision, {@link #NONE} if the stream is empty or soft-deleted, or {@link #ENDED} if it
+ *     is permanently deleted. When a query is read, this is the position of the last event in the
+ *     log, or {@link #NONE} if the log is empty; once {@code end} is true, all matching events up
+ *     to that position have been returned
  */
 public record Page(List<RecordedEvent> events, long next, boolean end, long last) {
 

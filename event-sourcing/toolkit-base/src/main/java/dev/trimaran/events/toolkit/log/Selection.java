@@ -1,7 +1,8 @@
 package dev.trimaran.events.toolkit.log;
 
 /**
- * Specifies which events a read returns, and whether it addresses them by revision or by position.
+ * Specifies which events a read returns. The selection also determines whether the read starts at a
+ * stream revision or at a log position.
  */
 public sealed interface Selection {
 

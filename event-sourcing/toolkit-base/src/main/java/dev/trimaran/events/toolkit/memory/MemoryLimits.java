@@ -22,10 +22,10 @@ final class MemoryLimits {
   private static final int MAX_STREAM_NAME_BYTES = 64 << 10;
   private static final int MAX_TAGS = 64;
 
-  /** Names that a cluster reserves. */
+  /** Stream names that the real event store reserves. */
   private static final Set<String> RESERVED_NAMES = Set.of("$all", "$$", "$streams", "$idx-all");
 
-  /** Prefixes of names that a cluster reserves. */
+  /** Prefixes of stream names that the real event store reserves. */
   private static final List<String> RESERVED_PREFIXES =
       List.of("$$$$", "$ce-", "$et-", "$idx-ce-", "$idx-et-");
 

@@ -8,7 +8,8 @@ import java.util.UUID;
 /**
  * A pending deadline (a named timer) of one process manager instance.
  *
- * @param name the deadline's current name, after any renames
+ * @param name the deadline's current name, which differs from its stored name if the application
+ *     has renamed the deadline
  * @param id the id of the {@link Input.Expired} input that is delivered when the deadline expires
  * @param position the log position of the {@link ProcessStep} that set the deadline
  * @param cause the event context in which the {@link Input.Expired} input is handled

@@ -5,10 +5,12 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * An input for a process, with its id and time.
+ * An {@link Input} (an event, an expired deadline or a rejected command) that is being delivered to
+ * a process manager instance.
  *
  * @param id the id used to detect a duplicate input
- * @param at the time of the input, from which deadlines are measured
- * @param context the context for the events that the input causes
+ * @param at the time at which the input occurred; the delays of new deadlines are measured from
+ *     this time
+ * @param context the correlation and causation ids for the events that the input causes
  */
 record Delivery<E>(UUID id, Input<E> input, Instant at, EventContext context) {}

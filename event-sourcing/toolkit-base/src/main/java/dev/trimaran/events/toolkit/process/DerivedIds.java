@@ -3,7 +3,10 @@ package dev.trimaran.events.toolkit.process;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** Derives ids deterministically from their cause, so that a repeated command gets the same id. */
+/**
+ * Derives a new id deterministically from the id of an event or other cause, so that a resent
+ * command gets the same id as the original command.
+ */
 final class DerivedIds {
 
   private DerivedIds() {}

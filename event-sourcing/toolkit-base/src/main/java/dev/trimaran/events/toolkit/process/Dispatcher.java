@@ -72,8 +72,9 @@ final class Dispatcher<S, E> {
         timers.replace(process, deadlines.all());
       }
     });
-    // After recovery, events are read again, which resends their commands. An expired deadline is
-    // not delivered again, so the commands that it caused must be resent from the recorded step.
+    // After recovery, the worker reads recent events again, and handling those events resends their
+    // commands. Expired deadlines are not delivered again, so their commands must be resent here,
+    // from the recorded steps.
     for (String process : unfinished) {
       if (!stuckProcesses.contains(process)) {
         resume(process, undoneFrom, progress.position());
@@ -174,8 +175,9 @@ final class Dispatcher<S, E> {
   }
 
   /**
-   * Runs work for one process. If the failure is specific to the process, the process is marked as
-   * stuck. A failure of the event store affects every process, so that exception is rethrown.
+   * Runs an operation for one process. If the operation fails for a reason that is specific to that
+   * process, the process is marked as stuck. A failure of the event store affects every process, so
+   * that exception is rethrown.
    */
   private void attempt(
       String process, long stuckPosition, Supplier<Collection<Deadline>> deadlines) {

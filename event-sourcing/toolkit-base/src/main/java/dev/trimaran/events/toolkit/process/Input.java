@@ -1,9 +1,9 @@
 package dev.trimaran.events.toolkit.process;
 
 /**
- * An input to a process manager.
+ * A message that a process manager reacts to: an event, an expired deadline or a rejected command.
  *
- * @param <E> the type of the events that the process follows
+ * @param <E> the type of the events that the process manager handles
  */
 public sealed interface Input<E> {
 

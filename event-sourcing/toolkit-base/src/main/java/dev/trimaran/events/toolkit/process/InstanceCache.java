@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class InstanceCache<S, E> {
 
-  /** The maximum estimated memory of all cached processes, in bytes. */
+  /** The limit on the estimated total size of the cached instances, in bytes. */
   static final long MAX_BYTES = 32 << 20;
 
   private final Map<String, ProcessInstance<S, E>> cached = new LinkedHashMap<>();
   private long bytes;
 
   /**
-   * Removes a process from the cache and returns it. Returns null if the process is not cached. The
-   * caller puts the process back only after handling an input successfully, so a partially updated
-   * state is never cached.
+   * Removes an instance from the cache and returns it, or returns null if it is not cached. The
+   * caller puts the instance back only after updating it successfully, so a partially updated state
+   * is never cached.
    */
   @Nullable ProcessInstance<S, E> take(String process) {
     ProcessInstance<S, E> removed = cached.remove(process);
