@@ -11,7 +11,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * The pending deadlines (named timers) of one process manager instance. They are computed by
- * replaying the instance's steps, each of which records the actions chosen for one input.
+ * replaying the instance's history, in which each {@link ProcessStep} records the actions taken in
+ * response to one event, expired deadline or rejected command.
  */
 final class OpenDeadlines {
 

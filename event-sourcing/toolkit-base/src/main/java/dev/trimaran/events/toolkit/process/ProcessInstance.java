@@ -17,9 +17,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process, that is, one instance of a process manager. Its state is rebuilt from its
- * <em>steps</em>. A step is an event in the process's own stream that records the actions chosen
- * for one input.
+ * One process, that is, one instance of a process manager. A process receives <em>inputs</em>:
+ * events, expired deadlines and rejected commands. For each input, it writes an event called a
+ * <em>step</em> to its own stream. The step records the actions that the process chose, and the
+ * state of the process is rebuilt by replaying its steps.
  */
 final class ProcessInstance<S, E> {
 
@@ -29,7 +30,8 @@ final class ProcessInstance<S, E> {
   /**
    * A step that is stored in the log.
    *
-   * @param context the context for the events that the step causes
+   * @param context the correlation and causation ids for the events that the step's commands
+   *     produce
    */
   record RecordedStep(ProcessStep step, long position, EventContext context) {}
 
@@ -46,8 +48,8 @@ final class ProcessInstance<S, E> {
   private @Nullable RecordedEvent newest;
 
   /**
-   * Whether the stream is known to still contain {@link #newest}. Only then can newer steps be
-   * applied to the cached state.
+   * Whether the current read has confirmed that the stream still contains {@link #newest}. Newer
+   * steps can be applied to the cached state only after this confirmation.
    */
   private boolean continued;
 
@@ -115,7 +117,7 @@ final class ProcessInstance<S, E> {
     return steps.values().stream().filter(recorded -> recorded.position() >= position).toList();
   }
 
-  /** Returns the position after the last step. */
+  /** Returns the log position that follows the last step, or 0 if there are no steps. */
   long end() {
     RecordedEvent lastEvent = newest;
     return lastEvent == null ? 0 : lastEvent.position() + 1;

@@ -4,11 +4,12 @@ import dev.trimaran.base.Checks;
 
 /**
  * The limits that apply to each instance of a process manager. An instance that would exceed a
- * limit becomes {@linkplain ProcessWorker#stuck stuck}: its state is left unchanged, and it
- * receives no inputs until it is retried.
+ * limit becomes {@linkplain ProcessWorker#stuck stuck}: its state is left unchanged, and it is
+ * suspended until {@link ProcessWorker#retry} is called.
  *
- * @param steps the maximum number of inputs per instance. Each input is stored as one step, and a
- *     worker must read all steps of an instance when it loads that instance
+ * @param steps the maximum number of inputs (events, expired deadlines and rejected commands) that
+ *     an instance can handle. Each input adds one record, called a step, to the instance's history,
+ *     and a worker must read the whole history to load the instance
  * @param deadlines the maximum number of pending deadlines per instance
  */
 public record ProcessLimits(int steps, int deadlines) {

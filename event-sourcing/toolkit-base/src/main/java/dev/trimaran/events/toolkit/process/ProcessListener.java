@@ -19,8 +19,7 @@ public interface ProcessListener {
   default void progressed(String process, int events, long behind, int stuck) {}
 
   /**
-   * Called when the worker fails or one of its processes gets stuck, and again for each failed
-   * retry.
+   * Called when the worker or one of its process instances fails, and again for each failed retry.
    */
   default void failed(String process, Throwable reason) {}
 

@@ -14,15 +14,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes inputs to processes (instances of a process manager) and executes the commands that they
- * send. The actions chosen for each input are recorded in the log as a <em>step</em> before any of
- * them is executed.
+ * Passes inputs (events, expired deadlines and rejected commands) to processes, and executes the
+ * commands that the processes send. A process is one instance of a process manager. The actions
+ * chosen for each input are recorded in the log as a <em>step</em> before any of them is executed.
  */
 final class ProcessRunner<S, E> {
 
   /**
-   * The maximum number of consecutive rejected commands. Beyond it, the process is marked as stuck
-   * and receives no inputs until it is retried.
+   * The maximum number of consecutive rejected commands. A process that exceeds this limit is
+   * marked as stuck and receives no inputs until it is retried.
    */
   static final int MAX_REJECTIONS = 100;
 

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The stored form of the actions that a process chose for one input.
+ * The stored form of the actions that a process manager instance chose in response to one {@link
+ * Input}: an event, an expired deadline or a rejected command.
  *
  * @param definition the name of the process definition
- * @param process the id of the process
+ * @param process the id of the process manager instance
  * @param input the id of the input, used to detect duplicates
- * @param at the time of the input
+ * @param at the time at which the input occurred
  */
 record ProcessStep(String definition, String process, UUID input, Instant at, List<Entry> entries) {
 

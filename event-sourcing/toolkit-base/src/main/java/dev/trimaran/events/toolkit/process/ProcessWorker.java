@@ -51,8 +51,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   private boolean hasReported;
 
   /**
-   * False if the last iteration did not complete. The next iteration then recovers from the saved
-   * progress.
+   * Whether this worker's in-memory state is valid. It is false if the last iteration did not
+   * complete. The next iteration then restores the state from the saved progress.
    */
   private boolean upToDate;
 
@@ -117,8 +117,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     while (!closed) {
       try {
         if (!runOnce(POLL_TIMEOUT) && !isAtWork()) {
-          // Poll often even if the lease is long, because the active worker can release it at any
-          // time.
+          // Try to acquire the lease often even if the lease duration is long, because the active
+          // worker can release the lease at any time.
           Thread.sleep(
               Collections.min(List.of(definition.lease(), ProcessDefinition.LEASE)).dividedBy(4));
         }
@@ -161,9 +161,9 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * Returns the reason why a started worker currently cannot make progress, or why one of its
    * processes is stuck. Returns an empty value if there is no failure.
    *
-   * <p>The worker recovers from its own failures by retrying. After an {@link Error}, however, the
-   * worker stops, and another worker can take over immediately. A {@linkplain #stuck stuck} process
-   * is not retried automatically; call {@link #retry}.
+   * <p>If the worker itself fails, it retries automatically. The exception is an {@link Error},
+   * which stops the worker and lets another worker take over immediately. A {@linkplain #stuck
+   * stuck} process is not retried automatically; call {@link #retry}.
    */
   public Optional<RuntimeException> failure() {
     RuntimeException workerFailure = failure;
@@ -185,7 +185,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     return this;
   }
 
-  /** Adds a listener, which receives progress and failures. */
+  /** Adds a listener that is notified of this worker's progress and failures. */
   public ProcessWorker<S, E> reportingTo(ProcessListener listener) {
     listeners.add(listener);
     dispatcher.stuckProcesses().failureListener(this::failed);
@@ -334,8 +334,9 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   // ---- stuck processes
 
   /**
-   * Returns the stuck processes. A process is stuck when it has failed to handle an input. It then
-   * receives no inputs until it is {@linkplain #retry retried}.
+   * Returns the stuck processes. A process is stuck when it has failed to handle an input, such as
+   * an event or an expired deadline. It then receives no further inputs until it is {@linkplain
+   * #retry retried}.
    */
   public synchronized List<Stuck> stuck() {
     return dispatcher.stuckProcesses().all();

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * Distinguishes exceptions that indicate a bug in a decider from exceptions with which a decider
- * deliberately rejects a command. A command that failed because of a bug must not be recorded as
+ * Distinguishes two kinds of exception that a decider can throw: a deliberate rejection of a
+ * command, and a symptom of a bug. A command that failed because of a bug must not be recorded as
  * rejected, because it may succeed once the bug is fixed.
  */
 final class ProgrammingErrors {
@@ -23,8 +23,8 @@ final class ProgrammingErrors {
           MatchException.class);
 
   /**
-   * Exceptions that count as bugs only if the JDK threw them, because applications also throw them
-   * to reject commands.
+   * Exception types that indicate a bug only if JDK code threw the exception. Application code may
+   * throw the same types deliberately to reject a command.
    */
   private static final List<Class<? extends RuntimeException>> IF_THROWN_BY_JDK =
       List.of(NoSuchElementException.class, UnsupportedOperationException.class);

@@ -14,9 +14,9 @@ import java.util.function.BiConsumer;
 
 /**
  * Stores the steps of all processes of one {@link ProcessDefinition}. A <em>process</em> is one
- * instance of a process manager. A <em>step</em> is an event that records the actions that the
- * process chose for one input. Each process has its own stream, such as {@code process:transfer-7}
- * for process 7 of the definition {@code transfer}.
+ * instance of a process manager. A <em>step</em> is an event that records which actions a process
+ * chose in response to one {@link Input}. Each process has its own stream, such as {@code
+ * process:transfer-7} for process 7 of the definition {@code transfer}.
  */
 final class StepLog {
 
@@ -41,8 +41,8 @@ final class StepLog {
   }
 
   /**
-   * Returns a context that names the given step as its cause. It is used when a deadline that the
-   * step set expires.
+   * Returns a context that names the given step as the cause of new events. If the step sets a
+   * deadline, the expiry of that deadline is handled in this context.
    */
   static EventContext causedBy(RecordedEvent event) {
     return JSON.contextOf(event).causedBy(event.id());

@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the stuck processes: process manager instances that have failed and receive no inputs
- * until they are retried. Each entry has the position of the first event that the process has
- * missed.
+ * Tracks the stuck processes: process manager instances that have failed and are suspended until
+ * they are retried. For each stuck process, this class stores the position of the first event that
+ * the process has missed.
  */
 final class StuckProcesses {
 
   /**
-   * The maximum number of stuck processes. Beyond this number the cause is probably common to all
-   * processes, so the worker stops making progress.
+   * The maximum number of stuck processes. If more processes fail, they probably share a cause, so
+   * the worker reports a failure of its own and stops advancing through the log.
    */
   static final int MAX_STUCK = 1_000;
 

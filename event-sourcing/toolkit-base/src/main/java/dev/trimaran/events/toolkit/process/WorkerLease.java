@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Elects one active worker, using a stream to which the active worker writes its progress. Each
- * write is conditional on the revision of the previous write. If a worker has been replaced, its
- * next write therefore fails.
+ * Elects one active worker among the workers of a process manager. The active worker holds a lease,
+ * which it renews by writing its progress to a shared stream. Each write is conditional on the
+ * revision of the previous write. If a worker has been replaced, its next write therefore fails.
  *
  * <p>A standby worker takes over when it has seen no write for the lease duration. The standby
  * measures that time on its own clock, so clocks do not have to be synchronized.
@@ -112,8 +112,8 @@ final class WorkerLease {
         };
     if (held && Long.bitCount(revision + 1) == 1) {
       log.append(
-          // Keep only the newest event. This is repeated at doubling intervals in case an attempt
-          // is lost.
+          // Limit the stream to its newest event. The limit is set again each time the stream's
+          // event count doubles, in case an earlier attempt was lost.
           Append.limit(stream, 1));
     }
     return held;

@@ -21,9 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a projection in the background. Only one application process at a time, the <em>owner</em>,
- * may write the projection's tables. One thread of this run acquires and renews the owner's lease.
- * While the lease is held, each partition (a subset of the streams) is processed on its own thread.
- * Without the lease, this run stays on standby and takes over when the owner stops renewing.
+ * may write to the projection's tables. A process becomes the owner by acquiring a lease.
+ *
+ * <p>Each instance of this class (a "run") has one thread that acquires and renews the lease. While
+ * the lease is held, each partition (a subset of the streams) is processed on its own thread.
+ * Without the lease, the run stays on standby and takes over when the owner stops renewing.
  */
 final class AsyncRun implements RunningProjection {
 
@@ -39,8 +41,8 @@ final class AsyncRun implements RunningProjection {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * The number of failed attempts after which {@link #start} stops waiting. More than one attempt
-   * is allowed, because an attempt can fail merely because two processes start concurrently.
+   * The number of failed attempts after which {@link #start} stops waiting. A single failure is not
+   * enough, because it may only mean that two processes tried to start concurrently.
    */
   private static final int START_ATTEMPTS = 3;
 
@@ -100,7 +102,8 @@ final class AsyncRun implements RunningProjection {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    started.countDown(); // later failures are reported instead of thrown
+    // From here on, failures are reported by failure() instead of being thrown.
+    started.countDown();
     if (failure instanceof ProjectionException reason && reason.isSchemaError()) {
       close();
       throw reason;
@@ -147,11 +150,14 @@ final class AsyncRun implements RunningProjection {
         }
       }
     } catch (InterruptedException _) {
-      // closed
+      // This run was closed.
     }
   }
 
-  /** Completes a standby's startup once the owner has created the tables. */
+  /**
+   * On standby, checks whether the owner has created the tables. If it has, lets {@link #start}
+   * return.
+   */
   private void checkTablesOfOwner() throws SQLException {
     Ownership current = generations.find(projection);
     if (current != null && generations.isReadable(current)) {
@@ -181,7 +187,8 @@ final class AsyncRun implements RunningProjection {
               () -> {
                 try {
                   work(worker, workerWaits);
-                  // the error may be local to this process, so let another process take over
+                  // An Error may affect only this process, so give up the lease and let another
+                  // process take over.
                 } catch (Error e) {
                   failed(e);
                   fatalError.set(e);
@@ -279,8 +286,8 @@ final class AsyncRun implements RunningProjection {
   }
 
   /**
-   * Returns the status to report. The result is empty before the run has started. It is also empty
-   * on standby, because only the owner reports.
+   * Returns the progress report for the event store. The result is empty before the run has
+   * started. It is also empty on standby, because only the owner sends reports.
    */
   Optional<ProjectionReport> status() {
     List<PartitionWorker> owned = lastWorkers;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Transactional access to the database that stores the read models. The same database holds the
- * <em>registry tables</em>, in which the toolkit keeps its own state, such as checkpoints.
+ * <em>registry tables</em>, in which this library keeps its own state, such as the checkpoints of
+ * projections.
  */
 final class Database {
 
@@ -57,8 +58,9 @@ final class Database {
   }
 
   /**
-   * Creates any missing registry tables. The method is synchronized because, if two concurrent
-   * transactions both read the schema and then change it, SQLite fails one of them.
+   * Creates any missing registry tables. The method is synchronized to avoid concurrent schema
+   * changes: if two transactions both read the schema and then change it, SQLite aborts one of
+   * them.
    *
    * @throws ProjectionException if the tables are not visible to another connection, or were
    *     created by a newer release
@@ -96,7 +98,10 @@ final class Database {
     });
   }
 
-  /** Runs a transaction that only reads or that creates the registry tables. */
+  /**
+   * Runs a transaction without first acquiring SQLite's write lock. Use this method to read rows or
+   * to create the registry tables.
+   */
   <T extends @Nullable Object> T read(Work<T> work) throws SQLException {
     try (Connection db = open()) {
       try {

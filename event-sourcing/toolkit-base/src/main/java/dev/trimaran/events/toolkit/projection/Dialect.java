@@ -35,8 +35,8 @@ enum Dialect {
   private static final Set<String> PERMANENT_CLASSES = Set.of("28", "3D");
 
   /**
-   * The SQLSTATE with which the PostgreSQL driver reports that the server requires a password but
-   * none was given, or that the server does not support TLS.
+   * The SQLSTATE that the PostgreSQL driver returns for a rejected connection. Either the server
+   * requires a password and none was given, or the server does not support TLS.
    */
   private static final String REJECTED = "08004";
 
@@ -109,8 +109,8 @@ enum Dialect {
   }
 
   /**
-   * Acquires a lock that serializes schema changes. Without it, if two transactions create the same
-   * table concurrently, PostgreSQL fails one of them.
+   * Acquires a lock that serializes schema changes. The lock is needed on PostgreSQL, which aborts
+   * one of two transactions that create the same table concurrently.
    */
   void lockSchema(Connection db) throws SQLException {
     if (this == POSTGRESQL) {
@@ -119,9 +119,9 @@ enum Dialect {
   }
 
   /**
-   * Creates a table or index if it does not exist. H2 first checks whether the object exists and
-   * then waits for other transactions, so the statement fails if one of those transactions has
-   * created the object. The statement is therefore run a second time on H2.
+   * Creates a table or index if it does not exist. H2 has a race condition here: it checks that the
+   * object is missing, waits for other transactions, and then fails if one of them has created the
+   * object in the meantime. On H2, a failed statement is therefore retried once.
    */
   void createMissing(Connection db, String sql) throws SQLException {
     try {
@@ -141,7 +141,8 @@ enum Dialect {
         execute(db, "DROP VIEW IF EXISTS " + view);
         execute(db, "CREATE VIEW " + view + " AS SELECT * FROM " + table);
       }
-      // In H2, readers fail when a view is replaced, but not when a synonym is.
+      // Use a synonym on H2. Replacing a view makes concurrent queries fail there, but replacing a
+      // synonym does not.
       case H2 -> execute(db, "CREATE OR REPLACE SYNONYM " + view + " FOR " + table);
       case POSTGRESQL -> replaceViewKeepingGrants(db, view, table);
     }
@@ -184,8 +185,8 @@ enum Dialect {
 
   /**
    * Returns whether the failure is a database setup problem that an operator must fix, such as a
-   * wrong password. Callers give this result priority over {@link #isTransient}, because a
-   * connection pool may wrap such a failure in a transient timeout.
+   * wrong password. Check this before {@link #isTransient}: a connection pool may wrap a setup
+   * problem in a timeout exception, which looks transient.
    */
   static boolean needsRepair(Throwable failure) {
     return anyCause(failure, Dialect::indicatesRepairNeeded);

@@ -4,7 +4,8 @@ import java.sql.SQLException;
 import java.util.Locale;
 
 /**
- * Thrown when another process has taken over the projection. The transaction must be rolled back.
+ * Thrown when another application process has taken over the projection that this process was
+ * running. The current database transaction must be rolled back.
  */
 final class FencedException extends SQLException {
 
