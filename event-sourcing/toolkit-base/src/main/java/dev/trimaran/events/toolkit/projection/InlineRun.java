@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a projection on the threads that call {@link #await}, without a background thread. Several
- * application processes can run the same projection, but only its current owner may write. Each
- * process therefore takes over ownership whenever it has events to apply.
+ * application processes can run the same projection, but only one of them, the <em>owner</em>, may
+ * write to its tables at a time. A process therefore takes over ownership whenever it has events to
+ * apply.
  */
 final class InlineRun implements RunningProjection {
 
@@ -31,7 +32,7 @@ final class InlineRun implements RunningProjection {
    */
   private volatile @Nullable PartitionWorker lastWorker;
 
-  /** True from a failure until the next successful step. */
+  /** True from a failure until the worker next makes progress. */
   private volatile boolean failing;
 
   InlineRun(ProjectionContext context, TableGenerations generations, Projection projection) {
@@ -88,8 +89,8 @@ final class InlineRun implements RunningProjection {
   }
 
   /**
-   * Returns the status, which is empty until the run has done some work. Never blocks, even while
-   * another thread is in {@link #await}.
+   * Returns the progress report for the event store, or an empty value if no work has been done
+   * yet. This method never blocks, even while another thread is in {@link #await}.
    */
   Optional<ProjectionReport> status() {
     PartitionWorker worker = lastWorker;

@@ -56,7 +56,8 @@ final class InterruptibleWaits {
   private synchronized void leave() {
     waiting.remove(Thread.currentThread());
     if (closed) {
-      var unused = Thread.interrupted(); // clear a late interrupt; the next enter() throws
+      // Clear an interrupt that arrived after the wait ended. The next enter() will throw.
+      var unused = Thread.interrupted();
     }
   }
 

@@ -11,9 +11,9 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data source that opens a new connection to a JDBC URL on every request. This is sufficient for
- * projections, which keep their connections open. If the application has a connection pool, use the
- * pool instead.
+ * A data source that opens a new JDBC connection on every request, without pooling. This is
+ * sufficient for projections, which keep their connections open. If the application has a
+ * connection pool, use the pool instead.
  *
  * @param url the JDBC URL, such as {@code jdbc:sqlite:read-models.db}; the driver must be on the
  *     class path
@@ -30,7 +30,8 @@ public record JdbcDatabase(String url) implements DataSource {
    */
   public JdbcDatabase {
     if (url.startsWith("jdbc:postgresql:") && CREDENTIALS.matcher(url).lookingAt()) {
-      throw unsupportedUrl(url, null); // the driver would log the password
+      // Do not pass this URL to the driver, which would log the password.
+      throw unsupportedUrl(url, null);
     }
     try {
       var unused = DriverManager.getDriver(url);

@@ -23,7 +23,10 @@ final class LiveRun implements RunningProjection {
 
   private static final Duration IDLE = Duration.ofSeconds(10);
 
-  /** A placeholder, because a live projection has no owner. */
+  /**
+   * A placeholder for the ownership that {@link ReadModel} requires. A live projection is not owned
+   * by any one process.
+   */
   static final Ownership NO_OWNER = new Ownership("", 0, 0, 0);
 
   private final ProjectionContext context;
@@ -72,7 +75,8 @@ final class LiveRun implements RunningProjection {
           long behind = Math.max(0, page.last() + 1 - page.next());
           context.reporter().progressed(projection.name(), page.events().size(), behind, 0);
           failures = 0;
-        } catch (RuntimeException | Error e) { // reading failed, so the cursor has not moved
+          // Reading failed, so the subscription's position has not changed.
+        } catch (RuntimeException | Error e) {
           context.reporter().logFailure(projection.name(), e);
           context.reporter().failed(projection.name(), e);
           failure = e;
@@ -80,7 +84,7 @@ final class LiveRun implements RunningProjection {
         }
       }
     } catch (InterruptedException _) {
-      context.reporter().ended(projection.name()); // closed
+      context.reporter().ended(projection.name()); // The run was closed.
     }
   }
 

@@ -16,7 +16,8 @@ import java.util.Set;
  * Delivers the effects (side effects requested by projection handlers) that are stored in the table
  * {@code trimaran_outbox}. Any number of processes can deliver concurrently, because each process
  * claims an effect for a limited time before delivering it. If a process crashes, its claims expire
- * and the effects are redelivered with the same idempotency keys.
+ * and the effects are redelivered. A redelivered effect has the same {@link Effect#key}, so the
+ * receiver can detect the duplicate.
  */
 final class Outbox {
 
@@ -27,9 +28,9 @@ final class Outbox {
       new Backoff(Duration.ofMillis(200), Duration.ofMinutes(5), Integer.MAX_VALUE);
 
   /**
-   * Selects the effects that are due, in order. Effects of a rebuild that is still in progress (a
-   * later table generation) are excluded. An effect is also excluded while an earlier effect of the
-   * same stream is not yet due.
+   * Selects the effects that are due for delivery, in order. Two kinds of effect are excluded:
+   * effects produced by a rebuild that has not finished, and effects that must wait because an
+   * earlier effect of the same stream is not due yet.
    */
   private static final String DUE =
       """
@@ -128,7 +129,8 @@ final class Outbox {
   }
 
   private Row row(ResultSet row) throws SQLException {
-    // The key uses the position, because events in different streams can have the same id.
+    // Use the event's position rather than its id, because events in different streams can have the
+    // same id.
     String key = String.format(Locale.ROOT, "%s/%d/%d", projection, row.getLong(2), row.getInt(3));
     var effect =
         new Effect(key, row.getString(5), row.getString(6), row.getString(4), row.getInt(7) + 1);

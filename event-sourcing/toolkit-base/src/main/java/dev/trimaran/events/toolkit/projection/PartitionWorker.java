@@ -13,14 +13,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the events of one partition (a subset of the streams) to a read model. Not thread-safe,
- * except that any thread may read the position.
+ * Applies the events of one partition (a subset of the streams) to a read model. This class is not
+ * thread-safe, but any thread may call {@link #position}.
  */
 final class PartitionWorker implements AutoCloseable {
 
   /**
-   * The checkpoint is saved after this many log positions even if none of them held an event for
-   * this partition. This bounds how much of the log is read again after a crash.
+   * The maximum number of log positions that the worker can advance without saving its checkpoint.
+   * The limit matters when none of the events belong to this partition. It bounds how much of the
+   * log is read again after a crash.
    */
   private static final long MAX_UNSAVED = 1000;
 

@@ -3,12 +3,13 @@ package dev.trimaran.events.toolkit.projection;
 import java.time.Duration;
 
 /**
- * The progress of a rebuild.
+ * The progress of a projection rebuild, which fills new tables while the existing tables stay in
+ * use.
  *
- * @param position the first position that the rebuild has not processed
- * @param head the position that the active read model has reached
- * @param perSecond the average throughput so far, in positions per second
- * @param left the estimated time to reach the head at that throughput
+ * @param position the first log position that the rebuild has not processed
+ * @param head the log position that the existing tables have reached
+ * @param perSecond the average throughput so far, in log positions per second
+ * @param left the estimated time to reach {@code head} at that throughput
  */
 public record Progress(long position, long head, double perSecond, Duration left) {
 

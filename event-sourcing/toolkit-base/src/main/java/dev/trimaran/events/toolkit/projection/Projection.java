@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  *             event.amount(), event.account()))
  * }</pre>
  *
- * <p>Write the names of the projection's own tables in braces, so that a rebuild can redirect the
- * statements to a new set of tables. All other code queries {@code balances}, which is a view of
- * the current table.
+ * <p>In the schema and the handlers, write the names of the projection's own tables in braces. This
+ * lets a rebuild redirect the statements to a new set of tables. The rest of the application uses
+ * the name without braces: {@code balances} is a view of the current table.
  */
 public final class Projection {
 
@@ -108,9 +108,11 @@ public final class Projection {
   }
 
   /**
-   * Sets the handler for events of a class, or for all records that implement a sealed interface.
-   * Each event goes to only one handler. The handler for the event's exact class is preferred.
-   * Otherwise the first handler that was registered for one of its supertypes is used.
+   * Sets the handler for events of the given class. If the class is a sealed interface, the handler
+   * applies to all records that implement it.
+   *
+   * <p>Each event goes to only one handler. The handler for the event's exact class is preferred.
+   * If there is none, the first handler that was registered for a supertype of the event is used.
    */
   public <E> Projection on(Class<E> event, Handler<? super E> handler) {
     Map<Class<?>, Handler<Object>> updated = new LinkedHashMap<>(classes);
@@ -129,8 +131,9 @@ public final class Projection {
   }
 
   /**
-   * Sets the version of this definition. Tables built by a different version are not updated until
-   * {@link Projector#rebuild} replaces them.
+   * Sets the version of this definition. The projection does not write to tables that were built by
+   * a different version. After increasing the version, call {@link Projector#rebuild} to replace
+   * the tables.
    *
    * @param number the version; the default is 1
    */

@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores each projection's owner, current generation and checkpoints in the tables {@code
- * trimaran_projections} and {@code trimaran_checkpoints}. The <em>owner</em> is the one process
- * that may write the read model, and it holds a lease. A <em>generation</em> is one set of the read
- * model's tables; each rebuild creates a new set. Each partition (a subset of the streams) has its
- * own checkpoint.
+ * trimaran_projections} and {@code trimaran_checkpoints}. The <em>owner</em> is the one application
+ * process that may write to the read model, and it holds a lease. A <em>generation</em> is one set
+ * of the read model's tables; each rebuild creates a new set. Each partition (a subset of the
+ * streams) has its own checkpoint.
  *
- * <p>The lease only limits how often ownership changes. Safety comes from the <em>epoch</em>, a
- * fencing token that each new owner increments and stores in the checkpoints, so that writes by
- * earlier owners fail. Clock skew can therefore delay a projection but never corrupt its rows.
+ * <p>Correctness does not depend on the lease, which only limits how often ownership changes. It
+ * depends on the <em>epoch</em>, a fencing token. Each new owner increments the epoch and stores it
+ * in the checkpoints, which makes writes by earlier owners fail. Clock skew can therefore delay a
+ * projection but never corrupt its rows.
  */
 final class ProjectionRegistry {
 
@@ -152,8 +153,8 @@ final class ProjectionRegistry {
       if (find(db, name) != null) {
         return null;
       }
-      // If the projection was reset, an earlier owner may still try to write with its old epoch.
-      // The initial epoch is random so that it does not collide with the old epoch.
+      // The projection may be missing because it was reset, and its owner from before the reset may
+      // still try to write. Start with a random epoch so that it does not match that owner's epoch.
       long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2);
       String insert = "INSERT INTO trimaran_projections VALUES (?, ?, 0, ?, ?, ?)";
       insertUnique(db, insert, name, projection.version(), epoch, owner, now + lease.toMillis());

@@ -47,7 +47,8 @@ final class ProjectionReporter {
   }
 
   /**
-   * Reports that an event has failed and been skipped in a live projection, which never retries.
+   * Reports that a live projection has skipped an event because the handler failed. Live
+   * projections never retry an event.
    */
   void skipped(String projection, RecordedEvent event, Throwable reason) {
     String message = "projection " + projection + " skipped ";
@@ -62,7 +63,8 @@ final class ProjectionReporter {
   }
 
   /**
-   * Warns that a schema creates a table or trigger whose name is not in braces. A rebuild cannot
+   * Warns that a projection's schema creates a table or trigger whose name is not written in
+   * braces, as in {@code {balances}}. A rebuild renames only the names in braces, so it cannot
    * create a separate copy of such an object.
    */
   void warnSharedObject(String projection, String name) {

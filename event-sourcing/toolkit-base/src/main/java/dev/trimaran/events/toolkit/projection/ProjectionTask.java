@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
  * The task of populating one generation (one set of tables) of a read model. Readers use the
  * current generation, while a rebuild populates a new one.
  *
- * @param waiting null if the task writes the current generation. For a rebuild, the streams that
- *     the current generation has suspended after a failure, each with the position of its first
- *     unapplied event. Only those unapplied events may cause side effects or fail without aborting
- *     the rebuild, because the current generation handles all other events
+ * <p>Most events that a rebuild applies are also applied to the current generation. The rebuild
+ * must not repeat their side effects, and it aborts if one of them fails. The exceptions are the
+ * events that the current generation has not applied because their stream was suspended after a
+ * failure. Those events may cause side effects, and their failure does not abort the rebuild.
+ *
+ * @param waiting for a rebuild, a map from each suspended stream to the position of its first
+ *     unapplied event; null if the task writes to the current generation
  */
 record ProjectionTask(
     ProjectionContext context,

@@ -35,7 +35,10 @@ public final class Projector {
   private final InstantSource clock;
   private final TableGenerations generations;
 
-  /** The names of all projections that were started. Derived projectors share this set. */
+  /**
+   * The names of all projections that were started. The copies that {@link #onQuarantine} and
+   * {@link #reportingTo} return share this set.
+   */
   private final Set<String> started;
 
   private Projector(ProjectionContext context, InstantSource clock, Set<String> started) {
@@ -87,8 +90,8 @@ public final class Projector {
 
   /**
    * Runs a projection on the threads that call {@link RunningProjection#await}, without a
-   * background thread. To read your own write, pass the position of the append to {@code await},
-   * which brings the read model up to that position.
+   * background thread. To see the result of an append in the read model, pass the append's position
+   * to {@code await}, which applies all events up to that position.
    *
    * <p>The tables normally exist when this method returns. If they could not be created, {@code
    * await} tries again, and throws if creation still fails.
@@ -147,7 +150,8 @@ public final class Projector {
   /**
    * Returns whether a {@link RunningProjection#failure} will persist until an operator fixes the
    * projection, its tables or the database credentials. Other failures, such as an unavailable
-   * database, resolve through retries. {@code docs/internals/toolkit.md} lists both kinds.
+   * database, are temporary and are handled by automatic retries. See {@code
+   * docs/internals/toolkit.md} for a list of permanent and temporary failures.
    */
   public static boolean isPermanent(Throwable failure) {
     return (failure instanceof ProjectionException || failure instanceof SQLException)
@@ -260,7 +264,8 @@ public final class Projector {
 
   /**
    * Deletes a projection's tables and checkpoints, so that it starts from the first event the next
-   * time it runs. Its effects are then delivered again, with the same keys.
+   * time it runs. Its {@linkplain Effect side effects} are then delivered again, with the same
+   * idempotency keys as before.
    *
    * @return false if no projection has this name
    */

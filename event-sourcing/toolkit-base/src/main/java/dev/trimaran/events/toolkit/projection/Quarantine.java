@@ -18,8 +18,9 @@ final class Quarantine {
   private static final int MAX_FAILURE_LENGTH = 1000;
 
   /**
-   * The failure text that is stored for an event that has not been attempted yet. It remains in the
-   * table if a retry of the stream is interrupted before reaching that event.
+   * The placeholder that is stored instead of a failure message when the stream's next event has
+   * not been attempted yet. An operator sees it only if a retry of the stream was interrupted
+   * before that event.
    */
   static final String NOT_ATTEMPTED = "waits for another retry";
 

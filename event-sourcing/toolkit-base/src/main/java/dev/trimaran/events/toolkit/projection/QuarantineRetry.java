@@ -10,10 +10,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Releases a stream from quarantine. A stream is quarantined when one of its events fails; that
- * event and all later events of the stream then wait. This class applies the waiting events in
- * order, up to the read model's checkpoint. No other process writes to the read model while the
- * retry runs.
+ * Releases a stream from quarantine. A projection quarantines (suspends) a stream when one of its
+ * events fails. That event and all later events of the stream are left unapplied, while the
+ * projection's checkpoint moves on. This class applies the waiting events in order, up to that
+ * checkpoint. No other process writes to the read model while the retry runs.
  */
 final class QuarantineRetry {
 
@@ -91,7 +91,8 @@ final class QuarantineRetry {
     Instant renewal = context.registry().nextRenewal();
     while (!waiting.isDone()) {
       List<RecordedEvent> events = waiting.next();
-      renewal = renewIfDue(owner, renewal); // many pages may have no event of this stream
+      // Renew here too, because many pages in a row may be empty.
+      renewal = renewIfDue(owner, renewal);
       for (RecordedEvent event : events) {
         renewal = renewIfDue(owner, renewal);
         replayOne(writer, owner, event);
