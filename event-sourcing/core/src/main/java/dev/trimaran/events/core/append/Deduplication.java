@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 
 /**
  * Remembers the id, revision and position of the most recent events in order to detect retried
- * appends. The table holds {@code capacity} events at about 60 bytes each. An id is compared only
- * with ids in the same stream. If a stream contains the same id twice, a lookup returns the earlier
- * event.
+ * appends. The events are kept in a hash table that holds {@code capacity} events at about 60 bytes
+ * each. An id is compared only with ids in the same stream. If a stream contains the same id twice,
+ * a lookup returns the earlier event.
  */
 public final class Deduplication {
 
@@ -39,16 +39,16 @@ public final class Deduplication {
   }
 
   /**
-   * The event number that means "no event". Events are numbered from 0 in the order in which they
-   * are passed to {@link #add}.
+   * The event number that means "no event". This class numbers events from 0, in the order in which
+   * they are passed to {@link #add}.
    */
   private static final long NONE = -1;
 
   /** Wildcard that matches any revision. */
   private static final long ANYWHERE = -1;
 
-  // Columns of an event's row. The columns that a search reads come first, so that they usually
-  // share a cache line.
+  // Each event occupies one row of the table, with the following columns. The columns that a search
+  // reads come first, so that they usually share a cache line.
   private static final int ID_HIGH = 0;
   private static final int ID_LOW = 1;
   private static final int STREAM = 2;
@@ -81,7 +81,7 @@ public final class Deduplication {
     Arrays.fill(buckets, NONE);
   }
 
-  /** Looks for the events of a write anywhere in the stream. */
+  /** Checks whether the given events are already recorded anywhere in the stream. */
   public Finding find(StreamKey key, List<ProposedEvent> events) {
     long first = number(key, events.getFirst().id());
     int knownCount = first == NONE ? 0 : 1;
@@ -102,8 +102,9 @@ public final class Deduplication {
   }
 
   /**
-   * Looks for the events of a write at a known revision. Use this method when that revision is the
-   * only place where an earlier attempt could have recorded them.
+   * Checks whether the given events are already recorded, starting at a specific revision. Use this
+   * method when an earlier attempt at the append could have recorded the events only at that
+   * revision.
    *
    * @param first the revision that the first event would have
    */
@@ -131,8 +132,8 @@ public final class Deduplication {
     if (found != NONE && get(found, REVISION) == get(previous, REVISION) + 1) {
       return found;
     }
-    // If a batch contains an id twice, the search finds only the first occurrence, so also check
-    // the next event in the table.
+    // If an append contains the same id twice, the lookup by id finds only the first occurrence.
+    // Therefore also check the next event in the table.
     long next = previous + 1;
     boolean follows =
         next < count
@@ -201,8 +202,8 @@ public final class Deduplication {
   }
 
   /**
-   * Captures the remembered events, oldest first. Encoding is deferred until the supplier is
-   * called.
+   * Takes a snapshot of the remembered events, oldest first. The returned supplier encodes the
+   * snapshot when it is called.
    */
   public Supplier<ByteBuffer> checkpoint() {
     long oldest = oldest();
@@ -220,7 +221,7 @@ public final class Deduplication {
     };
   }
 
-  /** Replaces the contents of the table with a checkpoint. */
+  /** Replaces the contents of the table with a snapshot produced by {@link #checkpoint}. */
   public void restore(ByteBuffer encoded) throws DecodeException {
     Arrays.fill(buckets, NONE);
     count = 0;

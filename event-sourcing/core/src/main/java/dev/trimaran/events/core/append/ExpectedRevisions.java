@@ -9,8 +9,9 @@ public final class ExpectedRevisions {
   private ExpectedRevisions() {}
 
   /**
-   * Returns whether a stream is in the state that a write with events expects. Always returns false
-   * for a tombstoned (permanently deleted) stream, which accepts no more events.
+   * Returns whether events may be appended to a stream, given the state that the writer expects.
+   * Always returns false for a tombstoned (permanently deleted) stream, which accepts no more
+   * events.
    */
   public static boolean isMet(ExpectedRevision expected, StreamState actual) {
     return actual.kind() != StreamState.Kind.TOMBSTONED && isGuardMet(expected, actual);

@@ -20,14 +20,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes the commands in the log. Numbers are varints; strings and byte arrays are
- * prefixed with their length.
+ * Encodes and decodes the commands in the log. Every command starts with a header, which is
+ * followed by the body of an append or a tombstone.
+ *
+ * <p>In the following layout, a number in parentheses is a size in bytes. Other integers are
+ * varints. Strings, byte arrays and lists are prefixed with their length.
  *
  * <pre>
- * version u8 ({@link CommandVersion}) | kind u8 | created 8 | ...
- *   append     writes: (stream, expected, events: (flags, id, type, [tags], data, metadata))
- *              condition: 0, or 1, after + 1, items: (types, tags)
- *   tombstone  stream, expected, id 16
+ * header     {@link CommandVersion} (1) | kind (1) | creation time (8)
+ * append     list of writes | condition
+ * write      stream name | expected revision | list of events
+ * event      flags (1) | id (16) | type | list of tags, if any | data | metadata
+ * condition  0 if there is no condition, otherwise 1 | position + 1 | list of query items
+ * query item list of types | list of tags
+ * tombstone  stream name | expected revision | event id (16)
  * </pre>
  */
 public final class CommandCodec {
@@ -47,13 +53,15 @@ public final class CommandCodec {
 
   private CommandCodec() {}
 
-  /** Encodes a command in the latest version, for a cluster whose members all run this release. */
+  /**
+   * Encodes a command in the latest format version. All cluster members must support that version.
+   */
   public static byte[] encode(EventCommand command) {
     return encode(command, CommandVersion.LATEST);
   }
 
   /**
-   * Encodes a command in a given version.
+   * Encodes a command in the given format version.
    *
    * @param version a {@link CommandVersion} constant
    */
@@ -62,8 +70,8 @@ public final class CommandCodec {
   }
 
   /**
-   * Encodes a command, omitting the data and metadata of the events that a scavenge removes. See
-   * {@link ScavengedCommand}.
+   * Encodes a command, omitting the data and metadata of selected events. Used by scavenging, which
+   * reclaims the disk space of deleted events (see {@link ScavengedCommand}).
    *
    * @param scavenged tests whether to omit an event's payload, given the event's index in the
    *     command
@@ -152,7 +160,7 @@ public final class CommandCodec {
     }
   }
 
-  /** Decodes a command with the data and metadata of its events. */
+  /** Decodes a whole command, including the data and metadata of its events. */
   public static EventCommand decode(ByteBuffer command) throws DecodeException {
     return decode(command, _ -> true);
   }

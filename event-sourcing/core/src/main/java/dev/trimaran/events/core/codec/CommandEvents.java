@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Reads individual events from an encoded command, copying only the requested events. Events are
- * numbered from 0 in the order of the command's writes.
+ * numbered from 0 in the order in which they appear in the command.
  */
 public final class CommandEvents {
 

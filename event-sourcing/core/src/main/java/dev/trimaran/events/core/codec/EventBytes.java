@@ -14,7 +14,7 @@ import java.util.List;
  * The encoding of one event within a command.
  *
  * <pre>
- * flags u8 | id 16 | type | [tags] | data | metadata
+ * flags (1 byte) | id (16 bytes) | type | tags, if any | data | metadata
  * </pre>
  */
 final class EventBytes {

@@ -7,8 +7,8 @@ import dev.trimaran.events.core.model.StreamMetadata;
 /**
  * Extracts a stream's retention limits ({@code $maxCount}, {@code $maxAge} and {@code $tb}) from
  * the top level of its metadata, which is a JSON object (RFC 8259). A malformed value is treated as
- * missing. It cannot be an error, because the document is already in the log and the log must still
- * be applied.
+ * missing. This class cannot reject the metadata, because it is parsed only after it has been
+ * committed to the log.
  */
 public final class MetadataJson {
 
@@ -21,7 +21,7 @@ public final class MetadataJson {
     this.text = text;
   }
 
-  /** Reads the limits of a metadata document. */
+  /** Reads the retention limits from a stream's JSON metadata. */
   public static StreamMetadata read(byte[] json) {
     try {
       return new MetadataJson(new String(json, UTF_8)).object();
@@ -30,7 +30,7 @@ public final class MetadataJson {
     }
   }
 
-  /** Returns a document that contains only the limits of the given document. */
+  /** Returns a JSON object that contains only the retention limits of the given metadata. */
   static byte[] limits(byte[] json) {
     StreamMetadata limits = read(json);
     var out = new StringBuilder("{");
@@ -63,7 +63,7 @@ public final class MetadataJson {
         case "$maxAge" -> maxAge = Math.max(0, value);
         case "$tb" -> truncateBefore = Math.max(0, value);
         default -> {
-          // ACLs, cache control and user-defined keys do not affect the log.
+          // Other keys, such as ACLs and user-defined keys, do not affect how commands are applied.
         }
       }
       if (peek() == '}') {

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes command results for a checkpoint. Results are saved so that the node that proposed a
- * command can still obtain its result after a restart.
+ * Encodes command results for a snapshot of the event store's state. Results are saved so that the
+ * node that proposed a command can still obtain its result after a restart.
  */
 public final class ResultCodec {
 

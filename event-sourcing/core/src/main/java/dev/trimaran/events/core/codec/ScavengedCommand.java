@@ -7,10 +7,10 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites a command for a scavenge, which reclaims the disk space of deleted and expired events by
- * removing their data and metadata. Everything that later commands depend on is preserved: ids,
- * types, tags, and the retention limits in stream metadata. A node that applies the rewritten
- * command therefore reaches the same state as a node that applied the original.
+ * Rewrites a logged command during scavenging. Scavenging reclaims the disk space of deleted and
+ * expired events by removing their data and metadata. Everything that later commands depend on is
+ * preserved: ids, types, tags, and the retention limits in stream metadata. A node that applies the
+ * rewritten command therefore reaches the same state as a node that applied the original.
  */
 public final class ScavengedCommand {
 
@@ -30,8 +30,8 @@ public final class ScavengedCommand {
   private ScavengedCommand() {}
 
   /**
-   * Returns the command without the payloads of the removed events, or null if the scavenge removes
-   * nothing from it.
+   * Returns a copy of the command without the payloads of the events that {@code rule} selects.
+   * Returns null if there is no payload to remove.
    */
   public static byte @Nullable [] of(ByteBuffer command, ScavengeRule rule) throws DecodeException {
     var in = new Decoder(command.duplicate());

@@ -7,8 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A list of ascending positions, delta-encoded at one to three bytes each. The list is divided into
- * blocks of 128 positions, so that a search decodes only one block.
+ * A list of log positions in ascending order. Each position is stored as its difference from the
+ * previous position, which usually takes one to three bytes. The list is divided into blocks of 128
+ * positions, so that a search decodes only one block.
  */
 final class PositionList {
 
@@ -48,7 +49,7 @@ final class PositionList {
     count++;
   }
 
-  /** Searches for positions in ascending order. */
+  /** A cursor that searches the list, moving only forward. */
   final class Cursor {
 
     private int block = -1;
@@ -95,10 +96,7 @@ final class PositionList {
       }
     }
 
-    /**
-     * Returns the last block for which the position just before the block is less than {@code
-     * target}.
-     */
+    /** Returns the index of the block that would contain {@code target}. */
     private int blockOf(long target) {
       int low = Math.max(0, block);
       int high = (count - 1) / BLOCK;
@@ -126,7 +124,7 @@ final class PositionList {
     return new FrozenPositions(bytes, size, count);
   }
 
-  /** An immutable list. */
+  /** An immutable snapshot of a position list. */
   record FrozenPositions(byte[] bytes, int size, int count) {
     void encode(Encoder out) {
       out.varint(count).bytes(ByteBuffer.wrap(bytes, 0, size));

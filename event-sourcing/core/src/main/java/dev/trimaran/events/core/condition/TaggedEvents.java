@@ -19,16 +19,16 @@ import java.util.function.Supplier;
 
 /**
  * The in-memory index that evaluates append conditions. A condition rejects an append if an event
- * with given types and tags was recorded after a given log position. The index holds the position
- * of every tagged event, by tag and by type. For untagged events it holds only the last position of
- * each type.
+ * with given types and tags was recorded after a given log position. The index lists the position
+ * of every tagged event under each of its tags and under its type. For untagged events, the index
+ * remembers only the position of the latest event of each type.
  *
  * <p>A tagged event uses about three bytes per tag and three bytes for its type. Each distinct tag
  * or type uses about 200 bytes regardless of its length. Untagged events use no memory per event.
  */
 public final class TaggedEvents {
 
-  /** The maximum length of a name that is stored verbatim. Longer names are stored as a hash. */
+  /** The maximum length of a tag or type name that is stored verbatim. Longer names are hashed. */
   private static final int MAX_NAME_LENGTH = 100;
 
   private final Map<String, PositionList> tags = new HashMap<>();
@@ -55,7 +55,9 @@ public final class TaggedEvents {
     return String.format(Locale.ROOT, "\0%016x%016x", digest.high(), digest.low());
   }
 
-  /** Adds the latest event of the log. System events match no condition and are left out. */
+  /**
+   * Adds a newly recorded event. System events are ignored, because they never match a condition.
+   */
   public void add(String stream, ProposedEvent event, long position) {
     if (StreamNames.isSystem(stream, event.type())) {
       return;
@@ -76,8 +78,8 @@ public final class TaggedEvents {
   }
 
   /**
-   * Finds an event that violates a condition. If several events match, the last of them is returned
-   * when it is known without a search; otherwise an earlier match may be returned.
+   * Finds an event that violates a condition. If several events violate it, the result is not
+   * necessarily the latest of them.
    *
    * @return the event's position, or -1 if no event violates the condition
    */
@@ -130,8 +132,8 @@ public final class TaggedEvents {
   }
 
   /**
-   * Returns the first position that is in every list of {@code all} and, unless {@code any} is
-   * empty, in at least one list of {@code any}.
+   * Returns the first position that occurs in all the lists in {@code all} and in at least one list
+   * in {@code any}. If {@code any} is empty, it is ignored.
    */
   private static long intersect(
       List<PositionList.Cursor> all, List<PositionList.Cursor> any, long from) {
@@ -156,7 +158,9 @@ public final class TaggedEvents {
     return -1;
   }
 
-  /** Captures the current contents. Encoding is deferred until the supplier is called. */
+  /**
+   * Takes a snapshot of the index. The returned supplier encodes the snapshot when it is called.
+   */
   public Supplier<ByteBuffer> checkpoint() {
     long lastNow = last;
     List<FrozenTag> tagsNow = capture(tags);
@@ -190,7 +194,7 @@ public final class TaggedEvents {
     }
   }
 
-  /** Replaces the contents of the index with a checkpoint. */
+  /** Replaces the contents of the index with a snapshot produced by {@link #checkpoint}. */
   public void restore(ByteBuffer encoded) throws DecodeException {
     var in = new Decoder(encoded);
     last = in.varint() - 1;

@@ -23,7 +23,7 @@ final class Consumer {
     return unacknowledged.size() < buffer;
   }
 
-  /** Returns the consumer's statistics and resets {@code recent}. */
+  /** Returns the consumer's statistics and resets its count of recently delivered messages. */
   GroupStatistics.ConsumerStatistics measure(long now) {
     long seconds = Math.max(1, (now - since) / 1_000);
     var statistics =

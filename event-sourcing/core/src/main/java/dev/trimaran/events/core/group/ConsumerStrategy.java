@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** The strategy that selects the consumer for each message. */
 public enum ConsumerStrategy {
-  /** Uses the longest-connected consumer until its buffer is full. */
+  /** Sends messages to one consumer until its buffer is full, and then moves on to the next. */
   DISPATCH_TO_SINGLE("DispatchToSingle"),
   /** Rotates through the consumers that have buffer space. */
   ROUND_ROBIN("RoundRobin"),
@@ -12,7 +12,7 @@ public enum ConsumerStrategy {
   PINNED("Pinned"),
   /**
    * Sends all events with the same {@code $correlationId} to the same consumer. Events without a
-   * correlation id are pinned by stream.
+   * correlation id are routed as in {@link #PINNED}.
    */
   PINNED_BY_CORRELATION("PinnedByCorrelation");
 

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the consumers of a group and selects the consumer for each message.
  *
- * <p>With a pinned strategy, each message has a routing key called its <em>pin</em>: the stream
- * name or the correlation id. Pins are assigned by rendezvous hashing: a message goes to the
- * consumer with the highest hash of (pin, consumer). When a consumer joins or leaves, only the pins
- * that this consumer gains or loses are reassigned. A pin is not reassigned while any of its
- * messages is unacknowledged, so two consumers never hold messages with the same pin at the same
- * time.
+ * <p>A <em>pinned</em> strategy sends all messages with the same routing key to the same consumer.
+ * The key, called a <em>pin</em>, is the stream name or the correlation id. Pins are assigned by
+ * rendezvous hashing: a message goes to the consumer with the highest hash of (pin, consumer). When
+ * a consumer joins or leaves, only the pins that this consumer gains or loses are reassigned. A pin
+ * is not reassigned while any of its messages is unacknowledged, so two consumers never hold
+ * messages with the same pin at the same time.
  */
 final class Consumers {
 
@@ -129,7 +129,7 @@ final class Consumers {
     return best;
   }
 
-  /** The finalizer of SplitMix64. */
+  /** Scrambles the bits of a value with the SplitMix64 mixing function. */
   private static long mix(long value) {
     long z = value + 0x9e3779b97f4a7c15L;
     z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;

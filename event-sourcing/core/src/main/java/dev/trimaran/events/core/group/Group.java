@@ -27,7 +27,7 @@ public final class Group {
   /** The group stops reading while the messages it holds total at least this many bytes. */
   public static final long MAX_BYTES = 64L << 20;
 
-  /** The number of obsolete deadlines tolerated in {@link #deadlines} before they are purged. */
+  /** Limits how many obsolete entries accumulate in {@link #deadlines} before they are purged. */
   private static final int MAX_STALE_DEADLINES = 1_000;
 
   private final GroupSettings settings;
@@ -38,8 +38,8 @@ public final class Group {
   private final Deque<Message> retries = new ArrayDeque<>();
 
   /**
-   * Messages that are delivered, waiting for a retry, or being parked, keyed by the id that
-   * consumers acknowledge.
+   * The messages that are delivered, waiting for a retry, or being parked. The key is the id that a
+   * consumer uses to acknowledge the message.
    */
   private final Map<EventId, Message> open = new HashMap<>();
 
@@ -110,8 +110,8 @@ public final class Group {
   }
 
   /**
-   * Returns whether all messages covered by a {@link GroupInput.DiscardParked} have been durably
-   * removed.
+   * Returns whether the parked messages that a {@link GroupInput.DiscardParked} asked to remove
+   * have all been durably removed.
    */
   public boolean discarded() {
     return parking.isDiscarded();
@@ -365,7 +365,7 @@ public final class Group {
       deadlines.addLast(
           new DeliveryDeadline(message, message.deliveries, now + settings.messageTimeoutMs()));
       if (deadlines.size() > MAX_STALE_DEADLINES + 2 * consumers.inFlight()) {
-        // Lets settled messages be garbage collected before their deadline.
+        // Purge obsolete deadlines, which keep settled messages from being garbage collected.
         deadlines.removeIf(Group::isStale);
       }
     }
@@ -394,7 +394,7 @@ public final class Group {
     return parking.count();
   }
 
-  /** Returns the place of the last checkpoint, or -1 if there is none. */
+  /** Returns the place recorded by the last checkpoint, or -1 if no checkpoint has been written. */
   public long checkpointed() {
     return progress.written();
   }

@@ -3,12 +3,12 @@ package dev.trimaran.events.core.group;
 import java.util.Map;
 
 /**
- * The point from which a consumer group resumes after a restart. A <em>place</em> is a revision in
- * the group's source stream, or a position if the source is {@code $all}.
+ * The point from which a consumer group resumes after a restart.
  *
- * @param place the place up to which all messages are acknowledged, skipped or parked, or -1 if
- *     there is no such place yet
- * @param retries the retry counts of the messages after {@code place}, keyed by their place
+ * @param place the revision in the group's source stream (or the position, for {@code $all}) up to
+ *     which every message has been acknowledged, skipped or moved to the dead-letter stream. The
+ *     value is -1 if no message has been handled yet
+ * @param retries the retry count of each later message, keyed by its revision or position
  */
 public record GroupCheckpoint(long place, Map<Long, Integer> retries) {
   public GroupCheckpoint {

@@ -32,8 +32,8 @@ public sealed interface GroupEffect {
   record WriteCheckpoint(GroupCheckpoint checkpoint) implements GroupEffect {}
 
   /**
-   * Read the next page, or wait for new events at the end of the stream. At most one read is
-   * outstanding.
+   * Read the next page of events from the source stream. At the end of the stream, wait for new
+   * events. At most one read is outstanding.
    */
   record Read(long from, int max) implements GroupEffect {}
 

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the id that consumers acknowledge: the link's id if there is a link, otherwise the
  *     event's id
- * @param place where the group read the event: the revision in the group's source stream, or the
- *     position if the source is {@code $all}. For a replayed event, the revision in the stream of
- *     parked messages
- * @param replayed whether the event is being replayed from the parked (dead-letter) messages
- * @param pin the routing key for pinned strategies, which send all messages with the same key to
- *     one consumer; empty for other strategies
+ * @param place the event's revision in the group's source stream, or its position if the source is
+ *     {@code $all}. If {@code replayed} is true, this is the revision in the dead-letter stream
+ * @param replayed whether the event is being replayed from the group's dead-letter stream of parked
+ *     messages
+ * @param pin the routing key, if the group sends all events with the same key to one consumer;
+ *     otherwise empty
  * @param event the event, or null if a link points to an event that does not exist
- * @param link the link that pointed to the event, if links are resolved
+ * @param link the link that pointed to the event, if the group is configured to follow links
  */
 public record GroupEvent(
     EventId id,

@@ -4,8 +4,8 @@ import dev.trimaran.events.core.model.EventId;
 import java.util.List;
 
 /**
- * An input to the state machine of a consumer group. A <em>parked</em> message is a message that
- * the group has moved to its dead-letter stream.
+ * A request or notification that the state machine of a consumer group processes. A <em>parked</em>
+ * message is a message that the group has moved to its dead-letter stream.
  */
 public sealed interface GroupInput {
 
@@ -30,7 +30,7 @@ public sealed interface GroupInput {
   /**
    * The result of a {@link GroupEffect.Read}.
    *
-   * @param events the events that passed the filter, in order
+   * @param events the events that match the group's filter, in order
    * @param next the revision (or, in {@code $all}, the position) at which the next read starts
    * @param end whether the page reached the end of the stream
    */
@@ -55,8 +55,8 @@ public sealed interface GroupInput {
   /**
    * The result of a {@link GroupEffect.ReadParked}.
    *
-   * @param events the messages in order, omitting any whose event has been deleted
-   * @param next the place where the next read starts
+   * @param events the parked messages in order, except those whose event has been deleted
+   * @param next the revision at which the next read starts
    */
   record ParkedPage(List<GroupEvent> events, long next) implements GroupInput {}
 
@@ -70,7 +70,7 @@ public sealed interface GroupInput {
   /** Parking a message failed: the group tries again at the next tick. */
   record ParkFailed(EventId id) implements GroupInput {}
 
-  /** The checkpoint is durable, or writing it failed. */
+  /** The write requested by a {@link GroupEffect.WriteCheckpoint} succeeded or failed. */
   record CheckpointDone(boolean written) implements GroupInput {}
 
   /** Truncation of the stream of parked messages succeeded or failed. */
