@@ -9,21 +9,27 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Tracks the unsettled messages of a consumer group's source stream and decides when to write a
- * checkpoint. A message is <em>held</em> until it is <em>settled</em>: acknowledged, skipped or
- * parked. Its <em>place</em> is its revision in the source stream, or its position if the source is
- * {@code $all}. The checkpoint is always before the first held message: {@code written <= place() <
- * next}.
+ * Tracks a consumer group's progress through its source stream, and decides when to save that
+ * progress in a checkpoint.
+ *
+ * <p>The group holds a message in memory until the message is <em>settled</em>: acknowledged,
+ * skipped, or moved to the dead-letter stream. A message's <em>place</em> is its revision in the
+ * source stream, or its position if the source is {@code $all}.
+ *
+ * <p>The checkpoint always precedes the first unsettled message: {@code written <= place() < next}.
  */
 final class GroupProgress {
 
   /**
-   * The number of scanned events after which a checkpoint is due, even if none of them passed the
-   * filter.
+   * The number of events that the group may advance past before a checkpoint is due. Events that
+   * the group's filter excludes count too.
    */
   private static final int MAX_SCANNED_EVENTS = 1_000;
 
-  /** The maximum delay before a changed retry count is written to a checkpoint. */
+  /**
+   * The minimum time between a checkpoint and an extra one written only to save changed retry
+   * counts, in milliseconds.
+   */
   private static final long RETRIES_MS = 100;
 
   private final GroupSettings settings;
@@ -33,7 +39,7 @@ final class GroupProgress {
   /** Retry counts from the last checkpoint, for messages that have not been read again yet. */
   private final Map<Long, Integer> restoredRetries;
 
-  /** The place to read from. */
+  /** The place at which the next read starts. */
   private long next;
 
   /** The place of the latest checkpoint. The write of that checkpoint may still be in progress. */

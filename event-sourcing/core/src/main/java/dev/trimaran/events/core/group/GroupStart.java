@@ -3,8 +3,7 @@ package dev.trimaran.events.core.group;
 /**
  * The durable state that a consumer group starts from.
  *
- * @param firstParked the revision of the first message that still exists in the group's stream of
- *     parked (dead-letter) messages
- * @param endParked the revision that the next parked message will be assigned
+ * @param firstParked the revision of the first remaining message in the group's dead-letter stream
+ * @param endParked the revision that the next message added to the dead-letter stream will receive
  */
 public record GroupStart(GroupCheckpoint checkpoint, long firstParked, long endParked) {}

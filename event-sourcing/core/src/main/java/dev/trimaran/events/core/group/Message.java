@@ -9,13 +9,13 @@ final class Message {
 
   /** The stages in the life cycle of a message. */
   enum Phase {
-    /** Read, and not delivered yet. */
+    /** The message has been read but not yet delivered. */
     FRESH,
-    /** Delivered to a consumer and not yet acknowledged. */
+    /** The message has been delivered to a consumer but not yet acknowledged. */
     DELIVERED,
-    /** Waiting for redelivery. */
+    /** The message is waiting for redelivery. */
     RETRYING,
-    /** Being written to the group's stream of parked (dead-letter) messages. */
+    /** The message is being written to the group's dead-letter stream. */
     PARKING,
     SETTLED
   }

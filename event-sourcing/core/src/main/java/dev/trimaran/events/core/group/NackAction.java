@@ -4,7 +4,9 @@ package dev.trimaran.events.core.group;
 public enum NackAction {
   /** Move the message to the group's dead-letter stream, from which an operator can replay it. */
   PARK,
-  /** Deliver the message again, or park it if it has reached the retry limit. */
+  /**
+   * Deliver the message again. If it has reached the retry limit, handle it as for {@link #PARK}.
+   */
   RETRY,
   /** Drop the message. */
   SKIP,

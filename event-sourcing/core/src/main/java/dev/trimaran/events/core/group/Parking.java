@@ -6,9 +6,11 @@ import java.util.TreeMap;
 
 /**
  * Tracks a consumer group's parked messages, which are the messages in the group's dead-letter
- * stream. A message's <em>place</em> is its revision in that stream. A replayed message stays in
+ * stream. A message's <em>place</em> is its revision in that stream.
+ *
+ * <p>An operator can replay parked messages, which delivers them again. A replayed message stays in
  * the stream until it is <em>settled</em> (acknowledged, skipped or parked again), so a restart
- * cannot lose the message.
+ * cannot lose the message. Settled messages are removed by truncating the start of the stream.
  *
  * <p>Invariant: {@code first <= next <= stop <= end}. After a failed truncation, {@code first} is
  * -1.
@@ -22,13 +24,13 @@ final class Parking {
   /** The place of the first parked message that still exists. */
   private long first;
 
-  /** The place that the next parked message gets. */
+  /** The place that the next parked message will receive. */
   private long end;
 
   /** The place of the next message to replay. */
   private long next;
 
-  /** Where the replay ends, exclusive. */
+  /** The place at which the replay ends, exclusive. */
   private long stop;
 
   /** Messages before this place are to be removed, whether or not they are settled. */
@@ -76,8 +78,8 @@ final class Parking {
   }
 
   /**
-   * Discards the parked messages below {@code upTo}. Messages that are currently in flight are not
-   * delivered again.
+   * Discards the parked messages whose place is less than {@code upTo}. Messages that are currently
+   * in flight are not delivered again.
    */
   void discard(long upTo) {
     discarded = Math.max(discarded, Math.min(upTo, end));
@@ -121,7 +123,7 @@ final class Parking {
     Checks.that(stop <= end, "only parked messages may be replayed", stop, end);
   }
 
-  /** Requests the next messages to replay, and the removal of settled messages. */
+  /** Adds effects that read the next messages to replay and that remove settled messages. */
   void advance(List<GroupEffect> effects) {
     if (!reading && next < stop && held.size() + batch <= max) {
       reading = true;

@@ -5,9 +5,9 @@ import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
 
 /**
- * A blocked Bloom filter with 12 bits per hash and a false positive rate of about 1 in 200. All
- * bits for a hash are in one 512-bit block, so a lookup touches one cache line (Putze, Sanders,
- * Singler 2007, section 3).
+ * A blocked Bloom filter that uses 12 bits per element and has a false positive rate of about 1 in
+ * 200. All bits for an element are in one 512-bit block, so a lookup touches one cache line (Putze,
+ * Sanders, Singler 2007, section 3).
  */
 final class BloomFilter {
 

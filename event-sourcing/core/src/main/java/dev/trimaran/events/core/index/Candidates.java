@@ -6,8 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The candidate positions for a range of revisions of one stream. Candidates are found by the hash
- * of the stream name, so after a hash collision they can include events of other streams.
+ * The result of looking up a range of a stream's revisions in the index: the log positions at which
+ * those events may be found. The index knows a stream only by the hash of its name, so after a hash
+ * collision the candidates can include events of other streams.
  */
 public final class Candidates {
 
@@ -51,7 +52,10 @@ public final class Candidates {
     return missing == 0;
   }
 
-  /** Returns the candidate positions for a revision, newest segment first. There is usually one. */
+  /**
+   * Returns the candidate positions for a revision, with those from the newest index segment first.
+   * There is usually exactly one candidate.
+   */
   public long[] of(long revision) {
     long position = positions[(int) (revision - low)];
     if (position == NONE) {

@@ -2,7 +2,10 @@ package dev.trimaran.events.core.index;
 
 import dev.trimaran.base.Checks;
 
-/** The locations of the events at consecutive positions. */
+/**
+ * The log locations of a range of consecutive events. Each event is identified by its position in
+ * {@code $all}.
+ */
 public final class EventLocations {
 
   private final long first;

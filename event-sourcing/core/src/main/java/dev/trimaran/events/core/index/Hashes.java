@@ -4,9 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The hash function for names and the checksum for blocks that the index uses. Both are part of the
- * file format. They are implemented here because the pure core modules do not use the JDK's CRC
- * classes.
+ * The index's hash function for names and its checksum for file blocks. Both are part of the file
+ * format. They are implemented here because the pure core modules do not use the JDK's CRC classes.
  */
 public final class Hashes {
 
@@ -37,9 +36,9 @@ public final class Hashes {
   }
 
   /**
-   * Returns the checksum of the buffer's remaining bytes. Each step is a bijection, so a change
-   * confined to one aligned 8-byte word is always detected. Any other change is missed with a
-   * probability of 1 in 2^64.
+   * Returns the checksum of the buffer's remaining bytes. A change confined to one aligned 8-byte
+   * word is always detected, because the function that mixes in each word is a bijection. Any other
+   * change is missed with a probability of 1 in 2^64.
    */
   static long checksum(ByteBuffer bytes) {
     ByteBuffer data = bytes.duplicate().order(ByteOrder.BIG_ENDIAN);

@@ -14,7 +14,10 @@ import java.util.List;
  */
 public record IndexTerm(Kind kind, String name) implements Comparable<IndexTerm> {
 
-  /** The kind of a property. The order is part of the file format. */
+  /**
+   * The kind of property that a term represents. The order of the constants is part of the file
+   * format.
+   */
   public enum Kind {
     /** The event's type. */
     TYPE,
@@ -25,8 +28,8 @@ public record IndexTerm(Kind kind, String name) implements Comparable<IndexTerm>
     /** Marks the first event of each stream other than a metadata stream. */
     STREAM_START,
     /**
-     * Marks every user event, meaning that neither its type nor its stream name starts with {@code
-     * $}.
+     * Marks every user event. A user event is one whose type and stream name do not start with
+     * {@code $}.
      */
     ORDINARY
   }

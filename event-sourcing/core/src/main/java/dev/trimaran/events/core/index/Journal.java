@@ -9,9 +9,9 @@ import java.util.List;
 
 /**
  * A serialized record of the events added to an {@link OpenSegment}, in order. An open segment is
- * the newest part of the index and has no index file yet, so checkpoints store this journal
- * instead. Each index term (an event type, category or tag) is written in full once and referenced
- * by number afterwards.
+ * the newest part of the index and has no index file yet, so a snapshot of the event store saves
+ * this journal instead. Each index term (an event type, category or tag) is written in full once
+ * and referenced by number afterwards.
  */
 public final class Journal {
 
@@ -31,7 +31,9 @@ public final class Journal {
     created = newCreated;
   }
 
-  /** Writes the first occurrence of a term. Terms are numbered in this order, starting at 1. */
+  /**
+   * Writes the first occurrence of a term. Terms are numbered from 1 in order of first occurrence.
+   */
   void newTerm(IndexTerm term) {
     events.varint(0).u8(term.kind().ordinal()).string(term.name());
   }
@@ -58,7 +60,7 @@ public final class Journal {
    * Rebuilds an open segment from its journal.
    *
    * @param capacity the capacity of the original segment
-   * @param secret the hash table secret for the new {@link OpenSegment}
+   * @param secret the secret seed for the hash table of the new {@link OpenSegment}
    * @throws DecodeException if the bytes are not a valid journal
    */
   public static OpenSegment replay(ByteBuffer journal, int capacity, long secret)

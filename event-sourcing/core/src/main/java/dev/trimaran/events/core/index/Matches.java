@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * Finds the events in an index segment that match a query, without reading any event. It does so by
  * merging the posting lists (sorted lists of positions) of the query's types and tags. An empty
- * query, or an item with no types and no tags, matches all user events ({@link
- * IndexTerm#ORDINARY}).
+ * query matches all user events ({@link IndexTerm#ORDINARY}), and so does a query item that has no
+ * types and no tags.
  */
 public final class Matches<X extends Exception> {
 
@@ -62,7 +62,7 @@ public final class Matches<X extends Exception> {
     return forwards ? nearest : -nearest;
   }
 
-  /** Finds the events that match one query item: they have all of its tags and one of its types. */
+  /** Finds the events that have all of a query item's tags and one of the item's types. */
   private static final class ItemMatches<X extends Exception> {
 
     private final List<TermCursor<X>> all = new ArrayList<>();

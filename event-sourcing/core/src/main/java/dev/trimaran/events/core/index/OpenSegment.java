@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * The newest index segment, which stays in memory until it is full. It uses about 30 bytes per
- * event, plus 60 bytes for each distinct stream and each distinct {@link IndexTerm}.
+ * event, plus 60 bytes for each distinct stream, event type, category and tag.
  */
 public final class OpenSegment implements Segment<RuntimeException> {
 
@@ -19,8 +19,8 @@ public final class OpenSegment implements Segment<RuntimeException> {
   private long[] revisions;
 
   /**
-   * The number of events, and the number of elements in use in each array: {@code 0 <= size <=
-   * capacity}.
+   * The number of events, which is also the number of elements in use in each array. Invariant:
+   * {@code 0 <= size <= capacity}.
    */
   private int size;
 
@@ -96,7 +96,7 @@ public final class OpenSegment implements Segment<RuntimeException> {
     return size == capacity;
   }
 
-  /** Serializes the segment for a checkpoint. {@link Journal#replay} restores it. */
+  /** Serializes the segment for a snapshot. {@link Journal#replay} restores the segment. */
   public byte[] journal() {
     return journal.toBytes(first, size);
   }

@@ -20,7 +20,10 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
     ByteBuffer read(SegmentDirectory.Block block) throws X;
   }
 
-  /** A term's entry in a block: its event count and the offset of its posting list. */
+  /**
+   * Describes where a block lists the events that have one term: the number of events and the
+   * offset of the list.
+   */
   private record Posting(ByteBuffer block, int count, int dataOffset) {}
 
   private final SegmentDirectory directory;

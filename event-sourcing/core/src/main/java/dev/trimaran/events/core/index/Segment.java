@@ -1,8 +1,8 @@
 package dev.trimaran.events.core.index;
 
 /**
- * The index for a range of consecutive events. {@link OpenSegment} keeps it in memory and {@link
- * SealedSegment} reads it from a file; both return the same results.
+ * The index for a range of consecutive events. {@link OpenSegment} keeps the index in memory, and
+ * {@link SealedSegment} reads it from a file. Both implementations return the same results.
  *
  * @param <X> the exception thrown when a read fails
  */
@@ -26,13 +26,14 @@ public interface Segment<X extends Exception> {
   }
 
   /**
-   * Adds to {@code into} the positions of all events that have the given stream hash and a revision
-   * within the range of {@code into}.
+   * Finds a stream's events and adds their positions to {@code into}. The stream is identified by
+   * the hash of its name, and {@code into} specifies the range of revisions to find.
    */
   void find(long streamHash, Candidates into) throws X;
 
   /**
-   * Returns the locations of between one and {@code max} consecutive events.
+   * Returns the locations of consecutive events. The result contains at least one location and at
+   * most {@code max}.
    *
    * @param from the first position, which must be in this segment
    */

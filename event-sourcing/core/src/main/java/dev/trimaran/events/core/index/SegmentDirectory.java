@@ -9,13 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of an index file that is kept in memory: the Bloom filter, the location of each block,
- * and the first key in each block (called the block's <em>fence</em>). It uses about 1.5 bytes for
- * each stream and each {@link IndexTerm} in the segment, plus 0.1 bytes per event.
+ * The table of contents of an index file, which is kept in memory. It contains a Bloom filter, the
+ * location of each block, and the first key in each block (called the block's <em>fence</em>). It
+ * uses about 1.5 bytes for each stream and each {@link IndexTerm} that the file covers, plus 0.1
+ * bytes per event.
  */
 public final class SegmentDirectory {
 
-  /** The offset and length of a block in the file, including its checksum. */
+  /** The offset and length of a block in the file. The length includes the block's checksum. */
   public record Block(int offset, int bytes) {}
 
   /** The footer of an index file. */

@@ -10,20 +10,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Serializes a full segment into an index file.
+ * Serializes a full segment into an index file. The file has the following layout, in which {@code
+ * ...} means repetition and numbers without a stated size are varints.
  *
  * <pre>
  *   file      = magic u64, version u32, block ..., directory, checksum u64, footer
- *   block     = run ... | place ... | term ...; checksum u64
- *   run       = stream hash u64, first revision, count, offset u16 ...   (consecutive revisions)
- *   places    = first entry, first number, (entry delta, revision) ...   (512 positions)
- *   term      = hash u64, kind u8, name, count, offset u16 ... | 8 KiB bitmap if count &gt; 4,096
- *   footer    = directory at u32, directory bytes u32, file bytes u64, checksum u64, magic u64
+ *   block     = (run ... | locations | term ...), checksum u64
+ *   run       = stream hash u64, first revision, count, event offset u16 ...
+ *   locations = first log entry, first event number, (log entry delta, revision) ...
+ *   term      = hash u64, kind u8, name, count, (event offset u16 ... | 8 KiB bitmap)
+ *   footer    = directory offset u32, directory size u32, file size u64, checksum u64, magic u64
  * </pre>
  *
- * Numbers without a stated size are varints. The {@link SegmentDirectory directory}, which readers
- * keep in memory, contains the location and first key of each block and a Bloom filter of all
- * hashes.
+ * <p>A run lists consecutive revisions of one stream. A block of locations gives the log locations
+ * of 512 events. A term lists the events that have one type, category or tag, and uses the bitmap
+ * if there are more than 4,096 such events.
+ *
+ * <p>The {@link SegmentDirectory directory}, which readers keep in memory, contains the location
+ * and first key of each block and a Bloom filter of all hashes.
  */
 public final class SegmentWriter {
 

@@ -5,9 +5,9 @@ import java.util.BitSet;
 
 /**
  * An open-addressing hash table that maps each stream in an {@link OpenSegment} to its events.
- * Clients choose stream names and therefore control the hashes. To prevent hash flooding, the first
- * slot to probe also depends on a secret. Without the secret, a client cannot choose names that all
- * collide, which would make insertions progressively slower.
+ * Clients choose stream names and therefore control the hashes. Many colliding names would make
+ * insertions progressively slower (hash flooding). To prevent this, the first slot to probe also
+ * depends on a secret that clients do not know.
  */
 final class StreamTable {
 

@@ -18,7 +18,7 @@ final class TermCursor<X extends Exception> {
   private final IndexTerm term;
   private final boolean forwards;
 
-  /** A chunk of consecutive positions from the term's list. */
+  /** The currently loaded part of the list of positions that have the term. */
   private long[] chunk = {};
 
   /** The current key. */

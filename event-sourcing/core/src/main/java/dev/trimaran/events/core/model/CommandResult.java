@@ -2,15 +2,16 @@ package dev.trimaran.events.core.model;
 
 import java.util.List;
 
-/** The result of a command, the same on every node. */
+/** The result of a command. Every node computes the same result. */
 public sealed interface CommandResult {
 
   /**
    * The command succeeded, either now or in an earlier attempt.
    *
-   * @param written the revisions assigned to each write, in command order
-   * @param position the position of the last event written; for a command without events, the last
-   *     position in the log, or -1 if the store is empty
+   * @param written the revisions assigned in each stream, in the order in which the command lists
+   *     the streams
+   * @param position the position of the last event written. If the command has no events, this is
+   *     the last position in the log, or -1 if the store is empty
    * @param repeated true if the same events were already recorded, so nothing was written this time
    */
   record Written(List<StreamRevisions> written, long position, boolean repeated)

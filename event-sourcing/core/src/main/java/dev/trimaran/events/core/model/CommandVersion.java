@@ -12,9 +12,10 @@ public final class CommandVersion {
   public static final int FIRST = 1;
 
   /**
-   * From this version on, an append with an exact expected revision counts as a retry only if its
-   * events are already recorded directly after that revision. An append that expects the stream's
-   * current revision is therefore always written, regardless of its event ids.
+   * The version that changed how retried appends are detected. From this version on, an append with
+   * an exact expected revision counts as a retry only if its events are already recorded directly
+   * after that revision. An append that expects the stream's current revision is therefore always
+   * written, regardless of its event ids.
    */
   public static final int IDS_BEHIND_EXPECTED = 2;
 

@@ -11,10 +11,10 @@ public sealed interface EventCommand {
    *
    * @param created the time on the clock of the node that proposed the command, in milliseconds
    *     since 1970
-   * @param writes the writes, in the order in which their events are assigned positions. A write
-   *     without events only checks its expected revision, and is called a guard. A stream may
-   *     appear more than once; every expected revision is checked against the state before the
-   *     command
+   * @param writes the parts of the append, each of which targets one stream. Events receive their
+   *     positions in list order. A write without events only checks the stream's expected revision.
+   *     A stream may appear more than once; every expected revision is checked against the stream's
+   *     state before the command
    * @param condition an optional condition that is checked in addition to the expected revisions
    */
   record Append(long created, List<StreamAppend> writes, @Nullable AppendCondition condition)

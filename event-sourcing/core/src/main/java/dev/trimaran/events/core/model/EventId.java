@@ -16,8 +16,8 @@ public record EventId(long high, long low) {
   }
 
   /**
-   * Creates an id from 122 of the given bits. The remaining bits mark the id as a version 4 UUID,
-   * because some clients reject ids without that marker.
+   * Creates a version 4 UUID from the given bits. Six of the bits are overwritten with the UUID
+   * version and variant, because some clients reject ids without them.
    */
   public static EventId ofBits(long high, long low) {
     return new EventId(

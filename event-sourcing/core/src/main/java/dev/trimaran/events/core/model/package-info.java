@@ -1,6 +1,6 @@
 /**
- * The types that all packages of the event store share: events, the revisions that writers expect
- * streams to have, commands, and command results.
+ * The types that all packages of the event store share: events, expected revisions, commands, and
+ * command results.
  */
 @NullMarked
 package dev.trimaran.events.core.model;
