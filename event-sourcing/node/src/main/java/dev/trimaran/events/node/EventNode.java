@@ -32,11 +32,9 @@ import java.util.function.Supplier;
  * The event store on one node. It consists of a Raft group whose log is never compacted, and a
  * local index of that log. The log and the index are stored in the {@code events} directory.
  *
- * <pre>
- *   writer -> Raft -> log -> machine -> index
- *                      |                  |
- *                      +----- reader -----+
- * </pre>
+ * <p>The writer proposes commands to the Raft group. The state machine applies each committed
+ * command and adds its events to the index. The reader locates events in the index and fetches them
+ * from the log.
  */
 public final class EventNode implements AutoCloseable {
 
@@ -128,7 +126,7 @@ public final class EventNode implements AutoCloseable {
     machine.onScavenge(scavenger::wake);
     raft.stopped()
         .whenComplete((_, _) -> {
-          machine.stopped(); // releases the scavenger if it is waiting for an unfinished batch
+          machine.stopped(); // unblocks the scavenger if it is waiting for the state machine
           scavenger.stop();
         });
     return new EventNode(raft, machine, index, new EventNodeContext(world, writer, scavenger));
@@ -234,7 +232,7 @@ public final class EventNode implements AutoCloseable {
 
   /**
    * Shuts down gracefully. Reads in progress fail, and so do calls that are waiting for new events.
-   * Must not be called from one of the node's own threads.
+   * This method must not be called from one of the node's own threads.
    */
   @Override
   public void close() {

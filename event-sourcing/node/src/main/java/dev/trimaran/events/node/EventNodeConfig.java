@@ -19,8 +19,8 @@ import java.util.function.Supplier;
  * @param limits the limits on commands
  * @param hash generates the key for hashing stream names if the data directory has none yet; see
  *     {@link dev.trimaran.events.node.machine.NameKey}
- * @param index the index sizes
- * @param scavenge the rate limit and retry settings for scavenges
+ * @param index the configuration of the index
+ * @param scavenge the rate limit and retry settings for the cleanup of deleted events
  */
 public record EventNodeConfig(
     RaftNodeConfig raft,
@@ -33,8 +33,8 @@ public record EventNodeConfig(
   public static final long GROUP = 2;
 
   /**
-   * The cluster id of every embedded store. The id is a constant, so that it matches the id in the
-   * data directory when a store is reopened.
+   * The cluster id of every event store that is embedded in an application. The id is a constant,
+   * so that it matches the id in the data directory when a store is reopened.
    */
   public static final long EMBEDDED_CLUSTER = 0x656d626564646564L;
 

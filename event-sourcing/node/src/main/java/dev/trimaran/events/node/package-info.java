@@ -1,27 +1,25 @@
 /**
  * The replicated event store on one node. The log of a Raft group is kept permanently and serves as
- * the event log. {@link dev.trimaran.events.node.EventNode} assembles the components:
+ * the event log. {@link dev.trimaran.events.node.EventNode} assembles the components. The following
+ * diagram shows the packages that a request passes through:
  *
  * <pre>{@code
- * clients --> access --> api, log
- *                          |   |
- *      appends: write <----+   +----> read: pages, subscriptions
- *                 |                    |  ^
- *                 v                    |  | finds events
- *               Raft log --> machine --|--> storage (index)
- *                 |                    |
- *                 +---- events <-------+
+ * append:  client --> access --> api --> write --> Raft log --> machine --> storage
+ * read:    client --> access --> api --> read --+--> storage (to locate the events)
+ *                                               +--> Raft log (to fetch the events)
  * }</pre>
  *
- * Each append becomes one command, which the receiving node forwards to the leader. Every node
- * applies committed commands in log order: {@code machine} evaluates them against the state from
+ * <p>{@code access} checks permissions, {@code api} implements the client protocol, and {@code
+ * storage} holds the index.
+ *
+ * <p>Each append becomes one command, which the receiving node forwards to the leader. Every node
+ * applies committed commands in log order: {@code machine} evaluates them with the state machine in
  * {@code events.core} and passes the recorded events to the index. The receiving node responds to
  * an append only after it has applied the command, so the client can read its own writes on that
  * node.
  *
- * <p>Readers locate events through the index and read them from the log. The index and the
- * checkpoints are derived from the log, so a node that loses them rebuilds them by replaying the
- * log.
+ * <p>The index and the checkpoints (snapshots of the state machine) are derived from the log, so a
+ * node that loses them rebuilds them by replaying the log.
  *
  * <p>In the background, {@code scavenge} removes events that are no longer visible, {@code repair}
  * rebuilds corrupt parts of the index, and {@code group} runs persistent subscriptions on the

@@ -4,8 +4,8 @@ import java.util.List;
 
 /**
  * A query that selects events by type and tag. A writer uses a query to describe the events that
- * its decision depends on. An event matches the query if it matches any item. A query without items
- * matches every event.
+ * its decision depends on. A query consists of items, and an event matches the query if it matches
+ * any item. A query without items matches every event.
  *
  * @see <a href="https://dcb.events">Dynamic consistency boundary</a>
  */
@@ -33,7 +33,7 @@ public record EventQuery(List<Item> items) {
     }
   }
 
-  /** Returns the total number of types and tags, counting each item as at least one. */
+  /** Returns the total number of types and tags. An item without types or tags counts as one. */
   public int terms() {
     return items.stream()
         .mapToInt(item -> Math.max(1, item.types().size() + item.tags().size()))

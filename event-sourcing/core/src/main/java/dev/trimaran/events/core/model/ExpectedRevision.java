@@ -19,24 +19,24 @@ public sealed interface ExpectedRevision {
     return new Exactly(revision);
   }
 
-  /** Any state. */
+  /** The stream may be in any state. */
   record Any() implements ExpectedRevision {}
 
   /**
-   * The stream has no events or is deleted. A tombstoned stream satisfies this expectation, but
-   * appending events to it still fails.
+   * The stream has no events or is deleted. A permanently deleted stream satisfies this
+   * expectation, but appending events to it still fails.
    */
   record NoStream() implements ExpectedRevision {}
 
   /** The stream has events and is not deleted. */
   record StreamExists() implements ExpectedRevision {}
 
-  /** The stream is soft-deleted. */
+  /** The stream is soft-deleted: its events are hidden, but a new append revives the stream. */
   record SoftDeleted() implements ExpectedRevision {}
 
   /**
-   * The stream is tombstoned. Only a write without events can use this expectation, because a
-   * tombstoned stream accepts no events.
+   * The stream is tombstoned (permanently deleted). Such a stream accepts no events, so this
+   * expectation is useful only for checking the stream's state without appending to it.
    */
   record Tombstoned() implements ExpectedRevision {}
 

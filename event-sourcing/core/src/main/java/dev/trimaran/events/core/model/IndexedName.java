@@ -4,11 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a virtual stream, which the store assembles from the events of other streams by using
- * the index. Writes to a virtual stream are rejected, because the written events could never be
- * read.
+ * The name of a virtual stream. The store assembles a virtual stream from the events of other
+ * streams, using the index. Writes to a virtual stream are rejected, because the written events
+ * could never be read.
  *
- * @param argument the category or event type; empty for kinds that have neither
+ * @param argument the category or event type that is part of the name, or an empty string if the
+ *     name contains neither
  */
 public record IndexedName(Kind kind, String argument) {
 
@@ -36,7 +37,7 @@ public record IndexedName(Kind kind, String argument) {
     /**
      * Creates a kind.
      *
-     * @param isPrefix whether {@code word} is a prefix that is followed by a category or type
+     * @param isPrefix whether {@code text} is a prefix that is followed by a category or type
      */
     Kind(String text, boolean isPrefix) {
       this.text = text;

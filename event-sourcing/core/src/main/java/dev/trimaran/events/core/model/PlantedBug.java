@@ -17,15 +17,15 @@ public enum PlantedBug {
    * A consumer group's checkpoint advances past messages that its consumers have not handled yet.
    */
   CHECKPOINT_BEFORE_HANDLED,
-  /** The ids of recent events are not in the checkpoint. */
+  /** The ids of recent events are omitted from snapshots of the state. */
   IDS_FORGOTTEN,
-  /** Deletions of streams are not in the checkpoint. */
+  /** Stream deletions are omitted from snapshots of the state. */
   DELETIONS_FORGOTTEN,
   /** A stream subscriber keeps waiting for its next event even though that event was truncated. */
   TRUNCATED_AWAITED,
   /**
-   * A scavenge decides what to remove from the current state of the streams, instead of from their
-   * state when the scavenge was started.
+   * A scavenge (the cleanup of deleted events) uses the current state of the streams to decide what
+   * to remove. It should use the state that they had when the scavenge started.
    */
   SCAVENGED_BY_THE_PRESENT
 }

@@ -3,8 +3,8 @@ package dev.trimaran.events.core.model;
 /**
  * The point in the log at which a scavenge was started. A scavenge reclaims disk space: every node
  * removes exactly the events that readers could no longer see at this point. A scavenge point is
- * recorded as an event in {@link #STREAM}, and {@code $maxAge} is evaluated at that event's
- * creation time.
+ * recorded as an event in {@link #STREAM}. The creation time of that event determines which events
+ * have exceeded their stream's {@code $maxAge}.
  *
  * @param id the id of the scavenge point event, which identifies the scavenge
  * @param revision the revision of the scavenge point event

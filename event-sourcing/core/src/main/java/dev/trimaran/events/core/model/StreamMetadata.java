@@ -27,8 +27,8 @@ public record StreamMetadata(long maxCount, long maxAgeSeconds, long truncateBef
   }
 
   /**
-   * Returns the creation time of the oldest event that would still be visible at {@code nowMillis}.
-   * Both times are in milliseconds since 1970.
+   * Returns the cutoff for the maximum age: events created before the returned time are hidden at
+   * {@code nowMillis}. Both times are in milliseconds since 1970.
    */
   public long oldestMillis(long nowMillis) {
     boolean unlimited = maxAgeSeconds == 0 || maxAgeSeconds > nowMillis / 1000;

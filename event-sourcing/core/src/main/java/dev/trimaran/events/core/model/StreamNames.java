@@ -3,7 +3,7 @@ package dev.trimaran.events.core.model;
 /** Conventions for stream names that have a special meaning to the store. */
 public final class StreamNames {
 
-  /** The whole log viewed as a stream. It is read-only. */
+  /** The name of the read-only stream that contains all events. */
   public static final String ALL = "$all";
 
   private static final String METADATA = "$$";
@@ -56,9 +56,9 @@ public final class StreamNames {
   }
 
   /**
-   * Checks whether a client request may use a stream name in a write, a deletion or an expected
-   * revision. The check applies only to requests; a node still applies log entries that contain a
-   * rejected name.
+   * Checks whether a client may write to a stream, delete it, or specify an expected revision for
+   * it. The check applies only to new requests. A log entry that is already committed is applied
+   * even if it contains such a name.
    *
    * @return the reason for rejecting the name, or an empty string if the name is allowed
    */

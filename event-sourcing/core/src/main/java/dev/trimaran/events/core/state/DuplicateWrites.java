@@ -21,8 +21,8 @@ final class DuplicateWrites {
   private final List<StreamRevisions> revisions = new ArrayList<>();
 
   /**
-   * One violation for each write that is a duplicate. These violations are reported only if another
-   * write in the same append is not a duplicate.
+   * The conflicts to report if the append is only a partial duplicate. The list has one element for
+   * each write that was already recorded.
    */
   private final List<Violation> recordedBefore = new ArrayList<>();
 
@@ -42,10 +42,10 @@ final class DuplicateWrites {
   }
 
   /**
-   * Adds a write with events.
+   * Adds a write with events, together with the result of looking up its event ids.
    *
-   * @param conflict the violation to report if the write is neither new nor part of a complete
-   *     retry
+   * @param conflict the violation to report if some of the write's events are already recorded but
+   *     the append as a whole is not a retry
    */
   void addFinding(Deduplication.Finding finding, Violation conflict, int events) {
     writes++;

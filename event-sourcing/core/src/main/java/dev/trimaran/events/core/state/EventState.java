@@ -41,15 +41,17 @@ import java.util.function.Supplier;
  */
 public final class EventState {
 
-  /** The checkpoint format used as long as the log contains only commands of the first version. */
+  /**
+   * The snapshot format that is used while all applied commands have {@link CommandVersion#FIRST}.
+   */
   private static final int VERSION = 2;
 
-  /** The checkpoint format that also stores the highest command version. */
+  /** The snapshot format that also stores the highest command version applied so far. */
   private static final int VERSION_WITH_COMMANDS = 3;
 
   /**
-   * A fixed name whose hash is stored in each checkpoint. Comparing the hash on restore verifies
-   * that the checkpoint was written with the same hash key.
+   * A fixed name whose hash is stored in each snapshot. Stream names are hashed with a secret key.
+   * Comparing this hash on restore verifies that the snapshot was written with the same key.
    */
   private static final String PROBE = "$";
 
@@ -103,7 +105,10 @@ public final class EventState {
     return stateOf(stream, heads.key(stream));
   }
 
-  /** Returns the state of a stream's metadata stream, even if the stream itself is tombstoned. */
+  /**
+   * Returns the state of the stream that holds the metadata of {@code stream}. The result is the
+   * same whether or not {@code stream} has been permanently deleted.
+   */
   public StreamState metadataStreamState(String stream) {
     return heads.state(heads.key(StreamNames.metadataOf(stream)));
   }
@@ -120,8 +125,8 @@ public final class EventState {
   }
 
   /**
-   * Returns the latest scavenge, which defines the deleted and expired events that may be removed
-   * from disk. The result is immutable.
+   * Returns the latest scavenge (cleanup of deleted and expired events), which specifies the events
+   * that may be removed from disk. The result is immutable.
    */
   public Scavenge scavenge() {
     Scavenge latest = scavenges.latest();
@@ -136,7 +141,8 @@ public final class EventState {
   }
 
   /**
-   * Returns the state of a stream. The metadata stream of a tombstoned stream is also tombstoned.
+   * Returns the state of a stream. If a stream is tombstoned (permanently deleted), its metadata
+   * stream is reported as tombstoned too.
    */
   private StreamState stateOf(String stream, StreamKey key) {
     if (StreamNames.isMetadata(stream)) {
@@ -232,7 +238,7 @@ public final class EventState {
     return stale || ExpectedRevisions.isMet(write.expected(), actual);
   }
 
-  /** Returns the scope within which event ids are compared for deduplication. */
+  /** Returns the stream key under which event ids are remembered for deduplication. */
   private StreamKey idScope(StreamKey key) {
     return bugs.contains(PlantedBug.REPEATED_BY_ID_ALONE) ? NO_STREAM : key;
   }
@@ -264,10 +270,11 @@ public final class EventState {
   }
 
   /**
-   * Looks up whether the events of a write were already recorded.
+   * Looks up whether the events of a write were already recorded. A write is the part of an append
+   * that goes to one stream.
    *
-   * @param precedingEvents the number of events that the same append writes to this stream before
-   *     this write
+   * @param precedingEvents the number of events that earlier writes in the same append add to this
+   *     stream
    */
   private Deduplication.Finding find(
       StreamAppend write, StreamKey key, int version, int precedingEvents) {
@@ -315,8 +322,8 @@ public final class EventState {
   }
 
   /**
-   * If a write goes to a metadata stream, applies the write's last event to the stream that the
-   * metadata describes.
+   * If a write goes to a metadata stream, uses the write's last event as the new metadata of the
+   * corresponding data stream.
    */
   private void applyMetadata(StreamAppend write, StreamKey key) {
     if (StreamNames.isMetadata(write.stream())) {
@@ -348,9 +355,9 @@ public final class EventState {
   // ---- checkpoint
 
   /**
-   * Captures the current state as a sequence of buffers, called pieces. Each piece is encoded only
-   * when the iterator returns it. Commands may be applied during the iteration and do not affect
-   * the captured state.
+   * Takes a snapshot of the state, called a checkpoint, as a sequence of buffers, called pieces.
+   * Each piece is encoded only when the iterator returns it. Commands may be applied during the
+   * iteration and do not affect the snapshot.
    */
   public Iterator<ByteBuffer> checkpoint() {
     StreamKey key = heads.key(PROBE);
@@ -379,7 +386,8 @@ public final class EventState {
   }
 
   private ByteBuffer head(StreamKey key) {
-    boolean first = commandVersion == CommandVersion.FIRST; // stay readable by the first release
+    // use a format that the first release can read
+    boolean first = commandVersion == CommandVersion.FIRST;
     var head = new Encoder(32).u8(first ? VERSION : VERSION_WITH_COMMANDS);
     head.i64(key.high()).i64(key.low()).varint(nextPosition);
     return first ? head.toBuffer() : head.varint(commandVersion).toBuffer();

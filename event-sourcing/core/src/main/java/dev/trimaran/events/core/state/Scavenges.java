@@ -31,7 +31,10 @@ final class Scavenges {
     return latest;
   }
 
-  /** Looks for scavenge points in a recorded command. If there are several, the last one wins. */
+  /**
+   * Checks whether a recorded append starts or stops a scavenge. If it contains several such
+   * events, only the last takes effect.
+   */
   void recorded(EventCommand.Append append, Written written) {
     for (int i = append.writes().size() - 1; i >= 0; i--) {
       StreamAppend write = append.writes().get(i);

@@ -5,30 +5,31 @@
  *
  * <p>No node, not even the leader, evaluates a command before the command is committed. The check
  * of an expected revision and the write therefore happen in one step, and no other append can come
- * between them. An append passes through three checks, and the first check that stops the append
- * determines the result:
- *
- * <pre>
- *   append --> recorded before? --> streams as expected? --> condition holds? --> record
- *                   | yes                 | no                    | no
- *                   v                     v                       v
- *             original result          Refused             ConditionFailed
- * </pre>
+ * between them. An append must pass three checks, in this order:
  *
  * <ol>
- *   <li>A client retries an append when the response is lost. {@code Deduplication} recognizes the
- *       retry by the event ids.
- *   <li>An append specifies the expected state of each of its streams. {@code StreamHeads} holds
- *       the actual state of every stream.
- *   <li>An append condition (a dynamic consistency boundary) requires that no event with certain
- *       types and tags exists after a position. {@code TaggedEvents} indexes the positions of
- *       events by type and tag.
+ *   <li>Is the append new? A client retries an append when the response is lost. {@code
+ *       Deduplication} recognizes a retry by its event ids.
+ *   <li>Is each stream in the state that the append expects? {@code StreamHeads} holds the actual
+ *       state of every stream.
+ *   <li>Does the append's condition hold? A condition (a dynamic consistency boundary) requires
+ *       that no event with certain types and tags exists after a given position. {@code
+ *       TaggedEvents} indexes the positions of events by type and tag.
  * </ol>
  *
- * <b>Invariant:</b> the state is a function of the log. The same commands in the same order produce
- * the same results, positions and revisions on every node and after every restart. A checkpoint
- * must therefore contain everything that results depend on, and changing an evaluation rule
- * requires a new {@code CommandVersion}.
+ * <p>The first check that fails determines the result:
+ *
+ * <pre>
+ *   append --> new? --yes--> streams as expected? --yes--> condition holds? --yes--> Written
+ *               | no               | no                          | no
+ *               v                  v                             v
+ *        original result        Refused                   ConditionFailed
+ * </pre>
+ *
+ * <p><b>Invariant:</b> the state is a function of the log. The same commands in the same order
+ * produce the same results, positions and revisions on every node and after every restart. A
+ * checkpoint (a snapshot of the state) must therefore contain everything that results depend on,
+ * and changing an evaluation rule requires a new {@code CommandVersion}.
  *
  * <p>See {@code docs/internals/events.md}.
  */

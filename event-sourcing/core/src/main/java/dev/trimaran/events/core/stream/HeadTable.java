@@ -4,11 +4,14 @@ import dev.trimaran.base.Checks;
 import java.util.Arrays;
 
 /**
- * One partition of {@link StreamHeads}, which holds the current state of every stream. The
- * partition is an open-addressing hash table with linear probing, stored in a single array. Each
- * stream occupies four longs: two for the key, one for the last revision, and one for the deletion
- * state and a reference to the metadata. At a load factor of 40 to 80%, the table uses 40 to 80
- * bytes per stream. If a checkpoint shares the array, the array is copied before the next write.
+ * A hash table that stores the current state of streams. {@link StreamHeads} distributes all
+ * streams over several of these tables.
+ *
+ * <p>The table uses open addressing with linear probing in a single array. Each stream occupies
+ * four longs: two for the key, one for the last revision, and one that combines the deletion state
+ * with a reference to the metadata. At a load factor of 40 to 80%, the table uses 40 to 80 bytes
+ * per stream. A snapshot can share the array, in which case the table copies the array before the
+ * next write.
  */
 final class HeadTable {
 
@@ -19,7 +22,10 @@ final class HeadTable {
   private int used;
   private boolean shared;
 
-  /** Returns the slot of a stream, or {@code -1 - freeSlot} if the stream is absent. */
+  /**
+   * Returns the slot of a stream. If the stream is absent, returns {@code -1 - s}, where {@code s}
+   * is the free slot in which the stream would be inserted.
+   */
   int find(StreamKey key) {
     int mask = slots.length / WIDTH - 1;
     int at = (int) mixed(key) & mask;
@@ -36,8 +42,9 @@ final class HeadTable {
   }
 
   /**
-   * Derives the hash for this table from the low half of the key. The key's high bits are not used,
-   * because they selected this partition and are the same for all of its keys.
+   * Derives the hash for this table from the low half of the key. The key's high bits are not used:
+   * {@link StreamHeads} chose this table by those bits, so they are the same for all keys in the
+   * table.
    */
   private static long mixed(StreamKey key) {
     return key.low() * 0x9E3779B97F4A7C15L >>> 32;

@@ -15,19 +15,22 @@ import java.util.TreeMap;
  * disk space of events that readers can no longer see.
  *
  * <p>For each stream, the set contains all events before a certain revision, and the events that
- * exceeded the maximum age. Neither rule reaches beyond the revision that the stream had when the
- * scavenge was started. Events appended later are therefore never removed, and a node that runs the
- * scavenge late removes the same events as the other nodes.
+ * exceeded the stream's maximum age. It never contains events that were appended after the latest
+ * scavenge started. A node that runs the scavenge late therefore removes the same events as the
+ * other nodes.
  *
  * <p>An instance is immutable once built. For each stream that was deleted or has retention limits,
  * it uses a 32-byte slot in a table with a load factor of 40 to 80%.
  */
 public final class ScavengedEvents {
 
-  /** The value in {@link #firstRetained} for a tombstoned stream. */
+  /** The value in {@link #firstRetained} for a tombstoned (permanently deleted) stream. */
   private static final long TOMBSTONED = Long.MAX_VALUE;
 
-  /** Removes events that were created before a time and have a revision below a limit. */
+  /**
+   * A rule that removes a stream's events if they were created before {@code created} and their
+   * revision is less than {@code revision}.
+   */
   private record AgeLimit(long created, long revision) {}
 
   private final NameHash hash;
@@ -60,7 +63,10 @@ public final class ScavengedEvents {
     return new ScavengedEvents(hash, new HeadTable(), new HeadTable(), new TreeMap<>());
   }
 
-  /** Returns whether an event is removed. Tombstone events are never removed. */
+  /**
+   * Returns whether an event is removed. The event that marks a stream as permanently deleted is
+   * never removed.
+   */
   public boolean isRemoved(String stream, long revision, long created) {
     StreamKey key = hash.hash(stream);
     if (revision < first(key) || isExpired(key, revision, created)) {
@@ -108,7 +114,10 @@ public final class ScavengedEvents {
     }
   }
 
-  /** Removes the events that were created before a time, if their revision is below a limit. */
+  /**
+   * Removes the events that were created before {@code created} and whose revision is less than
+   * {@code revision}.
+   */
   void aged(StreamKey key, long created, long revision) {
     int slot = aged.find(key);
     if (slot >= 0 && aged.revision(slot) > created) {

@@ -30,8 +30,8 @@ public final class StreamHeads {
   private static final long METADATA_FLAG = 4;
 
   /**
-   * The bit offset of the metadata number in a stream's state word. The number is a 1-based index
-   * into the metadata list, or 0 if the stream has no metadata.
+   * The bit offset of the metadata reference within the {@code long} that holds a stream's state.
+   * The reference is a 1-based index into {@link #metadata}, or 0 if the stream has no metadata.
    */
   private static final int NUMBER_SHIFT = 3;
 
@@ -75,9 +75,9 @@ public final class StreamHeads {
   }
 
   /**
-   * Records an append. If the stream was soft-deleted, it becomes live again, and its earlier
-   * events stay hidden. The deletion is also cleared if the stream was soft-deleted before it had
-   * any events.
+   * Records an append. If the stream was soft-deleted, the append revives it, but its earlier
+   * events stay hidden. This also applies to a stream that was soft-deleted before it had any
+   * events.
    *
    * @param last the revision of the last appended event
    */
@@ -91,7 +91,7 @@ public final class StreamHeads {
     set(key, StreamState.Kind.LIVE, last);
   }
 
-  /** Records that a stream was tombstoned. */
+  /** Records that a stream was tombstoned (permanently deleted). */
   public void tombstoned(StreamKey key) {
     set(key, StreamState.Kind.TOMBSTONED, ExpectedRevision.TOMBSTONE);
   }
@@ -148,7 +148,10 @@ public final class StreamHeads {
 
   // ---- scavenging
 
-  /** Returns the empty set of removed events, which applies before the first scavenge. */
+  /**
+   * Returns an empty set of removed events, for use before the first scavenge (cleanup of deleted
+   * events).
+   */
   public ScavengedEvents scavenged() {
     return ScavengedEvents.none(hash);
   }
@@ -160,8 +163,8 @@ public final class StreamHeads {
 
   /**
    * Computes the set of events that a new scavenge removes from disk: the previously removed
-   * events, plus all events that are currently hidden from readers. The last event of a live stream
-   * is always retained, even if it is hidden.
+   * events, plus all events that are currently hidden from readers. The last event of a stream that
+   * has not been deleted is always retained, even if it is hidden.
    *
    * @param nowMillis the time at which {@code $maxAge} is evaluated, in milliseconds since 1970
    */
@@ -210,8 +213,8 @@ public final class StreamHeads {
   // ---- checkpoint
 
   /**
-   * Captures the current heads as a sequence of pieces. Each piece is encoded only when the
-   * iterator returns it.
+   * Takes a snapshot of the heads, called a checkpoint, as a sequence of buffers, called pieces.
+   * Each piece is encoded only when the iterator returns it.
    */
   public Iterator<ByteBuffer> checkpoint() {
     return checkpoint(Set.of());

@@ -10,15 +10,18 @@ import java.util.Set;
 /**
  * A subscription to {@code $all}. It reads the log page by page and waits at the end for new
  * events. Historical and live events follow the same code path, so no event is lost or duplicated
- * at the transition.
+ * when the subscriber catches up.
  *
- * <p>A filtered subscription also sends a checkpoint for every {@code interval} events that it
- * reads, whether or not they match. A checkpoint guarantees that the subscriber has received all
- * matching events up to that position.
+ * <p>A subscription with a filter also sends a progress marker, called a checkpoint, after every
+ * {@code interval} events that it reads, whether or not they match. A checkpoint contains a
+ * position and guarantees that the subscriber has received all matching events up to that position.
  */
 public final class AllSubscription {
 
-  /** The lag, in events, above which a live subscriber is considered to be catching up again. */
+  /**
+   * The number of events by which a subscriber that has caught up may lag before it is reported as
+   * having fallen behind.
+   */
   public static final int MAX_LIVE_LAG = 4_096;
 
   /** The maximum number of events that {@link PlantedBug#HANDOVER_WITH_GAP} skips. */
@@ -68,7 +71,7 @@ public final class AllSubscription {
   /**
    * Processes a page that was read starting at {@link #next}.
    *
-   * @param events the events in the page, in order, without scavenged events
+   * @param events the events in the page, in order, except those that have been removed from disk
    * @param end the end position of the page, exclusive
    * @param logEnd the position that the next event in the log will be assigned
    */

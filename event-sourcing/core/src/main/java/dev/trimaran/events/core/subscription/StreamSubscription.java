@@ -8,9 +8,11 @@ import java.util.Set;
 
 /**
  * A subscription to one stream. It reads the stream page by page and waits at the end for new
- * events. It also waits if the stream does not exist yet or is soft-deleted. If the start revision
- * is beyond the end of the stream, the subscription skips all events up to that revision. It is not
- * reported as caught up until the stream reaches the start revision.
+ * events. It also waits if the stream does not exist yet or is soft-deleted.
+ *
+ * <p>A subscriber may ask to start after a revision that the stream has not reached yet. It then
+ * receives only events after that revision, and is not reported as caught up until the stream
+ * reaches that revision.
  */
 public final class StreamSubscription {
 

@@ -2,7 +2,7 @@ package dev.trimaran.events.core.subscription;
 
 import dev.trimaran.events.core.model.RecordedEvent;
 
-/** Sends events and messages to a subscriber. */
+/** Sends events and progress notifications to a subscriber. */
 public interface SubscriptionSink {
 
   void event(RecordedEvent event);

@@ -1,5 +1,5 @@
 /**
- * The pure logic of catch-up subscriptions, which decides which events a subscriber receives and in
+ * The pure logic of catch-up subscriptions. It decides which events a subscriber receives and in
  * what order. This package performs no I/O: the caller reads pages of events and passes them in.
  */
 @NullMarked
