@@ -115,7 +115,8 @@ final class TxnText {
         ExitCode.USAGE,
         "BAD_TXN",
         message,
-        "comparisons: mod(\"key\") > \"0\" with mod, create, version, value or lease and = != < >;"
-            + " operations: put KEY VALUE, get KEY, del KEY");
+        "write a comparison as FIELD(\"key\") OPERATOR \"value\", where FIELD is mod, create,"
+            + " version, value or lease and OPERATOR is =, !=, < or >; write an operation as put"
+            + " KEY VALUE, get KEY or del KEY");
   }
 }
