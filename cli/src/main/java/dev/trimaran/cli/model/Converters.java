@@ -18,7 +18,7 @@ public final class Converters {
 
   private Converters() {}
 
-  /** Any duration; a bare number means seconds. */
+  /** Parses any duration. A number without a unit is a number of seconds. */
   public static final class Seconds implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
@@ -26,7 +26,7 @@ public final class Converters {
     }
   }
 
-  /** The timeout of a request: from 1 millisecond to 24 hours. */
+  /** Parses a request timeout, which must be between 1 millisecond and 24 hours. */
   public static final class Timeout implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
@@ -38,7 +38,10 @@ public final class Converters {
     }
   }
 
-  /** A time to wait for processes. Zero means no waiting, and values are capped at one year. */
+  /**
+   * Parses how long to wait for processes to start or stop. Zero means no waiting, and values are
+   * capped at one year.
+   */
   public static final class Wait implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
@@ -50,7 +53,7 @@ public final class Converters {
     }
   }
 
-  /** A duration in whole seconds. */
+  /** Parses a duration into a whole number of seconds. */
   public static final class WholeSeconds implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
@@ -58,7 +61,7 @@ public final class Converters {
     }
   }
 
-  /** A duration in whole milliseconds. */
+  /** Parses a duration into a whole number of milliseconds. */
   public static final class WholeMillis implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
@@ -66,7 +69,7 @@ public final class Converters {
     }
   }
 
-  /** A count or a revision: 0 or more. */
+  /** Parses a nonnegative integer, such as a count or a revision. */
   public static final class Count implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
@@ -76,13 +79,13 @@ public final class Converters {
           return count;
         }
       } catch (NumberFormatException _) {
-        // reported below
+        // The exception below reports both invalid and negative numbers.
       }
       throw new TypeConversionException("'" + text + "' is not a whole number of 0 or more");
     }
   }
 
-  /** An event id. */
+  /** Parses an event ID, which is a UUID. */
   public static final class Id implements ITypeConverter<UUID> {
     @Override
     public UUID convert(String text) {

@@ -16,7 +16,7 @@ public enum ExitCode {
   INDEFINITE(5),
   /** Authentication failed, or permission was denied. */
   DENIED(6),
-  /** Stopped by Ctrl-C. */
+  /** The user interrupted the command with Ctrl-C. */
   INTERRUPTED(130);
 
   private final int number;

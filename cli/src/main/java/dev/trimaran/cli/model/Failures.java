@@ -37,8 +37,8 @@ public final class Failures {
   }
 
   /**
-   * Returns the {@link #reason} for a file system exception, and the unchanged message for other
-   * exceptions.
+   * Describes an I/O exception. For a file system exception, the description is its {@link
+   * #reason}. For any other exception, it is the exception's own message, if there is one.
    */
   public static String ofFile(IOException failure) {
     return failure instanceof FileSystemException || failure.getMessage() == null

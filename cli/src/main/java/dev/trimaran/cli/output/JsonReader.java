@@ -139,7 +139,9 @@ public final class JsonReader {
     return text;
   }
 
-  /** Reads the rest of a string that has an escape at the current position. */
+  /**
+   * Reads a string that starts at {@code from} and has an escape sequence at the current position.
+   */
   private String escaped(int from) throws IOException {
     StringBuilder text = new StringBuilder();
     int plain = from;

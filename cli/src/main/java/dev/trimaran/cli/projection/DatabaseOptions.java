@@ -21,7 +21,10 @@ import picocli.CommandLine.Option;
 /** The {@code --db} option, which selects the database that holds the read models. */
 final class DatabaseOptions {
 
-  /** Matches the JDBC URL of a file database, but not of an in-memory or server database. */
+  /**
+   * Matches the JDBC URL of a database that is stored in a local file. URLs of in-memory databases
+   * and database servers do not match.
+   */
   private static final Pattern FILE =
       Pattern.compile(
           "jdbc:(?:sqlite:(?:file:)?(?<sqlite>[^:?][^?]*)(?:\\?.*)?"
@@ -76,8 +79,9 @@ final class DatabaseOptions {
   }
 
   /**
-   * Fails if any stream is in quarantine, which means that the projection has set it aside because
-   * one of its events could not be processed. The read model is then incomplete.
+   * Fails if the projection has quarantined any stream, because the read model is then incomplete.
+   * A projection quarantines (stops processing) a stream when it cannot process one of the stream's
+   * events.
    */
   void requireComplete(String name) {
     List<Quarantined> waiting = state(name).quarantined();
@@ -108,7 +112,7 @@ final class DatabaseOptions {
     return PASSWORD.matcher(text).replaceAll("$1***");
   }
 
-  /** Runs {@code work} and converts the toolkit's exceptions to a {@link CliError}. */
+  /** Runs {@code work} and converts projection and event log exceptions to a {@link CliError}. */
   static <T> T translateErrors(Callable<T> work) {
     try {
       return work.call();

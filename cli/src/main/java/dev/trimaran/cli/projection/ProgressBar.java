@@ -18,8 +18,8 @@ final class ProgressBar {
   }
 
   /**
-   * Shows the progress. The throughput is measured from the position that was passed to the first
-   * call.
+   * Redraws the progress bar. The throughput is calculated from the events processed since the
+   * first call.
    */
   void show(long position, long head, Duration elapsed) {
     if (first < 0 && position >= 0) {

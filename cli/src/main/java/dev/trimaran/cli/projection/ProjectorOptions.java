@@ -21,9 +21,9 @@ import picocli.CommandLine.Parameters;
 final class ProjectorOptions {
 
   /**
-   * The event sourcing toolkit's logger, which is turned off because the subcommands report
-   * failures themselves. This field keeps the logger from being garbage collected, which would
-   * reset its level.
+   * The logger of the library that runs projections. It is turned off because the subcommands
+   * report failures themselves. This field keeps the logger from being garbage collected, which
+   * would reset its level.
    */
   private static final Logger TOOLKIT = Logger.getLogger("dev.trimaran.events.toolkit");
 

@@ -53,7 +53,8 @@ final class RunCommand implements Runnable {
     DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.log();
           RunningProjection running = projector.projector(log).async(projection, workers.count)) {
-        var stop = new Thread(running::close); // Releases the projection's lease on Ctrl-C.
+        // On Ctrl-C, close the projection to release its lease.
+        var stop = new Thread(running::close);
         Runtime.getRuntime().addShutdownHook(stop);
         follow(log, running, projection.name());
         Runtime.getRuntime().removeShutdownHook(stop);
@@ -98,7 +99,8 @@ final class RunCommand implements Runnable {
   }
 
   /**
-   * Prints the current failure if it differs from the last one printed, and returns its message.
+   * Prints the current failure unless it was the last failure printed. Returns the failure's
+   * message, or an empty string if there is no failure.
    */
   private static String reportFailure(
       Optional<Throwable> failure, String lastReported, Output printer) {

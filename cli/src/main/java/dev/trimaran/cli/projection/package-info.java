@@ -1,7 +1,6 @@
 /**
- * The {@code trimaran proj} subcommands, which maintain read models that are defined in SQL files.
- * With these subcommands, users can run the projections of the event sourcing toolkit without
- * writing Java code.
+ * The {@code trimaran proj} subcommands. They run projections, which build SQL tables (read models)
+ * from events. Each projection is defined in a SQL file, so users do not need to write Java code.
  */
 @NullMarked
 package dev.trimaran.cli.projection;

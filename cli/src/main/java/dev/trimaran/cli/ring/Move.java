@@ -11,9 +11,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Polls the cache cluster (the ring) while data moves to or from a node, and keeps waiting as long
- * as the move makes progress. Data moves in units of virtual nodes (shards). The cluster's plan
- * specifies which nodes should eventually store each virtual node.
+ * Waits while the cache cluster (the ring) moves data to or from a node. This class polls the
+ * cluster and times out only if the move stops making progress.
+ *
+ * <p>Data moves in units of virtual nodes (shards). The cluster maintains a plan that specifies
+ * which nodes should eventually store each virtual node.
  */
 final class Move {
 
@@ -30,7 +32,7 @@ final class Move {
     this.printer = printer;
     this.name = name;
     this.last = before;
-    // Allow other nodes as fallbacks, because the node that we are connected to may exit.
+    // The node that the CLI is connected to may exit, so let the CLI fall back to the others.
     connection.fallBackTo(before.nodes().stream().map(node -> node.text("plain")).toList());
   }
 
@@ -40,11 +42,12 @@ final class Move {
   }
 
   /**
-   * Waits until a newly started process has joined the ring.
+   * Waits until a newly started node has joined the ring. The ring records an incarnation number
+   * for each node, which increases each time the node starts.
    *
-   * @param alive a check that throws if the process has exited
-   * @param previousIncarnation the incarnation number (which increases with each start of the node)
-   *     that the ring had recorded before this start, or 0 if the node is new
+   * @param alive a check that throws if the node's process has exited
+   * @param previousIncarnation the node's incarnation number before this start, or 0 if the node is
+   *     new
    */
   void awaitJoin(Runnable alive, long previousIncarnation) throws InterruptedException {
     await(
@@ -53,7 +56,7 @@ final class Move {
             ring.node(name).filter(node -> node.number("run") > previousIncarnation).isPresent());
   }
 
-  /** Waits until the node holds all virtual nodes that are planned for it. */
+  /** Waits until the node stores all virtual nodes that the plan assigns to it. */
   RingState awaitShare() throws InterruptedException {
     await(
         () -> {}, ring -> ring.node(name).filter(Move::hasItsShare).isPresent() && isSettled(ring));
@@ -81,8 +84,9 @@ final class Move {
   }
 
   /**
-   * Returns whether the node is a voter (a member of the ring's Raft group) that holds no data.
-   * This is the final state of a removed voter, which remains listed in the ring.
+   * Returns whether the node is a voter that holds no data. A voter is a member of the ring's Raft
+   * group. It remains listed in the ring after it is removed, so its removal is complete once it is
+   * empty.
    */
   private static boolean isEmptyVoter(Fields node) {
     return node.number("voter") == 1 && node.number("in_sets_of") + node.number("planned") == 0;
@@ -138,8 +142,9 @@ final class Move {
   }
 
   /**
-   * Returns values that change when a move makes progress. The version of the ownership table
-   * changes after each virtual node has moved, and the key count changes while a virtual node is
+   * Returns two counters that change while a move makes progress. The first is the version of the
+   * ownership table (the assignment of virtual nodes to nodes), which changes after each virtual
+   * node has moved. The second is the total key count, which changes while a virtual node is
    * moving.
    */
   private List<Long> progress() {

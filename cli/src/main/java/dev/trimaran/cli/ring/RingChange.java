@@ -40,7 +40,10 @@ abstract sealed class RingChange implements Callable<Integer> {
     return output.on(console);
   }
 
-  /** Returns the local ring if the cluster was selected by its directory. */
+  /**
+   * Returns the cache cluster in the local cluster directory. Returns empty if the user specified
+   * an endpoint or the directory contains no cache cluster.
+   */
   Optional<LocalRing> local() {
     return connection.localDirectory().flatMap(LocalRing::in);
   }
