@@ -295,7 +295,7 @@ public final class EventOptions {
           ExitCode.USAGE,
           "BAD_ENDPOINT",
           "'" + address + "' is not host:port",
-          "--endpoints " + DEFAULT_ENDPOINT);
+          "specify a host and a port, as in --endpoints " + DEFAULT_ENDPOINT);
     }
   }
 

@@ -40,6 +40,6 @@ record ExpectedVersion(Kind kind, long revision) {
         ExitCode.USAGE,
         "USAGE",
         "--expect must be any, no-stream, exists or a revision of 0 or more, not '" + text + "'",
-        "--expect any");
+        "use --expect any to append without a check");
   }
 }
