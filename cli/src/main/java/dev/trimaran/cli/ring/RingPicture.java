@@ -10,8 +10,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Prints the cache cluster (the ring) as text. The output is a table of nodes followed by the hash
- * slot ranges. A few ranges are printed as a list, and many ranges as a compact map.
+ * Prints the cache cluster (the ring) as text. The output is a table of nodes, followed by the
+ * nodes that store each range of hash slots. The ranges are listed if there are few of them, and
+ * drawn as a compact map otherwise.
  */
 final class RingPicture {
 
@@ -74,8 +75,9 @@ final class RingPicture {
   }
 
   /**
-   * Returns the state to display. A node that is leaving and holds no data is shown as "removed",
-   * because a voter (a member of the ring's Raft group) stays listed after its removal.
+   * Returns the state to display for a node. A voter (a member of the ring's Raft group) stays in
+   * the "leaving" state even after all of its data has moved away, so a leaving node that holds no
+   * data is shown as "removed".
    */
   private static String state(Fields node) {
     String state = node.text("state");
@@ -99,8 +101,9 @@ final class RingPicture {
   }
 
   /**
-   * Prints one symbol per virtual node (shard). The symbol identifies the node that stores the
-   * virtual node. One row shows the primaries, and further rows show the replicas.
+   * Prints a map with one column for each shard (virtual node). Each cell holds the symbol of a
+   * server that stores the shard. The first row shows the primaries, and further rows show the
+   * replicas.
    */
   private void map(PrintStream out) {
     Map<String, String> symbols = symbols();
@@ -135,8 +138,8 @@ final class RingPicture {
   }
 
   /**
-   * Assigns a symbol to each node. The symbol is the last character of the node's name if those
-   * characters are all different, and otherwise a letter.
+   * Assigns a one-character symbol to each node. If every node's name ends in a different letter or
+   * digit, that character is the symbol. Otherwise, the nodes are labeled a, b, c and so on.
    */
   private Map<String, String> symbols() {
     List<String> names = ring.nodes().stream().map(node -> node.text("name")).toList();

@@ -69,8 +69,8 @@ record CacheStatusReport(List<Outcome> outcomes) {
   }
 
   /**
-   * Adds the fields for JSON and YAML output. The field {@code cache} describes the first node that
-   * responded.
+   * Adds the report's fields for JSON and YAML output to {@code into}. The field {@code caches}
+   * describes all nodes, and the field {@code cache} describes the first node that responded.
    */
   void describe(Map<String, Object> into) {
     if (!outcomes.isEmpty()) {

@@ -17,9 +17,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The members of a cluster that are not among the queried endpoints.
+ * The members of a key-value cluster whose status has not been requested, because they are not
+ * among the endpoints that the CLI connected to.
  *
- * @param total the number of members of the cluster
+ * @param total the number of all members of the cluster, including those that were queried
  */
 record OtherMembers(int total, List<Member> members) {
 

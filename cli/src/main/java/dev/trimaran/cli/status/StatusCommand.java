@@ -110,9 +110,11 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   /**
-   * Queries the other members of the cluster and adds their status to {@code reports}, but only if
-   * the default endpoint is used. If the user specified endpoints, no other members are queried.
-   * Returns the members that were not queried.
+   * Looks for cluster members that are missing from {@code reports}. If the CLI is using the
+   * default endpoint, this method queries those members and adds their status to {@code reports}.
+   * If the user specified endpoints, it does not query them.
+   *
+   * @return the members that were not queried
    */
   private OtherMembers addOtherMembers(Map<String, EndpointStatus> reports) {
     if (connection.isLocal()) {

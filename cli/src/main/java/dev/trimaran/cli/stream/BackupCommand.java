@@ -84,8 +84,8 @@ final class BackupCommand implements Callable<Integer> {
   }
 
   /**
-   * Copies the log. After a connection failure, retries as long as each attempt copies at least one
-   * entry.
+   * Copies the event store's Raft log into the backup. After a connection failure, the copy is
+   * resumed, provided that the failed attempt copied at least one entry.
    */
   private long transfer(BackupWriter writer, Output printer) throws IOException {
     var transfer = new BackupTransfer(writer, (last, goal) -> reportProgress(printer, last, goal));

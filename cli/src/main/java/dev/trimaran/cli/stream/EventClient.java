@@ -89,8 +89,8 @@ final class EventClient implements AutoCloseable {
   }
 
   /**
-   * Returns whether a request has been sent. If a call fails before a request was sent, it has
-   * certainly changed nothing.
+   * Returns whether this client has sent any request. If it has not, a failed call is known to have
+   * had no effect.
    */
   boolean hasSent() {
     return sends.hasSent();
@@ -109,13 +109,14 @@ final class EventClient implements AutoCloseable {
     return streams().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Reads at most as many events as the request specifies. The timeout applies. */
+  /** Reads the events that the request selects. The read must finish within the request timeout. */
   Iterator<ReadResp> read(ReadReq request) {
     return streamsWithDeadline().read(request);
   }
 
   /**
-   * Reads a stream. The timeout applies only if the number of events is limited.
+   * Reads the events of a stream. If {@code max} is given, the read must finish within the request
+   * timeout.
    *
    * @param max the maximum number of events, or null for all events
    */
@@ -125,12 +126,15 @@ final class EventClient implements AutoCloseable {
         : read(Requests.read(stream, from, backwards, Math.max(0, max)));
   }
 
-  /** Reads without a timeout. */
+  /** Reads the events that the request selects, without a timeout. */
   Iterator<ReadResp> follow(ReadReq request) {
     return streams().read(request);
   }
 
-  /** Sends an append, which consists of an options message followed by the events. */
+  /**
+   * Sends an append request. The first message holds the options, and each further message holds
+   * one event.
+   */
   AppendResp append(List<AppendReq> messages) {
     var future = new CompletableFuture<AppendResp>();
     StreamObserver<AppendReq> call =
@@ -205,7 +209,10 @@ final class EventClient implements AutoCloseable {
         .stats(StatsReq.newBuilder().setRefreshTimePeriodInMs(STATS_MS).build());
   }
 
-  /** Returns the stub for persistent subscriptions, which only the leader serves. */
+  /**
+   * Returns the gRPC stub for managing consumer groups (persistent subscriptions). Only the leader
+   * serves these requests.
+   */
   PersistentSubscriptionsGrpc.PersistentSubscriptionsBlockingStub groups() {
     return PersistentSubscriptionsGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
@@ -225,8 +232,8 @@ final class EventClient implements AutoCloseable {
   }
 
   /**
-   * Exports the encryption keys of all data subjects. Erased subjects are included with an empty
-   * key.
+   * Exports the encryption keys of all data subjects. A subject whose data has been erased is
+   * exported with an empty key.
    */
   Iterator<SubjectKey> exportKeys() {
     return SubjectsGrpc.newBlockingStub(channel)
@@ -246,7 +253,7 @@ final class EventClient implements AutoCloseable {
     return await(future);
   }
 
-  /** Reads the Raft log for a backup, without a timeout. */
+  /** Reads the event store's Raft log so that it can be backed up. The read has no timeout. */
   Iterator<ReadLogResp> log(ReadLogReq request) {
     return BackupGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))

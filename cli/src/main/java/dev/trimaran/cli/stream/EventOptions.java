@@ -41,8 +41,8 @@ public final class EventOptions {
   private static final String DEFAULT_ENDPOINT = "127.0.0.1:2113";
 
   /**
-   * A gRPC trailer that every response from a node contains. It is missing if the connection
-   * failed, so it distinguishes the two kinds of error.
+   * A gRPC trailer that every response from a node contains. An exception without this trailer was
+   * therefore caused by a connection failure and was not sent by a node.
    */
   private static final Metadata.Key<String> CONTENT_TYPE =
       Metadata.Key.of("content-type", Metadata.ASCII_STRING_MARSHALLER);
@@ -140,8 +140,9 @@ public final class EventOptions {
   }
 
   /**
-   * Returns {@code user:password}, or an empty string. {@code --user} takes precedence over the
-   * user in a URL.
+   * Returns {@code user:password}, or an empty string if no user was specified. The user comes from
+   * {@code --user} or, failing that, from an endpoint URL of the form {@code
+   * esdb://user:password@host}.
    */
   private String credentials() {
     Endpoints named = endpoints();
@@ -259,8 +260,8 @@ public final class EventOptions {
   }
 
   /**
-   * Returns the event sourcing toolkit's client for the same event store. The client connects on
-   * first use.
+   * Returns an {@code EventLog} client for the event store that these options select. The client
+   * connects on first use.
    */
   public EventLog log() {
     RemoteConfig config =
@@ -272,7 +273,8 @@ public final class EventOptions {
   }
 
   /**
-   * Returns the error type in the {@code exception} trailer, or an empty string if there is none.
+   * Returns the error type that the server sent in the gRPC trailer named "exception", or an empty
+   * string if there is no such trailer.
    */
   static String kind(StatusRuntimeException failure) {
     return trailer(failure, "exception");
@@ -329,9 +331,9 @@ public final class EventOptions {
   }
 
   /**
-   * Returns whether a "service not found" error refers to a Trimaran extension (backups or
-   * encryption keys). KurrentDB does not provide these services, so such an error does not indicate
-   * a wrong port.
+   * Returns whether a "service not found" error refers to a gRPC service that only Trimaran
+   * provides (backups or encryption keys). A missing service usually means that the TCP port is
+   * wrong. If one of these services is missing, however, the server may simply be KurrentDB.
    */
   private static boolean isTrimaranExtension(String text) {
     return text.contains("trimaran.");

@@ -21,8 +21,9 @@ final class Events {
   private Events() {}
 
   /**
-   * Returns the event in a response. If the response contains a link whose target no longer exists,
-   * returns the link event.
+   * Returns the event in a response. A stream can also contain links, which point to events in
+   * other streams. If the response contains a link whose target no longer exists, this method
+   * returns the link itself.
    */
   static ReadResp.ReadEvent.RecordedEvent of(ReadResp response) {
     ReadResp.ReadEvent read = response.getEvent();
@@ -30,8 +31,8 @@ final class Events {
   }
 
   /**
-   * Returns the event's revision or position in the stream that was read. For a linked event, this
-   * is the revision or position of the link.
+   * Returns the event's position if {@code stream} is $all, and its revision otherwise. If the
+   * event was reached through a link, the link's position or revision is returned.
    */
   static long revisionOrPosition(String stream, ReadResp.ReadEvent read) {
     var event = read.hasLink() ? read.getLink() : read.getEvent();

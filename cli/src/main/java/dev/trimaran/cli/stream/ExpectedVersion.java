@@ -34,7 +34,7 @@ record ExpectedVersion(Kind kind, long revision) {
         return new ExpectedVersion(Kind.EXACTLY, revision);
       }
     } catch (NumberFormatException _) {
-      // Reported below.
+      // The error below reports both invalid and negative numbers.
     }
     throw new CliError(
         ExitCode.USAGE,

@@ -80,7 +80,7 @@ abstract sealed class GroupCommand implements Runnable {
     }
   }
 
-  /** {@code trimaran sub parkedStream}. */
+  /** {@code trimaran sub parked}. */
   @Command(
       name = "parked",
       description = {
@@ -103,8 +103,8 @@ abstract sealed class GroupCommand implements Runnable {
     }
 
     /**
-     * Fails if the group does not exist. Otherwise a missing group would look like a group without
-     * parked messages.
+     * Fails if the group does not exist. Without this check, a missing group would look like a
+     * group that has no parked messages.
      */
     private void requireGroup(EventClient client) {
       var options = GetInfoReq.Options.newBuilder().setGroupName(group);
@@ -184,8 +184,8 @@ abstract sealed class GroupCommand implements Runnable {
     }
 
     /**
-     * Returns the revision of the oldest parked message. It is needed because a replay request
-     * specifies the revision to stop at, not a count.
+     * Returns the revision of the oldest parked message. A replay request specifies a revision to
+     * stop at rather than a count, so the caller adds {@code --max} to this revision.
      */
     private long first(EventClient client) {
       ReadResp.ReadEvent read =

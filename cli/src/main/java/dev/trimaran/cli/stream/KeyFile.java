@@ -30,8 +30,9 @@ final class KeyFile {
   static final int VERSION = 1;
 
   /**
-   * The end marker, which allows a truncated file to be detected. The marker is a key with an empty
-   * subject. The lower half of its ID holds the format version minus one.
+   * The last record of the file. If it is missing, the file has been truncated. The record is
+   * encoded as a key with an empty subject, and the lower 64 bits of its ID hold the format version
+   * minus one.
    */
   private static final SubjectKey END =
       SubjectKey.newBuilder().setIdMost(-1).setIdLeast(VERSION - 1).build();
@@ -71,8 +72,8 @@ final class KeyFile {
   }
 
   /**
-   * Fails if overwriting the file would lose keys. A key would be lost if it is in the file, but
-   * the cluster does not have it and has not erased its subject.
+   * Fails if overwriting the file would lose a key that the cluster does not have. Keys of data
+   * subjects that the cluster has erased are exempt, because those keys are meant to be destroyed.
    *
    * @param exported the keys exported by the cluster; an empty key denotes an erased subject
    */
@@ -108,8 +109,8 @@ final class KeyFile {
   }
 
   /**
-   * Returns the key without its encrypted key material. Keys are compared in this form, because the
-   * encrypted bytes change when the master key changes.
+   * Returns the key without its key material. The material is encrypted with the cluster's master
+   * key and changes whenever the master key does, so it must be ignored when keys are compared.
    */
   private static SubjectKey withoutBytes(SubjectKey key) {
     return key.toBuilder().clearWrapped().build();
