@@ -88,7 +88,11 @@ final class SubscriptionCreateCommand implements Runnable {
   @Override
   public void run() {
     if (retries < 0) {
-      throw new CliError(ExitCode.USAGE, "USAGE", "--max-retries is negative", "--max-retries 10");
+      throw new CliError(
+          ExitCode.USAGE,
+          "USAGE",
+          "--max-retries is negative",
+          "specify 0 or more, such as --max-retries 10");
     }
     CreateReq request = request();
     var unused = connection.executeOnLeader(client -> client.groups().create(request));
@@ -157,6 +161,6 @@ final class SubscriptionCreateCommand implements Runnable {
         ExitCode.USAGE,
         "USAGE",
         "--from must be start, end or a number of 0 or more, not '" + from + "'",
-        "--from start");
+        "use --from start to deliver all existing events");
   }
 }

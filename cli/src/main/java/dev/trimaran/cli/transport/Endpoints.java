@@ -192,7 +192,7 @@ public record Endpoints(
         ExitCode.USAGE,
         "BAD_ENDPOINT",
         "cannot use the address '" + shown + "': " + reason,
-        "--endpoints 127.0.0.1:" + service.defaultPort());
+        "specify a host and a port, as in --endpoints 127.0.0.1:" + service.defaultPort());
   }
 
   /** Returns the addresses without the credentials. */
