@@ -1,6 +1,7 @@
 /**
- * Fault injection for real server processes, with workloads, operation histories and checkers. This
- * module uses only the public protocols of the systems under test.
+ * Tests real server processes under injected faults. This module runs client workloads, records
+ * their operations in a history, and checks the history for consistency. It uses only the public
+ * protocols of the systems under test.
  */
 @NullMarked
 package dev.trimaran.chaos;

@@ -21,15 +21,22 @@ public record Answer(
   /** The response to a successful write. */
   public static final Answer DONE = new Answer(true, null, NOT_GIVEN, NOT_GIVEN, NOT_GIVEN);
 
-  /** The response for a failed condition or a missing key. */
+  /**
+   * The response to a compare-and-set whose condition failed, or to an operation on a missing key.
+   */
   public static final Answer NOT_DONE = new Answer(false, null, NOT_GIVEN, NOT_GIVEN, NOT_GIVEN);
 
-  /** Returns the response of a get that found {@code value}, or no value if it is null. */
+  /**
+   * Returns the response to a get that found {@code value}. A null value means that the key did not
+   * exist.
+   */
   public static Answer found(@Nullable String value) {
     return new Answer(value != null, value, NOT_GIVEN, NOT_GIVEN, NOT_GIVEN);
   }
 
-  /** Returns the response of a successful write or a failed condition at {@code revision}. */
+  /**
+   * Returns the response to a write, given the store's revision and whether the write was applied.
+   */
   public static Answer at(long revision, boolean succeeded) {
     return new Answer(succeeded, null, revision, NOT_GIVEN, NOT_GIVEN);
   }

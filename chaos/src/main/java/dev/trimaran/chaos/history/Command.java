@@ -22,9 +22,9 @@ public sealed interface Command {
   /** An unconditional write. */
   record Put(String key, String value) implements Command {}
 
-  /** Writes {@code value} if the key holds {@code expected}. */
+  /** A write that stores {@code value} only if the key currently holds {@code expected}. */
   record CompareAndSet(String key, String expected, String value) implements Command {}
 
-  /** Removes the key. */
+  /** A request to remove the key. */
   record Delete(String key) implements Command {}
 }

@@ -17,7 +17,10 @@ public record History(List<Operation> operations) {
     operations = operations.stream().sorted(Comparator.comparingLong(Operation::invoked)).toList();
   }
 
-  /** Splits the history by key, in order of first use. */
+  /**
+   * Splits the history into one history per key. The keys are in the order in which they first
+   * appear.
+   */
   public Map<String, History> byKey() {
     Map<String, List<Operation>> keys = new LinkedHashMap<>();
     for (Operation operation : operations) {

@@ -10,8 +10,9 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads and writes histories as JSON lines, with one operation per line. Null and unknown fields
- * are omitted.
+ * Reads and writes histories as JSON lines, with one operation per line. Fields that are null or
+ * that the system under test did not report are omitted. In the example below, "f" is the type of
+ * operation, and "t" holds its start and end times in nanoseconds.
  *
  * <pre>{@code
  * {"op":7,"process":2,"f":"put","key":"a","value":"1","invoked":14,"ended":17,"t":[1200,3400],

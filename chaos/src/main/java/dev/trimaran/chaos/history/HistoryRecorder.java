@@ -73,7 +73,10 @@ public final class HistoryRecorder {
             null));
   }
 
-  /** Records that the client gave up. The operation may take effect at any time, or never. */
+  /**
+   * Records that the client stopped waiting for a response. The operation may still take effect at
+   * any time, or never. Jepsen calls this outcome "info".
+   */
   public synchronized void info(long id) {
     ended.add(withUnknownOutcome(id, end(id)));
   }

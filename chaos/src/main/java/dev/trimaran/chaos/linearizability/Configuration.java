@@ -3,14 +3,14 @@ package dev.trimaran.chaos.linearizability;
 import java.util.Arrays;
 
 /**
- * A state of the linearizability search: the set of operations that have been linearized (put in
- * order) so far, and the resulting state of the key. The search would continue identically from
- * equal configurations, so it explores each configuration only once.
+ * A state of the linearizability search. It consists of the operations that have been linearized
+ * (put in order) so far and the resulting state of the key. The search would continue identically
+ * from equal configurations, so it explores each configuration only once.
  *
  * <p>An operation is <em>closed</em> if its client received a response, and <em>open</em> if its
- * outcome is unknown.
+ * outcome is unknown. Closed and open operations are numbered separately.
  *
- * @param base all closed operations with a lower index are linearized
+ * @param base the index of the first closed operation that has not been linearized
  * @param closed a bit set in which bit i is set if closed operation {@code base + i} is linearized;
  *     the array has no trailing zeros
  * @param open a bit set in which bit i is set if open operation i is linearized; the array has no

@@ -10,11 +10,11 @@ import java.util.Set;
 
 /**
  * Finds equivalent operations among the open operations (those whose outcome is unknown). All
- * deletes are equivalent to each other. So are all puts whose values no get has returned and no
- * compare-and-set has expected.
+ * deletes are equivalent to each other. Two puts are equivalent if neither value was ever observed.
+ * A value is observed if a get returns it or a compare-and-set expects it.
  *
- * <p>Of two equivalent operations, the one that was invoked earlier can take effect at any point at
- * which the later one can. The search therefore needs to try equivalent operations only in order of
+ * <p>If two operations are equivalent, the earlier one can take effect at any point at which the
+ * later one could. The search therefore needs to try equivalent operations only in order of
  * invocation.
  */
 final class EquivalentOperations {

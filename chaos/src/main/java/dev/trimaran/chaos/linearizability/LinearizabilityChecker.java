@@ -35,8 +35,9 @@ public final class LinearizabilityChecker<S> {
   }
 
   /**
-   * Checks the history. The verdict is illegal if any key is illegal, otherwise unknown if any key
-   * is unknown, and otherwise legal.
+   * Checks the history. The verdict is {@link Verdict.Illegal} if the operations on any key are not
+   * linearizable. Otherwise, it is {@link Verdict.Unknown} if the search for any key exceeded the
+   * budget, and {@link Verdict.Legal} if no search did.
    */
   public Verdict check(History history) {
     long deadline = System.nanoTime() + budget.time().toNanos();

@@ -43,8 +43,8 @@ record NodeScavenge(
   }
 
   /**
-   * Returns the state for a node that does not respond. The node will still run the scavenge,
-   * because the request is replicated through the log.
+   * Returns a placeholder for a node that does not respond. The node will still run the scavenge
+   * when it recovers, because the scavenge request is replicated through the Raft log.
    */
   static NodeScavenge unreachable(String id) {
     return new NodeScavenge(id, UNREACHABLE, 0, 0, 0, 0, "");
@@ -84,8 +84,8 @@ record NodeScavenge(
   }
 
   /**
-   * Returns whether the node has completed the scavenge or will complete it without another
-   * request.
+   * Returns whether the given scavenge needs no further action on this node. That is the case if
+   * the node has completed the scavenge, or if the node is unreachable and will run it later.
    */
   boolean isSettled(String run) {
     return id.equals(run) && (state.equals("completed") || state.equals(UNREACHABLE));

@@ -93,8 +93,8 @@ final class ReadCommand implements Runnable {
   }
 
   /**
-   * Records the progress, so that after a node failure the read continues on the next node without
-   * repeating events.
+   * Moves the starting point of the read past an event that has been printed. If the node fails,
+   * the read then continues on another node without repeating events.
    */
   private void advance(long printed) {
     if (backwards) {

@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
 final class ScavengeCommand implements Runnable {
 
   /**
-   * How many progress reports about a different scavenge to ignore before concluding that the other
-   * scavenge has replaced ours.
+   * How many progress reports for a different scavenge to ignore. After that many, the command
+   * assumes that another scavenge has replaced the scavenge it is waiting for.
    */
   private static final int MAX_OTHER_REPORTS = 40;
 

@@ -8,7 +8,7 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 
-/** Detects whether any call on a channel has been written to a connection. */
+/** Records whether any request on a gRPC channel has been sent over the network. */
 final class SendTracker extends ClientStreamTracer.Factory implements ClientInterceptor {
 
   private volatile boolean hasSent;

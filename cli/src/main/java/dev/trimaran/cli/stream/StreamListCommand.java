@@ -64,8 +64,9 @@ final class StreamListCommand implements Runnable {
   }
 
   /**
-   * Returns the stream name, given the link to the stream's first event. The link has the form
-   * {@code 0@name}, so the name is available even if the event has been deleted.
+   * Extracts a stream's name from its entry in the $streams system stream. The entry is a link to
+   * the stream's first event and has the form {@code 0@name}, so it contains the name even if that
+   * event has been deleted.
    */
   private static String name(ReadResp.ReadEvent first) {
     String link = first.getLink().getData().toStringUtf8();
@@ -73,15 +74,15 @@ final class StreamListCommand implements Runnable {
   }
 
   /**
-   * Returns whether the stream still has readable events. This is checked only if its first event
-   * has been deleted.
+   * Returns whether the stream still has readable events. The caller needs this check only for a
+   * stream whose first event has been deleted.
    */
   private static boolean isLive(EventClient client, String name) {
     try {
       return Events.first(client.read(Requests.read(name, -1, true, 1))) != null;
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
-        return false; // The stream has a tombstone.
+        return false; // The stream has been permanently deleted.
       }
       throw e;
     }

@@ -155,7 +155,7 @@ final class SubscriptionCreateCommand implements Runnable {
         return number;
       }
     } catch (NumberFormatException _) {
-      // Reported below.
+      // The error below reports both invalid and negative numbers.
     }
     throw new CliError(
         ExitCode.USAGE,

@@ -60,8 +60,8 @@ final class TailCommand implements Runnable {
   @Override
   public void run() {
     Output printer = output.on(console);
-    // The fields after and maxEvents are updated for each event, so that after a node failure the
-    // read continues on the next node without repeating or skipping events.
+    // The fields {@code after} and {@code maxEvents} are updated for each event. If the node fails,
+    // the read then continues on another node without repeating or skipping events.
     connection.execute(client -> {
       if (after == Long.MIN_VALUE) {
         ReadResp.ReadEvent last = Events.first(client.read(Requests.read(stream, -1, true, 1)));

@@ -126,8 +126,8 @@ public record Endpoints(
   }
 
   /**
-   * Parses one address. Only a URL may omit the port, because a bare word is more likely a mistake
-   * than a host name.
+   * Parses one address. The port may be omitted only in a URL, because a word with neither a scheme
+   * nor a port is more likely to be a mistake than a host name.
    */
   private static String address(Service service, String text, boolean isUrl) {
     Matcher host = HOST.matcher(text);
@@ -178,8 +178,8 @@ public record Endpoints(
   }
 
   /**
-   * Decodes percent escapes. A plus sign, and a percent sign that does not start an escape, are
-   * kept literally.
+   * Decodes the percent escapes in part of a URL. Plus signs are left unchanged, as are percent
+   * signs that do not start an escape.
    */
   private static String decoded(String text) {
     return URLDecoder.decode(

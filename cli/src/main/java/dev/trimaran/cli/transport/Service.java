@@ -37,7 +37,10 @@ public enum Service {
     return "an address of the " + title + ", which trimaran " + subcommand + " connects to";
   }
 
-  /** Returns the advice for a port that accepts connections but may belong to another service. */
+  /**
+   * Returns advice to check the TCP port. It is used when a server accepts the connection but may
+   * be a different service.
+   */
   public String portHint() {
     return "check the port: the "
         + title
@@ -46,7 +49,7 @@ public enum Service {
         + " by default, and trimaran ps lists the ports of a local cluster";
   }
 
-  /** Returns the error for a port that responds with a different protocol. */
+  /** Returns the error for a server that responds with a protocol other than this service's. */
   public CliError notAt(String address) {
     return new CliError(
         ExitCode.UNREACHABLE,

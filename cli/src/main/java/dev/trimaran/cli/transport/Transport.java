@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /** The security of a connection: plaintext, or TLS with a set of trusted certificates. */
 public sealed interface Transport {
 
-  /** Plaintext. */
+  /** An unencrypted connection. */
   record Clear() implements Transport {}
 
   /** TLS that trusts the JVM's default certificate authorities. */
