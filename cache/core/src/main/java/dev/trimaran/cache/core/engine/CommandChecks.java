@@ -222,7 +222,7 @@ final class CommandChecks {
     return settings.text("stop-writes-on-bgsave-error").equals("yes");
   }
 
-  /** Returns whether the command reads keys, writes keys or publishes. */
+  /** Returns whether the command reads keys, writes keys or publishes a message. */
   private static boolean accessesKeyspace(CommandSpec spec) {
     return spec.is(Flag.READONLY) || spec.is(Flag.WRITE) || publishes(spec);
   }

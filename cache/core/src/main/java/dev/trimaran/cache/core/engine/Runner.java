@@ -33,8 +33,8 @@ final class Runner {
   private final BlockedRequests blocking;
 
   /**
-   * One reusable {@link Call} per nesting level. There are at most three levels: {@code EXEC}, an
-   * {@code EVAL} inside the transaction, and a request sent by that script.
+   * One reusable {@link Call} for each level of command nesting. Commands nest at most three deep:
+   * {@code EXEC} runs a queued {@code EVAL}, and that script runs another command.
    */
   private final Call[] calls = new Call[3];
 
@@ -61,7 +61,10 @@ final class Runner {
     return changes;
   }
 
-  /** Runs a command and journals its changes. If the command blocks, saves its request. */
+  /**
+   * Runs a command and journals its changes. If the command blocks, this method saves the request
+   * so that it can be retried.
+   */
   void run(Client client, CommandSpec spec, Arguments request, Reply reply, boolean mayBlock) {
     Call call = calls[depth];
     if (spec.is(Flag.WRITE)) {

@@ -21,18 +21,19 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The execution of the current script. This class checks and runs the script's requests, and
- * monitors how long the script takes. All writes of a script are written to the journal (the
- * append-only log and the replicas) as one atomic unit. The cache's time does not advance while a
- * script runs.
+ * Runs scripts, one at a time. This class checks and runs the requests that a script sends, and
+ * monitors how long the script takes. All writes of a script are recorded as one atomic unit in the
+ * journal, which feeds the append-only log and the replicas. The cache's clock does not advance
+ * while a script runs.
  *
- * <p>A script is never preempted. After it has run for {@code busy-reply-threshold} milliseconds,
- * the script is <i>busy</i>. Other clients then receive an error instead of waiting. They may kill
- * the script, provided that it has not executed a write.
+ * <p>A script is never preempted, so other clients normally wait for it to finish. After it has run
+ * for {@code busy-reply-threshold} milliseconds, the script is <i>busy</i>, and other clients
+ * receive an error instead of waiting. They may then kill the script, provided that it has not
+ * executed a write.
  */
 final class ScriptRun implements ScriptRunner, ScriptHost {
 
-  /** The maximum time for loading the code of a library. */
+  /** The maximum time that a function library's code may run while the library is being loaded. */
   private static final long LOAD_TIMEOUT_NANOS = 500_000_000;
 
   /** The maximum time that a shutdown waits for a script. */
@@ -93,8 +94,8 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   /**
-   * Sets the running time after which a script counts as busy. With 0, a script never counts as
-   * busy.
+   * Sets how long a script may run before it counts as busy, in milliseconds. A value of 0 means
+   * that scripts never count as busy.
    */
   void threshold(long ms) {
     thresholdNanos = ms == 0 || ms > Long.MAX_VALUE / 1_000_000 ? Long.MAX_VALUE : ms * 1_000_000;
@@ -155,8 +156,9 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   /**
-   * Checks whether a script with declared flags may run. Checking in advance makes the script fail
-   * before it starts rather than partway through.
+   * Checks whether a script may run, based on the flags that the script declares (such as {@code
+   * no-writes}). The check runs in advance so that the script fails before it starts rather than
+   * partway through.
    */
   private void checkDeclaration(Script newScript, boolean readOnlyCommand) {
     if (newScript.kind() == Script.Kind.PLAIN || newScript.is(ScriptFlag.NO_WRITES)) {
@@ -172,8 +174,8 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   /**
-   * Adds an error returned by a script to the error statistics. The error is skipped if it came
-   * from one of the script's requests, because it has then already been counted.
+   * Adds an error returned by a script to the error statistics. If the script merely passed on the
+   * error of one of its own requests, that error has already been counted and is skipped.
    */
   private void countError(Reply reply, int mark) {
     if (reply.length() > mark && reply.array()[mark] == '-') {
@@ -188,7 +190,8 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   public Reply call(Arguments inner) {
     Client caller = requireNonNull(client, "no script is running");
     Databases databases = engine.databases();
-    // Setting the time lets the store clean up after the previous requests.
+    // The time does not change here. The setter is called for its side effect: it lets the store
+    // clean up after the script's previous requests.
     databases.now(databases.now());
     replies.clear();
     try {
@@ -234,10 +237,11 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   /**
-   * Checks a write by a script. After its first write, a script is allowed to finish even if the
-   * disk is full or {@code maxmemory} is exceeded. From then on, a write fails only to protect the
-   * Java heap. The heap must hold both the new entries and the journaled requests, which are
-   * buffered until the script ends.
+   * Checks whether a script may execute a write request. Only the script's first write is rejected
+   * because the disk is full or {@code maxmemory} is exceeded; after that write, the script is
+   * allowed to finish. Later writes are rejected only to keep the Java heap from running out. The
+   * heap must hold both the new entries and the journaled requests, which are buffered until the
+   * script ends.
    */
   private void checkWrite(CommandSpec spec, Arguments inner) {
     if (!written) {

@@ -141,7 +141,7 @@ final class Transactions {
     end(client, engine.watches());
   }
 
-  /** Ends a client's transaction and its watches. */
+  /** Discards a client's transaction state and unwatches all of its keys. */
   static void end(Client client, Watches watches) {
     client.queueing = false;
     client.queueingFailed = false;

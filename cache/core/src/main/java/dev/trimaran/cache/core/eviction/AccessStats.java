@@ -2,10 +2,10 @@ package dev.trimaran.cache.core.eviction;
 
 /**
  * Packs the access statistics of an entry into 32 bits. The low 24 bits are the time of the last
- * access in seconds; this clock wraps around after 194 days. The high 8 bits are a counter. With
- * the S3-FIFO eviction policy, the counter counts accesses up to {@value #MAX_QUEUE_COUNTER}. With
- * an LFU policy, the counter works as in Redis: it grows with the logarithm of the number of
- * accesses, and decreases by one for each idle minute.
+ * access in seconds; this clock wraps around after 194 days. The high 8 bits are a counter whose
+ * meaning depends on the eviction policy. With S3-FIFO, the counter is the number of accesses,
+ * capped at {@value #MAX_QUEUE_COUNTER}. With an LFU policy, the counter works as in Redis: it
+ * grows with the logarithm of the number of accesses, and decreases by one for each idle minute.
  */
 public final class AccessStats {
 
@@ -61,10 +61,10 @@ public final class AccessStats {
   }
 
   /**
-   * Returns the statistics of an entry created by {@code RESTORE}, given the idle time or LFU
-   * frequency that the entry had on another server. A negative idle time or frequency means that
-   * the value is unknown. As in Redis, an LFU policy ignores the idle time, because applying the
-   * idle time would decay the counter.
+   * Returns the statistics of an entry created by {@code RESTORE}. That command can supply the idle
+   * time or the LFU counter that the entry had on the source server; a negative argument means that
+   * the value was not supplied. As in Redis, an LFU policy ignores the idle time, because
+   * backdating the last access would lower the counter.
    */
   public static int restored(int initial, Policy.Ranking ranking, long idleSeconds, int frequency) {
     int counter = counter(initial);
@@ -83,7 +83,7 @@ public final class AccessStats {
     return (clock - stats) & CLOCK_MASK;
   }
 
-  /** Returns the LFU counter after decay. */
+  /** Returns the LFU counter, reduced by one for each minute since the last access. */
   public static int frequency(int stats, int clock) {
     return Math.max(0, counter(stats) - idleSeconds(stats, clock) / DECAY_SECONDS);
   }

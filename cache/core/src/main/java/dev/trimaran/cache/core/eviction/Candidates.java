@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.eviction;
 
 /**
- * A pool of the best eviction candidates found by random sampling. The pool is sorted by rank, and
- * the candidate with the highest rank is evicted first. As in Redis 3.0 and later, the pool is kept
- * between evictions, so that a few samples per eviction are enough to approximate the ideal
- * eviction order.
+ * A pool of the best eviction candidates found by random sampling. Each candidate has a rank, a
+ * number that says how suitable it is for eviction. The candidate with the highest rank is evicted
+ * first. As in Redis 3.0 and later, the pool is kept between evictions, so that a few samples per
+ * eviction are enough to approximate the ideal eviction order.
  *
  * <p>A candidate is identified by a key hash and a database number. Before evicting a candidate,
  * the caller must check that the entry still exists and has not been accessed since it was sampled.
@@ -18,7 +18,10 @@ public final class Candidates {
   private final long[] ranks = new long[SIZE];
   private int count;
 
-  /** Adds a candidate if the pool has room or the candidate outranks the lowest one in the pool. */
+  /**
+   * Adds a candidate to the pool. If the pool is full, the new candidate replaces the lowest-ranked
+   * candidate, unless its own rank is even lower.
+   */
   public void offer(long hash, int database, long rank) {
     for (int i = 0; i < count; i++) {
       if (hashes[i] == hash && databases[i] == database) {
@@ -63,7 +66,10 @@ public final class Candidates {
     return databases[count];
   }
 
-  /** Returns the rank that the removed candidate had when it was offered. */
+  /**
+   * Returns the rank of the candidate last removed by {@link #take}, as it was passed to {@link
+   * #offer}.
+   */
   public long rank() {
     return ranks[count];
   }

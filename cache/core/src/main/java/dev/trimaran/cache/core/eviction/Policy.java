@@ -23,16 +23,17 @@ public enum Policy {
     /** Evicts nothing. */
     NONE,
     /**
-     * S3-FIFO: a small queue, a main queue, and a ghost queue of keys evicted from the small queue.
+     * Uses the S3-FIFO algorithm, which keeps new keys in a small queue and promotes reused keys to
+     * a main queue.
      */
     QUEUES,
-    /** The least recently used entry of a sample. */
+    /** Evicts the least recently used entry in a random sample. */
     RECENCY,
-    /** The least frequently used entry of a sample. */
+    /** Evicts the least frequently used entry in a random sample. */
     FREQUENCY,
-    /** A random entry. */
+    /** Evicts a random entry. */
     RANDOM,
-    /** The entry that expires first. */
+    /** Evicts the entry that expires first. */
     TTL
   }
 

@@ -7,15 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A hierarchical timer wheel with millisecond resolution (Varghese and Lauck 1987, scheme 7). The
- * wheel has {@value #LEVELS} levels of 64 slots, and each slot spans as much time as the whole
- * level below. Each slot holds a linked list of timers. Timers are identified by number, and the
- * list links are stored in arrays indexed by that number. Arming, disarming and rescheduling a
- * timer therefore do not allocate an object per timer.
+ * wheel has {@value #LEVELS} levels of 64 slots each. A slot on the lowest level covers one
+ * millisecond, and a slot on any other level covers as much time as all 64 slots of the level
+ * below. Each slot holds a linked list of timers. Timers are identified by number, and the list
+ * links are stored in arrays indexed by that number. Arming, disarming and rescheduling a timer
+ * therefore do not allocate an object per timer.
  *
- * <p>To find a timer's level, its due time is compared with the wheel's current time in groups of
- * six bits. The most significant group that differs gives the level. All timers on one level are
- * therefore due before any timer on the level above, and the next timer is in the first occupied
- * slot of the lowest occupied level.
+ * <p>A timer's level is found by splitting both its due time and the wheel's current time into
+ * groups of six bits, one group per level. The timer belongs to the highest level at which the two
+ * times differ. All timers on one level are therefore due before any timer on the level above, and
+ * the next timer to fire is in the first occupied slot of the lowest occupied level.
  *
  * <p>Timer numbers are grouped into chunks of {@value #CHUNK}. A chunk is allocated when one of its
  * timers is first armed, and is kept until {@link #drop} is called for it.
@@ -248,8 +249,8 @@ public final class TimerWheel {
   }
 
   /**
-   * Returns the start time of a slot. The bits above the slot's level are taken from the wheel's
-   * current time.
+   * Returns the time at which a slot starts. The slot number supplies the six bits of its level,
+   * the wheel's current time supplies all higher bits, and the lower bits are zero.
    */
   private long startTime(int level, int slot) {
     int shift = level * BITS;

@@ -17,10 +17,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Removes expired hash fields. Fields are removed when a command accesses their hash, and also by a
- * periodic background task. For each database, this class keeps an index of the hashes that have
- * expiring fields, ordered by the earliest expiry time in each hash. A time in the index may be too
- * early, because a field's TTL can be removed without updating the index.
+ * Removes expired hash fields. Expired fields are removed when a command accesses their hash, and
+ * also by a periodic background task. For each database, this class keeps an index of the hashes
+ * that have expiring fields, ordered by the earliest expiry time in each hash. The indexed time may
+ * be earlier than the hash's actual next expiry, because a field's TTL can be removed without
+ * updating the index.
  */
 final class FieldExpiry implements PeriodicTask {
 
@@ -28,8 +29,9 @@ final class FieldExpiry implements PeriodicTask {
   private static final int MAX_ARGUMENTS_PER_REQUEST = 1024;
 
   /**
-   * The interval at which a replica checks an expired field again. Only the primary removes expired
-   * fields, but the replica may become the primary after a failover.
+   * How long a replica waits before it checks an expired field again. Only the primary removes
+   * expired fields, but a replica must keep checking because it may become the primary after a
+   * failover.
    */
   private static final double REPLICA_RECHECK_MS = 1000;
 
@@ -43,13 +45,17 @@ final class FieldExpiry implements PeriodicTask {
   /**
    * Creates the task.
    *
-   * @param seed the hash seed of the indexes, which must be unknown to clients
+   * @param seed the seed of the hash function used by the expiry indexes; clients must not know the
+   *     seed
    */
   FieldExpiry(long seed) {
     this.seed = seed;
   }
 
-  /** Records {@code atMs} as the earliest expiry time of any field in the key's hash. */
+  /**
+   * Records {@code atMs} as the time at which the first field of the hash stored at {@code key}
+   * expires.
+   */
   void schedule(Keyspace keys, View key, long atMs) {
     RankedMembers index = indexes.computeIfAbsent(keys.number(), _ -> new RankedMembers(seed));
     if (index.score(key) != atMs) {
@@ -122,7 +128,10 @@ final class FieldExpiry implements PeriodicTask {
     return next;
   }
 
-  /** Returns the earliest time in the index, and points {@code view} at its key. */
+  /**
+   * Returns the earliest expiry time in the index. As a side effect, sets {@code view} to the key
+   * of the hash with that expiry time.
+   */
   private long first(RankedMembers index) {
     RankedMembers.Cursor cursor = index.ascending(0);
     cursor.next(view);

@@ -19,8 +19,8 @@ final class FieldList {
   private FieldList() {}
 
   /**
-   * Validates the list that starts at argument {@code at}, and returns the index of the first
-   * field.
+   * Validates the field list whose {@code FIELDS} keyword is argument {@code at}. Returns the
+   * argument index of the first field name.
    */
   static int first(Call call, int at, CommandException invalidCount) {
     if (at + 1 >= call.count() || !call.arguments().is(at, FIELDS)) {

@@ -152,9 +152,9 @@ final class FieldTtlWrites {
   }
 
   /**
-   * Publishes keyspace events and writes the changes to the append-only log. An expiry time is
-   * logged as an absolute time. If that time is already in the past, a deletion of the field is
-   * logged instead.
+   * Publishes keyspace events and writes the changes to the append-only log. A new expiry time is
+   * logged as an absolute time. A field that was deleted because its new expiry time was in the
+   * past is logged as {@code HDEL}.
    */
   private static void reportChanges(
       Call call, List<byte[]> changed, List<byte[]> deleted, long expiryTime) {

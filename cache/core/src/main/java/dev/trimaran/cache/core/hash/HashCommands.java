@@ -34,7 +34,8 @@ public final class HashCommands {
   /**
    * Registers the commands with the given limits and hash seed.
    *
-   * @param seed the hash seed of the index of expiring fields, which must be unknown to clients
+   * @param seed the seed of the hash function used to index expiring fields; clients must not know
+   *     the seed
    */
   public static void register(CommandTable table, ValueLimits limits, long seed) {
     FieldExpiry expiry = new FieldExpiry(seed);
