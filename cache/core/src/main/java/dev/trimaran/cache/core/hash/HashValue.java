@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * The value of a hash. A small hash is stored as a packed list of alternating fields and values in
  * insertion order. A large hash is stored as a hash table.
  *
- * <p>The encoding that {@code OBJECT ENCODING} reports follows Redis's configurable limits, and may
- * differ from the actual representation. A hash that is reported as {@code hashtable} is still
- * stored as a list while it is small.
+ * <p>{@code OBJECT ENCODING} reports the encoding that Redis would use under the configured size
+ * limits, which may differ from the actual representation. In particular, a hash may be reported as
+ * {@code hashtable} but still be small enough to be stored as a list.
  *
  * <p>Methods return data by pointing a {@link View} at the internal storage. Such a view is valid
  * until the hash is next modified.
@@ -41,9 +41,9 @@ public final class HashValue implements CollectionValue, Sampleable {
   private @Nullable RankedMembers expiryTimes;
 
   /**
-   * Creates an empty hash, which must be filled before it is stored.
+   * Creates an empty hash. At least one field must be added before the hash is stored under a key.
    *
-   * @param seed the hash seed, which must be unknown to clients
+   * @param seed the seed of the hash function; clients must not know the seed
    */
   public HashValue(long seed) {
     this.seed = seed;
@@ -181,8 +181,9 @@ public final class HashValue implements CollectionValue, Sampleable {
   }
 
   /**
-   * Sets the expiry time of an existing field. The time must be less than 2^53. The field stays in
-   * the hash until {@link #removeNext} removes it.
+   * Sets the expiry time of an existing field. The time must be less than 2^53. This class does not
+   * check the time: an expired field stays in the hash until the caller removes it with {@link
+   * #removeNext}.
    */
   public void expiryTime(View field, long atMs) {
     if (expiryTimes == null) {
@@ -220,8 +221,8 @@ public final class HashValue implements CollectionValue, Sampleable {
   // Iteration.
 
   /**
-   * Returns a cursor before the first field. The hash must not be modified while the cursor is in
-   * use.
+   * Returns a cursor positioned before the first field. The hash must not be modified while the
+   * cursor is in use.
    */
   public Cursor cursor() {
     return new Cursor();
@@ -238,8 +239,8 @@ public final class HashValue implements CollectionValue, Sampleable {
   }
 
   /**
-   * Iterates over all fields: in insertion order for a list, and in no particular order for a
-   * table.
+   * An iterator over all fields. If the hash is stored as a list, the fields are returned in
+   * insertion order. Otherwise, the order is unspecified.
    */
   public final class Cursor {
     private final PackedTable.@Nullable Cursor inner = table == null ? null : table.cursor();
@@ -262,7 +263,8 @@ public final class HashValue implements CollectionValue, Sampleable {
   }
 
   /**
-   * Scans like {@link PackedTable#scan}. A hash stored as a list is visited completely in one call.
+   * Visits the next batch of fields and returns the next cursor, as described in {@link
+   * PackedTable#scan}. If the hash is stored as a list, one call visits all of its fields.
    */
   public long scan(long cursor, long count, PackedTable.Visitor visitor) {
     PackedTable large = table;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up and stores hashes. Expired fields are removed on each lookup, so that no command sees
- * them. During {@code CLIENT PAUSE}, the data is <i>frozen</i> and must not change, so a read uses
- * a copy of the hash without the expired fields instead.
+ * them. During {@code CLIENT PAUSE}, however, the data is <i>frozen</i> and must not change. A read
+ * then works on a copy of the hash from which the expired fields have been removed.
  */
 final class Hashes {
 
@@ -28,7 +28,10 @@ final class Hashes {
     this.expiry = expiry;
   }
 
-  /** Returns the hash at argument 1 for a read-only command, or null if the key does not exist. */
+  /**
+   * Returns the hash stored at the command's key (argument 1), or null if the key does not exist.
+   * Used by read-only commands.
+   */
   @Nullable HashValue read(Call call) {
     if (!call.keys().frozen()) {
       long handle = find(call, Access.READ);

@@ -7,8 +7,8 @@ package dev.trimaran.cache.core.hyperloglog;
 final class Estimate {
 
   /**
-   * The number of distinct values of a 6-bit register. The highest of these values never occur in
-   * practice, but the histogram has room for them.
+   * The number of distinct values that a 6-bit register can hold. The histogram has a bucket for
+   * each value, although the largest values never occur in practice.
    */
   static final int VALUES = 64;
 

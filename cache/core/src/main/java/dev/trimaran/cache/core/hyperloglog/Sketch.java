@@ -168,8 +168,9 @@ final class Sketch {
   }
 
   /**
-   * Formats the runs of a sparse sketch as {@code z:length}, {@code Z:length} and {@code
-   * v:value,length}.
+   * Formats the runs of a sparse HyperLogLog as text. A run of zeros is written as {@code z:length}
+   * if it is encoded in one byte, and as {@code Z:length} if it is encoded in two bytes. Any other
+   * run is written as {@code v:value,length}.
    */
   String runs() {
     StringBuilder text = new StringBuilder();
@@ -187,7 +188,7 @@ final class Sketch {
 
   // Modification.
 
-  /** Adds an element; returns whether a register was raised. */
+  /** Adds an element. Returns whether the value of a register increased. */
   boolean add(byte[] from, int start, int bytes, long sparseBytes) {
     long hash = Murmur.hash(from, start, bytes);
     return raise(Registers.index(hash), Registers.rank(hash), sparseBytes);
@@ -276,8 +277,9 @@ final class Sketch {
   }
 
   /**
-   * Splits a run in which one register was raised. Writes up to three runs: the registers before
-   * the raised register, the raised register, and the registers after it.
+   * Encodes the result of setting one register within a run to a higher value. Writes up to three
+   * runs: one for the preceding registers, one for the changed register, and one for the following
+   * registers.
    */
   private static int split(byte[] into, int old, int left, int right, int value) {
     int at = 0;

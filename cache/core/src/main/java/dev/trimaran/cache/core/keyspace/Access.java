@@ -1,13 +1,18 @@
 package dev.trimaran.cache.core.keyspace;
 
-/** Determines whether a lookup affects the hit statistics and the eviction order. */
+/**
+ * The kind of a key lookup. The kind determines whether the lookup updates the hit and miss
+ * counters, and whether it updates the key's access statistics, which the eviction policy uses.
+ */
 public enum Access {
-  /** Counts as a hit or miss, and as an access for eviction. */
+  /** Updates both the hit and miss counters and the key's access statistics. */
   READ,
-  /** Counts only as an access for eviction. */
+  /** Updates only the key's access statistics. */
   WRITE,
-  /** Counts only as a hit or miss. Used by {@code EXISTS}, {@code TYPE} and {@code TTL}. */
+  /**
+   * Updates only the hit and miss counters. Used by {@code EXISTS}, {@code TYPE} and {@code TTL}.
+   */
   STATS_ONLY,
-  /** Is not counted. Used by {@code OBJECT} and {@code SCAN}. */
+  /** Updates no counters or statistics. Used by {@code OBJECT} and {@code SCAN}. */
   PEEK
 }

@@ -28,8 +28,8 @@ public interface CollectionValue {
   }
 
   /**
-   * Loads into the CPU cache the memory that a lookup of these members will read. The return value
-   * has no meaning; it only prevents the compiler from optimizing the reads away.
+   * Prefetches the given members into the CPU cache, to speed up later lookups. The return value
+   * has no meaning; it only prevents the compiler from optimizing the memory reads away.
    */
   default int prefetch(Arguments members) {
     return 0;

@@ -34,8 +34,8 @@ public interface Databases {
   }
 
   /**
-   * Returns the memory used by everything other than the entries, such as indexes. This method
-   * takes time proportional to the size of the indexes.
+   * Returns the memory used by everything other than the entries themselves, for example by the
+   * indexes. This method takes time proportional to the size of the indexes.
    */
   default long overheadBytes() {
     return 0;
@@ -55,8 +55,8 @@ public interface Databases {
   }
 
   /**
-   * Evicts like {@link #makeRoom()}, and also leaves room for {@code extraBytes} bytes within the
-   * heap budget ({@link #memory}).
+   * Evicts entries as {@link #makeRoom()} does, and continues until {@code extraBytes} additional
+   * bytes would also fit within the limit on Java heap usage ({@link #memory()}).
    *
    * @param extraBytes the number of bytes that a large request needs, or 0 for other requests
    */
@@ -121,7 +121,10 @@ public interface Databases {
 
   default void samples(int samples) {}
 
-  /** Sets the minimum entry size for which {@link StoreListener#grew} is called. */
+  /**
+   * Sets the size, in bytes, from which an entry counts as large. {@link StoreListener#grew} is
+   * called only for large entries.
+   */
   default void largeEntryThreshold(long bytes) {}
 
   /** Returns the number of read lookups that found their key. */
