@@ -41,8 +41,8 @@ public interface Keyspace {
   long find(byte[] key, int offset, int length, Access access);
 
   /**
-   * Loads into the CPU cache the memory that a lookup of these keys will read. Prefetching changes
-   * no data, but speeds up the lookups that follow.
+   * Prefetches the entries of the given keys into the CPU cache. Prefetching changes no data, but
+   * speeds up the lookups that follow.
    *
    * @param first the index of the first key argument
    * @param step the distance between consecutive keys
@@ -50,8 +50,8 @@ public interface Keyspace {
   default void prefetch(Arguments keys, int first, int step) {}
 
   /**
-   * Prefetches the given members of a collection. The collection's key is argument 0 of {@code
-   * key}.
+   * Prefetches the given members of a collection into the CPU cache. The first element of {@code
+   * key} names the collection.
    */
   default void prefetchMembers(Arguments key, Arguments members) {}
 
@@ -64,8 +64,8 @@ public interface Keyspace {
   void expiryTime(long handle, long atMs);
 
   /**
-   * Returns the soft TTLs of this database. When its soft TTL runs out, a string is considered
-   * stale, but {@code GET} still returns it.
+   * Returns the soft TTLs of this database. A soft TTL is the time after which a string value is
+   * considered stale, although {@code GET} still returns it.
    */
   default SoftTtls softTtls() {
     return SoftTtls.NONE;
@@ -99,8 +99,8 @@ public interface Keyspace {
   int length(long handle);
 
   /**
-   * Returns whether the string has been edited in place. {@code OBJECT ENCODING} reports an edited
-   * string as {@code raw}.
+   * Returns whether the string has been edited in place, for example by {@code APPEND}. {@code
+   * OBJECT ENCODING} reports an edited string as {@code raw}.
    */
   boolean edited(long handle);
 
@@ -157,8 +157,8 @@ public interface Keyspace {
   long scan(long cursor, int count, Visitor visitor);
 
   /**
-   * Scans like {@link #scan}. In a cluster, also visits expired entries and the entries for which
-   * this node is only a replica.
+   * Works like {@link #scan}, except that in a cluster it also visits expired entries and the
+   * entries that this node stores only as a replica.
    */
   default long scanAll(long cursor, int count, Visitor visitor) {
     return scan(cursor, count, visitor);
@@ -193,8 +193,9 @@ public interface Keyspace {
   long idleSeconds(long handle);
 
   /**
-   * Sets the idle time or access frequency of a restored entry to the value that it had on another
-   * server ({@code RESTORE}). A negative argument means that the value is unknown.
+   * Sets the idle time or access frequency of an entry created by {@code RESTORE}, so that the
+   * entry keeps the statistics that it had on the source server. A negative argument means that the
+   * value is unknown.
    */
   default void restoreAccessStats(long handle, long idleSeconds, int frequency) {}
 

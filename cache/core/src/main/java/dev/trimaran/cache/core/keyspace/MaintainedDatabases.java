@@ -1,6 +1,9 @@
 package dev.trimaran.cache.core.keyspace;
 
-/** The databases, with the operations that the engine runs between commands. */
+/**
+ * An extension of {@link Databases} with the maintenance operations that the engine runs between
+ * commands.
+ */
 public interface MaintainedDatabases extends Databases {
 
   /**
@@ -15,7 +18,10 @@ public interface MaintainedDatabases extends Databases {
    */
   void shrink(int steps);
 
-  /** Returns whether the data is frozen. */
+  /**
+   * Returns whether the data is frozen, which means that entries must not be removed; see {@link
+   * #frozen(boolean)}.
+   */
   boolean frozen();
 
   /**

@@ -1,10 +1,11 @@
 package dev.trimaran.cache.core.keyspace;
 
 /**
- * The soft TTLs of the strings in a database. When its soft TTL runs out, a string becomes stale.
- * Clients can still read a stale string until its regular TTL runs out, and one client is expected
- * to reload the value. An entry without a soft TTL uses no extra memory. Writing a new value
- * removes the soft TTL. Renaming the key or changing its regular TTL keeps the soft TTL.
+ * The soft TTLs of the strings in a database. A soft TTL is the time after which a string value is
+ * considered stale. Clients can still read a stale string until its regular TTL runs out; in the
+ * meantime, one client is expected to store a fresh value. An entry without a soft TTL uses no
+ * extra memory. Writing a new value removes the soft TTL. Renaming the key or changing its regular
+ * TTL keeps the soft TTL.
  */
 public interface SoftTtls {
 

@@ -8,7 +8,7 @@ public final class StringValue {
   private int length;
   private boolean raw;
 
-  /** Points this view at a string exactly as a client sent it. */
+  /** Points this view at an unedited string, such as a value that a client sent. */
   public StringValue of(byte[] array, int offset, int length) {
     // Skip an unnecessary assignment, because with the G1 garbage collector each write to a
     // reference field costs a memory fence.

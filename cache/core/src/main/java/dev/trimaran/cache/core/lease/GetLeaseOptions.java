@@ -9,12 +9,13 @@ import dev.trimaran.cache.core.model.Word;
  * The options of {@code GETLEASE}. That command returns a key's value, or grants one client a
  * lease: the exclusive right to load the value.
  *
- * @param waits whether a client that misses waits for the lease holder to load the value
+ * @param waits whether the client waits for the value if the key is missing and another client
+ *     holds the lease
  * @param untilMs the end of the wait in milliseconds since the Unix epoch, or 0 to wait
  *     indefinitely
- * @param earlyMs the expected duration of a load, or 0 to disable early refresh. With early
- *     refresh, a client may be granted the lease before the value is stale. The closer the value is
- *     to becoming stale, the more likely an early refresh is.
+ * @param earlyMs the expected time that loading the value takes, in milliseconds, or 0 to disable
+ *     early refresh. With early refresh, a client may be granted the lease before the value is
+ *     stale. The probability rises as the value gets closer to becoming stale.
  */
 record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
 
@@ -52,10 +53,11 @@ record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
   }
 
   /**
-   * Decides at random whether this client should refresh the value ahead of {@code endMs}, the time
-   * at which the value becomes stale or expires. A refresh is more likely the closer {@code endMs}
-   * is and the longer a load takes. The algorithm is XFetch with a beta of 1 (Vattani, Chierichetti
-   * and Lowenstein, "Optimal probabilistic cache stampede prevention", VLDB 2015).
+   * Decides at random whether this client should refresh the value before {@code endMs}, the time
+   * at which the value becomes stale or expires. The probability rises as {@code endMs} approaches,
+   * and is higher for values that take longer to load. The algorithm is XFetch with a beta of 1
+   * (Vattani, Chierichetti and Lowenstein, "Optimal probabilistic cache stampede prevention", VLDB
+   * 2015).
    */
   boolean refreshesEarly(Call call, long endMs) {
     if (earlyMs == 0) {

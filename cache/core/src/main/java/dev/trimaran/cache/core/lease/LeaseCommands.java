@@ -67,8 +67,8 @@ public final class LeaseCommands {
   }
 
   /**
-   * Returns a builder for one of these commands. The "since" version is a Trimaran version, because
-   * Redis does not have the commands.
+   * Returns a specification builder for a lease or soft TTL command. Redis does not have these
+   * commands, so the version reported as "since" is the Trimaran version that introduced them.
    */
   private static CommandSpec.Builder spec(String name, int arity, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.STRING, "0.1.0");

@@ -28,8 +28,9 @@ final class LeaseRequests {
           "ERR the lease duration must be between 1 and " + MAX_LEASE_MS + " milliseconds");
 
   /**
-   * The same error as {@link CommandErrors#WRONG_TYPE}, but a separate instance. The engine keeps a
-   * request blocked if it throws the shared instance, whereas {@code GETLEASE} must fail.
+   * An error with the same text as {@link CommandErrors#WRONG_TYPE}. When a blocked request is
+   * retried and throws that shared constant, the engine leaves the request blocked. {@code
+   * GETLEASE} must fail instead, so it throws this separate instance.
    */
   private static final CommandException WRONG_TYPE =
       new CommandException(CommandErrors.WRONG_TYPE.text());
@@ -104,7 +105,10 @@ final class LeaseRequests {
     }
   }
 
-  /** Returns the key's lease if argument 2 matches the lease's token. Otherwise returns null. */
+  /**
+   * Returns the lease on the request's key if the token in the request (argument 2) belongs to that
+   * lease. Otherwise returns null.
+   */
   private @Nullable Lease leaseForToken(Call call) {
     Arguments args = call.arguments();
     Lease lease = lease(call);

@@ -66,7 +66,10 @@ public final class Leases implements PeriodicTask {
     return lease == null || lease.endMs() <= nowMs ? null : lease;
   }
 
-  /** Grants a lease, replacing an expired one. Throws the error reply if the table is full. */
+  /**
+   * Grants a lease on a key, replacing any expired lease on that key. Throws the error reply if the
+   * maximum number of leases has been reached.
+   */
   Lease grant(DatabaseKey key, long endMs, Randomness randomness) {
     Lease ended = byKey.get(key);
     if (ended != null) {
@@ -93,7 +96,7 @@ public final class Leases implements PeriodicTask {
     counts.filled++;
   }
 
-  /** Ends a lease that was released. */
+  /** Ends a lease that its holder gave up without storing a value. */
   void release(Lease lease) {
     remove(lease);
     counts.released++;

@@ -20,7 +20,7 @@ final class SoftExpireCommands {
 
   private SoftExpireCommands() {}
 
-  /** Returns the {@code SOFTEXPIREAT} request to write to the append-only log. */
+  /** Returns the {@code SOFTEXPIREAT} request that records a soft TTL in the append-only log. */
   static Arguments journalRequest(byte[] key, long atMs) {
     return Arguments.of(SOFTEXPIREAT, key, Long.toString(atMs).getBytes(US_ASCII));
   }

@@ -13,8 +13,8 @@ import java.util.Arrays;
 final class Chunk {
 
   /**
-   * The size limit beyond which no more elements are added to a chunk. A chunk that holds a single
-   * large element may exceed the limit.
+   * The maximum size of a chunk in bytes; once it is reached, elements go into a new chunk. A chunk
+   * that holds a single large element may exceed this size.
    */
   static final int MAX_BYTES = 8192;
 
@@ -94,7 +94,10 @@ final class Chunk {
     count++;
   }
 
-  /** Inserts an element before the one at {@code at}; returns its offset. */
+  /**
+   * Inserts an element before the element at offset {@code at}. Returns the offset of the new
+   * element.
+   */
   int insert(int at, View element) {
     int size = size(element.length());
     int fromHead = at - head;
@@ -126,7 +129,10 @@ final class Chunk {
     return at;
   }
 
-  /** Moves the elements starting at {@code at} into a new chunk. */
+  /**
+   * Moves the element at offset {@code at} and all later elements into a new chunk, and returns
+   * that chunk.
+   */
   Chunk split(int at) {
     Chunk rest = new Chunk(tail - at, false);
     rest.tail = tail - at;

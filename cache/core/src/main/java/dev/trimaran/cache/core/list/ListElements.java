@@ -189,7 +189,10 @@ final class ListElements {
     found.clear();
   }
 
-  /** Writes the indexes of the requested matches to {@code found}, and returns their number. */
+  /**
+   * Searches the list for {@code LPOS}. Writes the index of each reported match to {@code found},
+   * and returns the number of indexes written.
+   */
   private int search(Call call, ListValue list, long rank, long count, long maxCompared) {
     wanted.of(call.arguments(), 2);
     boolean forward = rank > 0;

@@ -26,10 +26,10 @@ final class Lists {
   }
 
   /**
-   * Returns the destination list of a move, or null if the key does not exist. If the key has the
-   * wrong type, throws {@link CommandErrors#WRONG_TARGET_TYPE}, which makes a blocked request fail.
-   * In contrast, the usual {@code WRONG_TYPE} error, which is thrown for the source key, leaves the
-   * request blocked.
+   * Returns the destination list of a command such as {@code LMOVE}, or null if the key does not
+   * exist. If the key has the wrong type, throws {@link CommandErrors#WRONG_TARGET_TYPE} instead of
+   * the usual {@code WRONG_TYPE}. The difference matters when a blocked request is retried: {@code
+   * WRONG_TYPE} leaves the request blocked, whereas {@code WRONG_TARGET_TYPE} makes it fail.
    */
   static @Nullable ListValue target(Call call, int key) {
     long handle = call.find(key, Access.WRITE);

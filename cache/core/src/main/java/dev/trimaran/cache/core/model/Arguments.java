@@ -74,8 +74,9 @@ public final class Arguments {
   }
 
   /**
-   * Updates the arguments of a partially parsed request after the input buffer was moved. The input
-   * is now in array {@code newArray}, and all offsets have shifted by {@code delta}.
+   * Updates the arguments of a partially parsed request after its bytes were moved in memory.
+   * {@code newArray} is the array that contains the bytes after the move, and {@code delta} is the
+   * amount by which their offsets changed.
    */
   public void rebase(byte[] newArray, int delta) {
     array = newArray;

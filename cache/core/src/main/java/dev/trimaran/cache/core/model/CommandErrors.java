@@ -25,7 +25,7 @@ public final class CommandErrors {
   public static final CommandException WRONG_TYPE =
       new CommandException("WRONGTYPE Operation against a key holding the wrong kind of value");
 
-  /** The {@code WRONGTYPE} error for the destination key of a move. */
+  /** The {@code WRONGTYPE} error for the destination key of a command such as {@code LMOVE}. */
   public static final CommandException WRONG_TARGET_TYPE = new CommandException(WRONG_TYPE.text());
 
   public static final CommandException NO_SUCH_KEY = new CommandException("ERR no such key");
@@ -37,8 +37,8 @@ public final class CommandErrors {
       new CommandException("OOM command not allowed when used memory > 'maxmemory'.");
 
   /**
-   * The error that writes receive after the last snapshot has failed. Writes are rejected because
-   * they could be lost.
+   * The error for writes while the most recent attempt to save a snapshot has failed. Writes are
+   * rejected because they could be lost.
    */
   public static final CommandException CANNOT_SAVE =
       new CommandException(

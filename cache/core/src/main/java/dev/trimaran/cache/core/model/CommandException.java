@@ -11,14 +11,14 @@ public final class CommandException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an error from its text, including the error code but not the leading dash, as in {@code
-   * "ERR syntax error"}.
+   * Creates an error from its text, such as {@code "ERR syntax error"}. The text starts with the
+   * error code, and omits the "-" that marks an error in the Redis protocol.
    */
   public CommandException(String text) {
     super(text, null, false, false);
   }
 
-  /** Returns the error text, including the error code but not the leading dash. */
+  /** Returns the error text. It starts with the error code, such as {@code ERR}. */
   public String text() {
     return String.valueOf(getMessage());
   }
