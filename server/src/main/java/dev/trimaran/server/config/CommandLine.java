@@ -8,11 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parsed flags of one {@link Dialect}.
+ * The flags of a command line, parsed according to a {@link Dialect}.
  *
  * @param file the configuration file, or null
  * @param values the settings given by flags
- * @param ignored the accepted flags that have no effect, including their dashes
+ * @param ignored the names of the flags that were given but have no effect, including the leading
+ *     dashes
  */
 record CommandLine(@Nullable String file, Map<Setting, Value> values, List<String> ignored) {
 

@@ -23,8 +23,8 @@ public final class ConfigReader {
   private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
 
   /**
-   * The largest value allowed for the maximum request size. A request must fit comfortably into one
-   * log segment.
+   * The upper bound for {@code --max-request-bytes}. A request must fit comfortably into one
+   * segment file of the Raft log.
    */
   private static final long MAX_REQUEST_BYTES = 32 << 20;
 
@@ -93,8 +93,9 @@ public final class ConfigReader {
   }
 
   /**
-   * Returns the roles of a cache cluster node. A node that is not a member of the initial cluster
-   * (a non-voter) runs no Raft group, so its only possible role is the cache.
+   * Returns the roles of this node when it is part of a sharded cache cluster. A node that is not
+   * listed in {@code --initial-cluster} is a non-voter. It runs no Raft group, so its only possible
+   * role is the cache.
    */
   private Set<Role> rolesInRing(boolean isVoter) {
     Set<Role> roles = isVoter || settings.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);
@@ -227,8 +228,8 @@ public final class ConfigReader {
   }
 
   /**
-   * Reads the progress interval. As in etcd, 0 selects the default, and a value below the minimum
-   * is raised to the minimum.
+   * Reads the interval between watch progress notifications. As in etcd, 0 selects the default, and
+   * a value below {@link #MIN_PROGRESS} is raised to that minimum.
    */
   private Duration progressInterval() {
     Duration interval = parser.duration(Setting.CLIENT_WATCH_PROGRESS_INTERVAL);
@@ -279,8 +280,8 @@ public final class ConfigReader {
   }
 
   /**
-   * Reads the history retention. As in etcd, a number without a unit means revisions in revision
-   * mode, and hours in periodic mode.
+   * Reads how much history to keep. As in etcd, a number without a unit is a count of revisions if
+   * the compaction mode is "revision", and a number of hours if the mode is "periodic".
    */
   private HistoryRetention retention() {
     boolean revisions =
@@ -307,7 +308,8 @@ public final class ConfigReader {
   }
 
   /**
-   * Restricts TCP ports without TLS to loopback addresses, unless {@code --insecure-bind} is set.
+   * Checks that the peer, client and metrics ports listen on loopback addresses, because these
+   * ports have no TLS. {@code --insecure-bind} disables the check.
    */
   private void checkBinds(HostPort peerListen, ServerConfig.Client client) {
     String allowed = parser.oneOf(Setting.SECURITY_INSECURE_BIND, Set.of("true", "false"));

@@ -20,10 +20,10 @@ public record Dialect(
     Map<String, FlagKind> flags,
     Map<Setting, String> defaults) {
 
-  /** {@code trimaran server}. */
+  /** The dialect of {@code trimaran server}. */
   public static final Dialect TRIMARAN = trimaran();
 
-  /** {@code trimaran etcd}: etcd's own names and defaults. */
+  /** The dialect of {@code trimaran etcd}, which uses etcd's flag names and defaults. */
   public static final Dialect ETCD = etcd();
 
   String defaultValue(Setting setting) {

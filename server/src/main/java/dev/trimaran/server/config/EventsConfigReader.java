@@ -97,10 +97,7 @@ final class EventsConfigReader {
     return Optional.of(new ServerConfig.Tls(Path.of(certificate), Path.of(key)));
   }
 
-  /**
-   * Reads the size limits for events and appends. Both are bounded by the capacity of a log
-   * segment.
-   */
+  /** Reads the maximum sizes of an event and of an append. Each must fit into one log segment. */
   private EventLimits limits() {
     EventLimits max = EventLimits.DEFAULTS;
     int append = bytes(Setting.EVENTS_MAX_APPEND_BYTES, max.appendBytes());

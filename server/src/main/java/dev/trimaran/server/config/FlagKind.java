@@ -13,8 +13,8 @@ sealed interface FlagKind {
   record Ignored(boolean isSwitch) implements FlagKind {}
 
   /**
-   * A flag for an unsupported feature. The flag is rejected unless its value matches what Trimaran
-   * does anyway.
+   * A flag for an unsupported feature. The flag is accepted only with the one value that describes
+   * Trimaran's behavior, such as {@code --auto-tls=false}.
    *
    * @param acceptedValue the only value that is accepted
    */

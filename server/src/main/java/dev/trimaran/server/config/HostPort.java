@@ -63,13 +63,14 @@ public record HostPort(String host, int port) {
     return "http://" + this;
   }
 
-  /** Resolves the host name. This method blocks. */
+  /** Resolves the host name. This method may block during the DNS lookup. */
   public InetSocketAddress resolve() {
     return new InetSocketAddress(host, port);
   }
 
   /**
-   * Returns this address unresolved, so that the host name is looked up when a connection is made.
+   * Returns an unresolved socket address, so that the host name is looked up when a connection is
+   * made.
    */
   public InetSocketAddress unresolved() {
     return InetSocketAddress.createUnresolved(host, port);

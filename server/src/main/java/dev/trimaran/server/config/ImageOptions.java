@@ -11,9 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Collects the environment variables and flags that were written for another product's container
- * image (etcd, Redis or KurrentDB), and the Trimaran settings derived from them. Option names are
- * compared without regard to case, dashes and underscores.
+ * The options of a container whose configuration was written for the image of etcd, Redis or
+ * KurrentDB. An option is an environment variable or a flag. This class holds both the options and
+ * the Trimaran settings derived from them. Option names are compared without regard to case, dashes
+ * and underscores.
  */
 final class ImageOptions {
 
@@ -42,8 +43,8 @@ final class ImageOptions {
 
   /**
    * Adds flags of the forms {@code --name=value}, {@code --name word...} and {@code --name}. A flag
-   * without a value means true. As in Redis, a name and its value may be passed in a single
-   * argument, and repeated {@code --save} flags accumulate.
+   * without a value means true. As in Redis, one argument may contain both a name and its value,
+   * separated by a space. The values of repeated {@code --save} flags are concatenated.
    */
   void flags(List<String> words) {
     int at = 0;
@@ -101,7 +102,9 @@ final class ImageOptions {
     return YES.contains(word);
   }
 
-  /** Copies the value of the first option in {@code names} that is set into {@code setting}. */
+  /**
+   * Finds the first option in {@code names} that is set, and copies its value into {@code setting}.
+   */
   void copy(Setting setting, String... names) {
     take(names).ifPresent(value -> settings.put(setting, value));
   }
@@ -111,8 +114,8 @@ final class ImageOptions {
   }
 
   /**
-   * Rejects unsupported options that would be unsafe to ignore. The error omits the value, which
-   * may be a secret.
+   * Throws an exception if any of the named options is set. Used for unsupported options that would
+   * be unsafe to ignore. The error message omits the value, which may be a secret.
    */
   void reject(String remedy, String... names) {
     Value value = take(names).orElse(null);
@@ -130,7 +133,10 @@ final class ImageOptions {
     return settings;
   }
 
-  /** Returns the sources of the options that were given but never used. */
+  /**
+   * Returns the sources of the options that the user gave but that were not translated into any
+   * setting.
+   */
   List<SettingSource> unused() {
     return given.entrySet().stream()
         .filter(entry -> !used.contains(entry.getKey()))

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
 
   /**
-   * Matches the variables that Kubernetes sets for each service. These variables are ignored.
-   * Otherwise a service named {@code redis} would define {@code REDIS_PORT} in every pod, and every
-   * Trimaran container would start as a cache.
+   * Matches the environment variables that Kubernetes sets for each service. They must be ignored,
+   * because a service named {@code redis} defines {@code REDIS_PORT} in every pod. That variable
+   * would make every Trimaran container start as a cache.
    */
   private static final Pattern SERVICE_VARIABLE =
       Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_(TCP|UDP).*)=.*|.*_PORT=(tcp|udp)://.*");
@@ -132,8 +132,8 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
 
   /**
    * Reads the settings of a container that replaces etcd. By default, the server listens only on
-   * loopback. As in Bitnami's etcd image, it listens on every interface if {@code
-   * ALLOW_NONE_AUTHENTICATION} is enabled.
+   * loopback. If {@code ALLOW_NONE_AUTHENTICATION} is enabled, it listens on every interface, as
+   * Bitnami's etcd image does.
    */
   private static ImageSettings etcd(List<String> flags, Map<String, String> environment) {
     var options = new ImageOptions();

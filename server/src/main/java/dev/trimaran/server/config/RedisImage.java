@@ -26,8 +26,9 @@ final class RedisImage {
   private final ImageOptions options = new ImageOptions();
 
   /**
-   * Whether to follow Bitnami's image, which takes no flags and has different defaults than the
-   * official Redis images.
+   * Whether to use the defaults of Bitnami's image, which differ from the defaults of the official
+   * Redis images. Bitnami's image is assumed if the container has no command and no {@code
+   * REDIS_ARGS}.
    */
   private final boolean bitnami;
 
@@ -67,7 +68,10 @@ final class RedisImage {
     return options;
   }
 
-  /** Splits a variable that contains flags into arguments. Quoted text counts as one argument. */
+  /**
+   * Splits the value of an environment variable into command-line arguments. Quoted text counts as
+   * one argument.
+   */
   private static List<String> split(String flags) {
     return WORD.matcher(flags)
         .results()
@@ -102,8 +106,9 @@ final class RedisImage {
     boolean remote = options.isOn(true, "ALLOW_REMOTE_CONNECTIONS");
     String host = options.text(remote ? "0.0.0.0" : "127.0.0.1", "bind");
     options.set(Setting.CACHE_LISTEN, ImageOptions.address(host, port));
-    // A password is accepted here because it comes from an environment variable such as REDIS_ARGS,
-    // which does not appear on any command line.
+    // A requirepass flag on the real command line has already been rejected. Any value found here
+    // comes from an environment variable such as REDIS_ARGS, which is not visible in the process
+    // list.
     options
         .take("requirepass", "PASSWORD")
         .ifPresent(password -> options.set(Setting.CACHE_PASSWORD, password.text()));
@@ -123,7 +128,7 @@ final class RedisImage {
 
   private void configureStorage() {
     String directory = options.text(bitnami ? "/bitnami/redis/data" : "/data", "dir", "DATA_DIR");
-    options.set(Setting.CACHE_DIR, directory); // where Redis stored its dump.rdb
+    options.set(Setting.CACHE_DIR, directory); // the directory that holds Redis's dump.rdb
     options.set(Setting.DATA_DIR, directory + "/trimaran");
     boolean appendOnly = options.isOn(bitnami, "appendonly", "AOF_ENABLED");
     options.set(Setting.CACHE_APPEND_ONLY, Boolean.toString(appendOnly));

@@ -71,8 +71,9 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
   }
 
   /**
-   * Reads settings from the environment. An unknown variable causes only a warning, because
-   * orchestrators such as Kubernetes create variables whose names start with the name of a service.
+   * Reads settings from the environment. An unknown variable causes only a warning, because the
+   * user may not have set it. For example, Kubernetes defines {@code TRIMARAN_PORT} if a service is
+   * named {@code trimaran}.
    */
   private static Map<Setting, Value> variables(
       Dialect dialect,

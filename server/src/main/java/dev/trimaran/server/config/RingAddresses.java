@@ -82,8 +82,9 @@ final class RingAddresses {
   }
 
   /**
-   * Rejects an address that has the same port number as the cluster port. The node identifies
-   * connections from Redis Cluster clients by the local port number alone.
+   * Rejects an address that has the same port number as the cluster port. The numbers must differ
+   * even on different interfaces, because the node recognizes Redis Cluster clients by the local
+   * port number alone.
    */
   private void requireDistinctPort(Setting setting, HostPort address) {
     if (address.port() == clusterListen.port()) {
@@ -97,8 +98,8 @@ final class RingAddresses {
   }
 
   /**
-   * Rejects a loopback bus address if other nodes are remote. The node could join, but the other
-   * nodes could not reply to it.
+   * Checks that all other nodes are on this machine. Called if the bus listens on a loopback
+   * address, which remote nodes could not connect to.
    */
   private void requireAllNodesLocal() {
     Optional<HostPort> other =
