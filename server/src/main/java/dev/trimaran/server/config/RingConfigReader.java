@@ -89,8 +89,8 @@ final class RingConfigReader {
   }
 
   /**
-   * Rejects cluster settings on a standalone cache, because a user who sets them expects
-   * replication.
+   * Rejects settings that apply only to a cache cluster. Called for a standalone cache. Ignoring
+   * these settings would leave the user believing that the data is replicated.
    */
   private void requireStandalone() {
     for (Setting setting : EnumSet.range(Setting.CACHE_COPIES, Setting.CACHE_DISCARD_DATA)) {
@@ -157,9 +157,10 @@ final class RingConfigReader {
   }
 
   /**
-   * Reads the cluster secret. The secret is required even with {@code --insecure-bind}, because
-   * anyone who can connect to the bus (the port for traffic between nodes) could otherwise read and
-   * write every key without a password.
+   * Reads the secret with which cache nodes authenticate each other on the bus (the port for
+   * traffic between nodes). If the bus is reachable from other machines, the secret is required
+   * even with {@code --insecure-bind}. Without a secret, anyone who can connect to the bus could
+   * read and write every key.
    */
   private ServerConfig.Secret secret(HostPort bus) {
     Setting file = Setting.CACHE_CLUSTER_SECRET_FILE;

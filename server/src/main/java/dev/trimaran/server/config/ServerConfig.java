@@ -69,8 +69,9 @@ public record ServerConfig(
    * @param tls the certificate and key; if empty, connections are unencrypted
    * @param authentication whether users need a password; if false, every client is an administrator
    * @param limits the size limits for events and appends
-   * @param masterKeys the keys that encrypt the per-person encryption keys; if empty, events cannot
-   *     name a data subject (a person whose data can be erased)
+   * @param masterKeys the master keys for personal data. Each person's data is encrypted with a
+   *     separate key, which in turn is encrypted with a master key. If empty, encryption of
+   *     personal data is unavailable.
    * @param adminPassword the password that replaces the admin user's default password
    * @param ownPassword whether remote clients are rejected until the admin user's default password
    *     has been changed
@@ -200,8 +201,9 @@ public record ServerConfig(
   /**
    * A custom consensus implementation for the key-value store.
    *
-   * @param path the directories and JAR files that contain the class, unless it is on the server's
-   *     class path
+   * @param className the name of the {@code ConsensusFactory} class
+   * @param path the directories and JAR files from which to load that class; may be empty if the
+   *     class is on the server's class path
    */
   public record Consensus(String className, List<Path> path) {}
 
@@ -211,7 +213,8 @@ public record ServerConfig(
    * @param traceBytes the size of the flight recorder (the in-memory trace buffer), or 0 to disable
    *     tracing
    * @param chaos whether the node accepts fault injection commands from {@code trimaran fault}
-   * @param chaosCluster the directory of the local cluster that the node belongs to
+   * @param chaosCluster the directory of this node's cluster, if the cluster was started with
+   *     {@code trimaran up}
    */
   public record Inspection(
       Optional<Dashboard> dashboard,

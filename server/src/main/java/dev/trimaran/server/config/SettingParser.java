@@ -83,10 +83,13 @@ final class SettingParser {
   }
 
   /**
-   * Returns the lines of a secret, or an empty list if the secret is not set. A secret is not
-   * accepted as a flag, because every user of the machine can see the command line of a process.
+   * Reads a secret from either of two settings, and returns its lines. Returns an empty list if
+   * neither is set. The secret itself is not accepted as a flag, because every user of the machine
+   * can see the command line of a process.
    *
-   * @param separator the line separator for a value that does not come from a file
+   * @param given the setting that contains the secret itself
+   * @param file the setting that names a file containing the secret
+   * @param separator the separator at which the value of {@code given} is split into lines
    */
   List<String> secret(Setting given, Setting file, String separator) {
     String text = settings.text(given);

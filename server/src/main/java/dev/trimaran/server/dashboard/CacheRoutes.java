@@ -16,9 +16,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * The dashboard's cache routes. The routes connect to this node's cache as an ordinary Redis
- * client. The cache forwards commands within its cluster, so the routes can also access keys that
- * are stored on other nodes.
+ * The dashboard's HTTP handlers for the cache. The handlers connect to this node's cache as an
+ * ordinary Redis client. The cache forwards commands within its cluster, so the handlers can also
+ * access keys that are stored on other nodes.
  */
 final class CacheRoutes {
 
@@ -27,7 +27,10 @@ final class CacheRoutes {
   private static final String SHOWN = Integer.toString(SHOWN_ELEMENTS);
   private static final String LAST_SHOWN = Integer.toString(SHOWN_ELEMENTS - 1);
 
-  /** For each type, the command that returns its length in bytes or elements. */
+  /**
+   * Maps each Redis data type to the command that returns the length of a value, in bytes or
+   * elements.
+   */
   private static final Map<String, String> LENGTHS =
       Map.of(
           "string", "STRLEN", "list", "LLEN", "hash", "HLEN", "set", "SCARD", "zset", "ZCARD",

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Polls all nodes for their metrics and new trace lines while a browser is connected, and streams
- * the results to every connected browser. The collector retains the trace lines, so they remain
- * available after a node crashes.
+ * Collects metrics and new trace lines (records of Raft activity) from all nodes, and streams them
+ * to every connected browser. Nodes are polled only while a browser is connected. The collector
+ * retains the trace lines, so they remain available after a node crashes.
  */
 final class Collector {
 
@@ -42,12 +42,12 @@ final class Collector {
   private static final long KEPT_BYTES = 16 << 20;
 
   /**
-   * A node's first response contains its whole trace, so the body gets a longer timeout than the
-   * headers.
+   * The timeout for reading a whole response. It is longer than the timeout for the headers,
+   * because a node's first response contains its entire trace.
    */
   private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Metrics are included in every Nth batch of the feed. */
+  /** The number of batches sent to a browser for each batch that includes metrics. */
   private static final int METRICS_EVERY = 3;
 
   private final ServerConfig.Dashboard config;
@@ -62,10 +62,12 @@ final class Collector {
   }
 
   /**
-   * Writes server-sent events until the browser disconnects: first {@code hello} and all retained
-   * lines, then new lines as they arrive. Each batch ends with a <em>checkpoint</em>, a line that
-   * contains the current time and the time of the last contact with each node. The checkpoint lets
-   * the browser determine the age of its data even if it reads the feed slowly.
+   * Sends server-sent events to a browser until it disconnects. The first event is {@code hello}.
+   * The retained trace lines follow, and then new lines are sent in batches.
+   *
+   * <p>Each batch ends with a <em>checkpoint</em>, which is an event that contains the current time
+   * and the time of the last contact with each node. The checkpoint lets the browser determine the
+   * age of its data even if it reads the events slowly.
    */
   void feed(OutputStream out, Map<String, Object> hello) throws IOException, InterruptedException {
     connectedBrowsers.incrementAndGet();
@@ -76,8 +78,8 @@ final class Collector {
       event(out, Request.JSON.writeValueAsString(helloEvent));
       long offset = 0;
       for (int turn = 0; ; turn++) {
-        // Take the checkpoint first, so that the browser gets every line that the checkpoint
-        // covers.
+        // Create the checkpoint before reading the trace lines. Otherwise it could report a contact
+        // with a node whose lines are not in this batch.
         String checkpoint = checkpoint();
         List<String> metrics = sources.stream().map(source -> source.metrics).toList();
         offset = events(out, lines, offset);
@@ -95,14 +97,14 @@ final class Collector {
     }
   }
 
-  /** Returns the time of a monotonic clock. */
+  /** Returns the current time of a monotonic clock, in milliseconds. */
   private static long millis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   /**
-   * Returns a checkpoint line. The line has no {@code kind} field, so dashboards of older releases
-   * ignore it.
+   * Returns a checkpoint (see {@link #feed}) as one line of JSON. The line has no {@code kind}
+   * field, so dashboards of older releases ignore it.
    */
   private String checkpoint() {
     Map<String, Contact> contacts = new HashMap<>();
@@ -147,7 +149,7 @@ final class Collector {
     }
   }
 
-  /** Writes all retained lines. */
+  /** Writes all retained trace lines to {@code out}. */
   void export(OutputStream out) throws IOException {
     lines.writeTo(out, 0);
   }
@@ -223,8 +225,9 @@ final class Collector {
     }
 
     /**
-     * Classifies a failed request. An unreachable node is not reported as dead, because it may
-     * still be running.
+     * Returns the health status to show for a node after a failed request. A node that cannot be
+     * reached over the network is reported as "unreachable" instead of "dead", because it may still
+     * be running.
      */
     private static String healthAfter(Throwable failure) {
       for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -252,8 +255,9 @@ final class Collector {
     }
 
     /**
-     * Records a change of health in the trace. A failure is timestamped just after the node's last
-     * response, so that the trace shows the failure before the other nodes' reactions.
+     * Adds a trace line if the node's health or its injected network faults have changed. The line
+     * is timestamped just after the node's last response, so that the trace shows a failure before
+     * the other nodes' reactions to it.
      */
     private void recordHealth(String health, String links) {
       if (!condition.equals(health + links)) {

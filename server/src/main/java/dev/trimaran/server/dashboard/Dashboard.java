@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Dashboard implements AutoCloseable {
 
   /**
-   * The systems that run in this process. A component is null if the node does not have that role.
+   * The systems that run in this process. A field is null if this node does not run that system.
    */
   public record Systems(
       @Nullable KvServer store, @Nullable CacheServer cache, @Nullable EventServer events) {}
@@ -145,8 +145,9 @@ public final class Dashboard implements AutoCloseable {
   }
 
   /**
-   * Adds the routes of one system. If {@code isOpen} is false, the routes reject all requests,
-   * because an unprotected dashboard would otherwise bypass that system's authentication.
+   * Adds the routes of one system (the cache or the event store). {@code isOpen} is false if that
+   * system requires authentication but the dashboard has no password. The routes then reject all
+   * requests, so that the dashboard cannot be used to bypass the authentication.
    */
   private static void add(Map<String, Route> routes, boolean isOpen, Map<String, Route> more) {
     Route closed =

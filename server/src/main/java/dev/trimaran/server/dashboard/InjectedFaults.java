@@ -35,8 +35,9 @@ final class InjectedFaults implements LinkFaults {
   }
 
   /**
-   * Injects a fault into the links to the requested peers. Each peer is identified by its name, or
-   * by the address of its cache cluster bus. A duration of 0 seconds removes the fault.
+   * Injects a fault into this node's connections to the peers listed in the request. Each peer is
+   * identified by its name, or by the address of its cache cluster bus. A duration of 0 seconds
+   * removes the fault.
    */
   Object inject(Request request) throws RejectedRequestException {
     long seconds = request.number("seconds", 0);

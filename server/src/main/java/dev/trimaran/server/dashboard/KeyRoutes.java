@@ -11,12 +11,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import tools.jackson.databind.JsonNode;
 
-/** Looks up and writes keys of the key-value store, through its JSON gateway. */
+/**
+ * The dashboard's HTTP handlers for reading and writing keys of the key-value store. They call the
+ * store's JSON gateway.
+ */
 record KeyRoutes(HttpPostHandler gateway) {
 
   private static final int SHOWN_KEYS = 50;
 
-  /** Returns the first keys that start with a prefix. */
+  /** Returns up to {@link #SHOWN_KEYS} keys that start with the requested prefix. */
   Object list(Request request) throws RejectedRequestException, InterruptedException {
     byte[] prefix = request.text("prefix").getBytes(UTF_8);
     byte[] first = prefix.length == 0 ? new byte[1] : prefix;

@@ -38,9 +38,9 @@ final class NodeReport {
   }
 
   /**
-   * Returns the latest metrics, and reports their age in the field {@code ageMs}. Unknown metrics
-   * are omitted. This method never blocks, because a slow response would make the dashboard show
-   * this node as unresponsive.
+   * Returns the most recently collected metrics, with their age in the field {@code ageMs}. Metrics
+   * that are not available are omitted. This method never blocks, because a slow response would
+   * make the dashboard show this node as unresponsive.
    */
   Map<String, Object> metrics() {
     if (System.nanoTime() - gatheredNanos >= FRESH_NANOS && !isGathering.getAndSet(true)) {

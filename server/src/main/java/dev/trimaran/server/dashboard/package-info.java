@@ -1,16 +1,20 @@
 /**
- * The web dashboard of a node: its static files and the HTTP API behind them.
+ * The web dashboard of a node, which consists of static files and an HTTP API.
+ *
+ * <p>Every node serves its recent Raft activity and its metrics at {@code /api/node}. When a
+ * browser opens the dashboard of one node, that node's {@code Collector} polls all nodes. It merges
+ * the results into one stream of server-sent events, called the <em>feed</em>, which the browser
+ * reads from {@code /api/feed}. The arrows show the flow of data:
  *
  * <pre>
- *   trace of each group -> FlightRecorder -> /api/node --+
- *   metrics ------------> NodeReport ------> /api/node --+-> Collector -> /api/feed -> browser
- *                            (on every node)                 (on the node that the browser opened)
+ *   FlightRecorder (Raft activity) --+
+ *                                    +--> /api/node --> Collector --> /api/feed --> browser
+ *   NodeReport (metrics) ------------+
  * </pre>
  *
- * While a browser is connected, the {@code Collector} polls every node and merges the results into
- * one stream of server-sent events. The dashboard has its own TCP port, served by the JDK's HTTP
- * server with one virtual thread per request. The dashboard's code may therefore block without
- * delaying the event loops of the stores. See {@code docs/dashboard.md}.
+ * <p>The dashboard has its own TCP port, served by the JDK's HTTP server with one virtual thread
+ * per request. The dashboard's code may therefore block without delaying client requests to the
+ * node. See {@code docs/dashboard.md}.
  */
 @NullMarked
 package dev.trimaran.server.dashboard;
