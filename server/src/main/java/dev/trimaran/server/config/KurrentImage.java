@@ -107,7 +107,7 @@ final class KurrentImage {
     }
     if (!size.equals(Integer.toString(hosts.size()))) {
       throw new ConfigException(
-          "KURRENTDB_CLUSTER_SIZE is %s, which does not match the number of hosts %s (this node and the nodes in KURRENTDB_GOSSIP_SEED);"
+          "KURRENTDB_CLUSTER_SIZE is %s, but this node and its gossip seeds are the hosts %s;"
                   .formatted(size, hosts)
               + " list all other nodes as seeds, and set KURRENTDB_REPLICATION_HOST_ADVERTISE_AS to"
               + " this node's host");
