@@ -101,8 +101,9 @@ public enum Setting {
       "raft.consensus",
       "consensus",
       "",
-      "Class name of a ConsensusFactory. Use it to run the key-value store on a Raft implementation"
-          + " that you wrote in the course (see 'trimaran learn'). Default: the built-in Raft."),
+      "Class name of a ConsensusFactory. Use it to run the key-value store on your own Raft"
+          + " implementation, such as one written for the 'trimaran learn' course. Default: the"
+          + " built-in Raft."),
   RAFT_CONSENSUS_PATH(
       "raft.consensus-path",
       "consensus-path",
@@ -118,8 +119,8 @@ public enum Setting {
       "store.auto-compaction-mode",
       "auto-compaction-mode",
       "periodic",
-      "Unit of --auto-compaction-retention: 'periodic' keeps history for a period of time, and"
-          + " 'revision' keeps a number of revisions."),
+      "How to interpret --auto-compaction-retention: 'periodic' keeps history for a period of time,"
+          + " and 'revision' keeps a number of revisions."),
   STORE_AUTO_COMPACTION_RETENTION(
       "store.auto-compaction-retention",
       "auto-compaction-retention",
