@@ -45,8 +45,8 @@ record StreamRoutes(EventServer.Parts store) {
   private static final int MAX_CAUSES = 10;
 
   /**
-   * Returns a page of events from one stream or from {@code $all}, reading backward from the
-   * revision or position in the field {@code from}.
+   * Returns a page of events from one stream, or from {@code $all} (all streams). Reading goes
+   * backward, starting at the revision or position given by the request's {@code from} parameter.
    */
   Object read(Request request) throws IOException, RejectedRequestException {
     String stream = request.text("stream");
@@ -61,8 +61,9 @@ record StreamRoutes(EventServer.Parts store) {
   }
 
   /**
-   * Returns a page of stream names, newest first, by reading {@code $streams} backward from the
-   * revision in the field {@code from}.
+   * Returns a page of stream names, newest first. The names are read backward from the system
+   * stream {@code $streams}, starting at the revision given by the request's {@code from}
+   * parameter.
    */
   Object streams(Request request) throws IOException, RejectedRequestException {
     long from = request.number("from", Long.MAX_VALUE);

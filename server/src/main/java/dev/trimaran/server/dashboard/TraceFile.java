@@ -12,9 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the flight recorder's lines to a file several times per second, so that they survive a
- * crash of the process. When the file reaches its size limit, it is renamed with the suffix {@code
- * .old}, which replaces the previous {@code .old} file.
+ * Copies new lines from the flight recorder (the in-memory trace of Raft activity) to a file
+ * several times per second, so that they survive a crash of the process. When the file reaches its
+ * size limit, the suffix {@code .old} is added to its name. Any previous {@code .old} file is
+ * overwritten.
  */
 final class TraceFile implements AutoCloseable {
 

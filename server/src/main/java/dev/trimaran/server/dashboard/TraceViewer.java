@@ -104,8 +104,8 @@ public final class TraceViewer {
         throw new IOException(
             path + " was written by a newer release of Trimaran; open it with that release");
       } else if (!fileLines.get(i).isBlank() && !fileLines.get(i).startsWith("{\"v\":")) {
-        // An unparsable line that starts like a trace line was truncated by a crash, and is
-        // skipped. Any other line is an error.
+        // A crash can truncate a trace line, so an unparsable line is skipped if it starts like a
+        // trace line. This line does not.
         throw new IOException(path + ", line " + (i + 1) + ": not a trace line");
       }
     }

@@ -13,9 +13,9 @@ import org.slf4j.LoggerFactory;
  * connections could otherwise use up all descriptors, and the node would crash the next time it
  * wrote a snapshot or connected to a peer.
  *
- * <p>The number of open files is queried from the operating system, because all roles of a process
- * share the descriptor limit. That query is slow, so it is repeated only after an eighth of the
- * remaining descriptors have been used.
+ * <p>Counting connections is not enough, because everything in the process shares the descriptor
+ * limit. The number of open files is therefore queried from the operating system. That query is
+ * slow, so it is repeated only after an eighth of the remaining descriptors have been used.
  */
 final class ConnectionLimit {
 
@@ -25,7 +25,7 @@ final class ConnectionLimit {
   /** A generous estimate of the heap used by an idle connection. */
   private static final long BYTES_PER_CONNECTION = 64 << 10;
 
-  /** Connections may use at most 1/N of the heap. */
+  /** Connections may use at most the heap size divided by this number. */
   private static final int HEAP_SHARE = 2;
 
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -5,14 +5,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.ReferenceCountUtil;
 
 /**
- * Stops reading from a connection while it has unanswered requests. A client that sends requests
- * faster than they are served must then buffer them itself. This handler is placed before the HTTP
- * codec, so that it can also block the reads that the codec triggers when it has received a partial
- * request. The handler runs on the connection's event loop.
+ * A Netty handler that stops reading from a connection while the connection has unanswered
+ * requests. This slows down a client that sends requests faster than they are served. The handler
+ * is placed before the HTTP codec, because the codec asks for more input when it has a partial
+ * request, and those reads must be suppressed too. The handler runs on the connection's event loop.
  *
- * <p>With every transport except epoll, a disconnect can be detected only by reading. During a
- * request that may last indefinitely (a watch or a lock), reading therefore continues until another
- * request arrives.
+ * <p>There is one exception. Unless the epoll transport is used, a disconnect can be detected only
+ * by reading. During a request that may last indefinitely (a watch or a lock), reading therefore
+ * continues until another request arrives.
  */
 final class HttpBackpressure extends ChannelDuplexHandler {
 

@@ -81,8 +81,9 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   /**
-   * Handles a POST. Requests from web pages are rejected, because any page that a user visits could
-   * otherwise write to that user's store.
+   * Handles a POST request. Requests that a browser sends on behalf of a web page have an {@code
+   * Origin} header and are rejected. Otherwise any page that a user visits could write to a store
+   * on that user's machine.
    */
   private void post(ChannelHandlerContext ctx, FullHttpRequest request, String path) {
     byte[] body = ByteBufUtil.getBytes(request.content());
@@ -113,10 +114,10 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   /**
-   * Returns a handler for the end of the pipeline that delays {@code Channel.close()} until all
-   * requests received so far are answered. The gRPC server calls {@code Channel.close()} on its
-   * connections during shutdown. The delay does not apply when {@link SharedPort#close} or this
-   * class closes a connection.
+   * Returns a handler for the end of the pipeline. The handler delays {@code Channel.close()} until
+   * all requests received so far are answered, which matters because the gRPC server closes its
+   * connections this way during shutdown. {@link SharedPort#close} and this class bypass the
+   * handler and close connections immediately.
    */
   ChannelHandler gracefulClose() {
     return new ChannelOutboundHandlerAdapter() {
@@ -170,7 +171,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     };
   }
 
-  /** Converts a reply into a response for either HTTP version. */
+  /** Converts a reply into a Netty response, which is used for both HTTP/1.1 and HTTP/2. */
   static FullHttpResponse response(HttpReply reply, boolean head) {
     FullHttpResponse response = reply.response(head);
     if (reply.status() == HttpRoutes.MOVED_PERMANENTLY) {
@@ -184,7 +185,8 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       ChannelHandlerContext ctx, HttpReply reply, boolean head, boolean keepAlive) {
     FullHttpResponse response = response(reply, head);
     if (keepAlive) {
-      response.headers().set(CONNECTION, HttpHeaderValues.KEEP_ALIVE); // HTTP/1.0 needs it.
+      // HTTP/1.0 needs this header.
+      response.headers().set(CONNECTION, HttpHeaderValues.KEEP_ALIVE);
       return ctx.writeAndFlush(response);
     }
     response.headers().set(CONNECTION, HttpHeaderValues.CLOSE);

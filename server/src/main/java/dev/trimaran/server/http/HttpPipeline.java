@@ -25,7 +25,10 @@ final class HttpPipeline {
     this.limits = limits;
   }
 
-  /** Replaces every handler except {@code ctx} and the TLS handler with the HTTP/1.1 handlers. */
+  /**
+   * Installs the HTTP/1.1 handlers, and removes all other handlers except the TLS handler and the
+   * handler that owns {@code ctx}.
+   */
   void install(ChannelHandlerContext ctx) {
     ChannelPipeline pipeline = ctx.pipeline();
     List<ChannelHandler> others = new ArrayList<>();

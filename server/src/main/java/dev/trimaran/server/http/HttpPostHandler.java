@@ -3,8 +3,8 @@ package dev.trimaran.server.http;
 import java.util.Map;
 
 /**
- * Handles POST requests, either with a single response or with a stream that lasts while the client
- * is connected.
+ * Handles POST requests. A request is answered either with a single response or with a stream of
+ * chunks, which can continue for as long as the client is connected.
  */
 public interface HttpPostHandler {
 
@@ -28,7 +28,8 @@ public interface HttpPostHandler {
   void post(String path, byte[] body, ResponseStream response);
 
   /**
-   * Starts handling a request with headers.
+   * Starts handling a request, with access to its HTTP headers. By default, the headers are
+   * ignored.
    *
    * @param headers the request headers, keyed by lowercase name
    */

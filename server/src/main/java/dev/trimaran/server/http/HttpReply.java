@@ -29,7 +29,7 @@ public record HttpReply(int status, String contentType, byte[] body) {
   }
 
   /**
-   * Converts this reply into a response for either HTTP version.
+   * Converts this reply into a Netty response, which is used for both HTTP/1.1 and HTTP/2.
    *
    * @param head whether to omit the body, as for a HEAD request; its length is still reported
    */

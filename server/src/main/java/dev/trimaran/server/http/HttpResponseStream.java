@@ -16,7 +16,10 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.util.concurrent.CompletableFuture;
 
-/** The response to one POST request. The connection is closed after a streamed response. */
+/**
+ * The response to one POST request. If the response is streamed in chunks, the connection is closed
+ * when the stream ends.
+ */
 final class HttpResponseStream implements HttpPostHandler.ResponseStream {
 
   private final ChannelHandlerContext ctx;

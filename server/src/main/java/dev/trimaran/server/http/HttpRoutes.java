@@ -33,7 +33,10 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
     routes = Map.copyOf(routes);
   }
 
-  /** Returns the same routes without authorization and without POST requests. */
+  /**
+   * Returns a copy that serves the same paths, but does not check authorization or accept POST
+   * requests.
+   */
   public HttpRoutes unguarded() {
     return new HttpRoutes(routes);
   }

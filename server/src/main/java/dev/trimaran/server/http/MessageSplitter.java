@@ -11,12 +11,14 @@ import java.security.SecureRandom;
 /**
  * Lets a service send many gRPC messages in a single write.
  *
- * <p>The service builds a <em>pack</em>: a marker, followed by the messages, each with its own
- * length prefix. gRPC treats the pack as one message and puts another length prefix in front of it.
- * This handler removes that outer prefix and the marker before the data is split into HTTP/2
- * frames, so the client sees the individual messages. An ordinary message cannot start with the
- * marker, because the marker's first byte is invalid in protobuf and its other bytes are random and
- * never leave this process.
+ * <p>The service builds a <em>pack</em>, which is a marker followed by the messages, each with its
+ * own length prefix. gRPC treats the pack as one message and puts another length prefix in front of
+ * it. This handler removes that outer prefix and the marker before the data is split into HTTP/2
+ * frames, so the client sees the individual messages.
+ *
+ * <p>An ordinary message cannot be mistaken for a pack. The marker's first byte is zero, and no
+ * protobuf message starts with that byte. The remaining bytes are random and never leave this
+ * process.
  */
 @ChannelHandler.Sharable
 public final class MessageSplitter extends ChannelOutboundHandlerAdapter {
@@ -35,7 +37,7 @@ public final class MessageSplitter extends ChannelOutboundHandlerAdapter {
     second = random.nextLong();
   }
 
-  /** Returns the marker that starts a pack, as two big-endian numbers. */
+  /** Returns the 16-byte marker that starts a pack, as two big-endian {@code long} values. */
   public static long[] mark() {
     return new long[] {HANDLER.first, HANDLER.second};
   }

@@ -6,10 +6,10 @@ import java.util.Deque;
 import java.util.regex.Pattern;
 
 /**
- * The target of a request (RFC 9112 section 3.2).
+ * The target of an HTTP request (RFC 9112 section 3.2).
  *
- * @param path with percent-encoding decoded
- * @param query as it was sent, without the question mark
+ * @param path the path, with percent-escapes decoded
+ * @param query the query string as it was sent, without the question mark
  */
 record RequestTarget(String path, String query) {
 

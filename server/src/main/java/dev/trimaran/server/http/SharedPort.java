@@ -38,7 +38,10 @@ public final class SharedPort implements AutoCloseable {
     this.limits = limits;
   }
 
-  /** Returns the credentials for the gRPC server's builder, without TLS. */
+  /**
+   * Returns server credentials for an unencrypted port. Pass them to the gRPC server's builder to
+   * enable port sharing.
+   */
   public ServerCredentials plaintext() {
     return InternalNettyServerCredentials.create(new Negotiator(null));
   }
@@ -62,7 +65,8 @@ public final class SharedPort implements AutoCloseable {
   }
 
   /**
-   * Returns the credentials for the gRPC server's builder, with TLS.
+   * Returns server credentials for a port with TLS. Pass them to the gRPC server's builder to
+   * enable port sharing.
    *
    * @param certificate the PEM file with the certificate chain
    * @param key the PEM file with the private key

@@ -132,7 +132,8 @@ public final class StartupPort implements AutoCloseable {
       }
       write(out, reply, request[0].equals("HEAD"));
       socket.shutdownOutput();
-      // Closing with unread input resets the connection, and the client could lose the reply.
+      // Drain the input. Closing a socket that has unread input resets the connection, and the
+      // client could lose the reply.
       in.skipNBytes(limits.bodyBytes());
     } catch (IOException _) {
       // The client has closed the connection, or was silent for too long.

@@ -1,17 +1,20 @@
 /**
- * Serves gRPC and plain HTTP on the same TCP port. The HTTP version is detected from the first
- * bytes that a client sends. On an HTTP/2 connection, the request method distinguishes gRPC calls
- * from plain requests.
+ * Serves gRPC and plain HTTP on the same TCP port.
  *
- * <pre>
- *   ProtocolDetector ─────────┬─ "PRI " ── the gRPC server's own HTTP/2 pipeline
- *                             │              └─ not a POST ── Http2Requests ── HttpRoutes
- *                             ├─ a letter ── HTTP/1.1 codec ── HttpHandler ── HttpRoutes
- *                             └─ anything else, or a timeout ── closed
- * </pre>
+ * <p>{@code ProtocolDetector} examines the first bytes that a client sends:
  *
- * The detection handlers remove themselves before gRPC takes over the connection. Sharing the port
- * therefore adds only one check of the request method to each gRPC call.
+ * <ul>
+ *   <li>{@code "PRI "} starts an HTTP/2 connection, which is handed to the gRPC server. gRPC calls
+ *       always use POST, so {@code Http2Requests} intercepts requests with any other method and
+ *       serves them as plain HTTP.
+ *   <li>Any other text that starts with an uppercase letter is treated as HTTP/1.1 and goes to
+ *       {@code HttpHandler}.
+ *   <li>In all other cases, or if no data arrives in time, the connection is closed.
+ * </ul>
+ *
+ * <p>Plain requests of both HTTP versions are answered by {@code HttpRoutes}. The detector removes
+ * itself once the protocol is known. Sharing the port therefore adds only one check of the request
+ * method to each gRPC call.
  */
 @NullMarked
 package dev.trimaran.server.http;

@@ -23,15 +23,16 @@ public final class Logging extends ContextAwareBase implements Configurator {
   private static final String FORMAT = "trimaran.log.format";
 
   /**
-   * gRPC's JDK logger, which reports routine client errors. This reference prevents the logger from
-   * being garbage collected, which would reset its level.
+   * gRPC's {@code java.util.logging} logger. Its level is raised to hide messages about routine
+   * client errors. This field keeps the logger from being garbage collected, which would reset the
+   * level.
    */
   private static final java.util.logging.Logger GRPC =
       java.util.logging.Logger.getLogger("io.grpc");
 
   /**
-   * The gRPC logger that reports every client that disconnects from a subscription. Its level is
-   * raised to suppress these messages.
+   * The gRPC logger that writes a message whenever a client disconnects from a subscription. Its
+   * level is raised to hide these messages.
    */
   private static final java.util.logging.Logger STREAMS =
       java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerHandler");
@@ -44,7 +45,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
     System.setProperty(FORMAT, json ? "json" : "text");
   }
 
-  /** Sets the node name that every line shows; call it before the first logger is created. */
+  /**
+   * Sets the node name to include in every log line. Call it before the first logger is created.
+   */
   public static void nameNode(String name) {
     System.setProperty(NODE, name);
   }

@@ -22,7 +22,10 @@ public final class Exposition {
   private boolean registered;
 
   /**
-   * @param register registers all metrics
+   * Creates an exposition without registering any metrics yet.
+   *
+   * @param register a callback that registers the node's metrics; it is called once, at the first
+   *     scrape
    */
   public Exposition(Consumer<PrometheusRegistry> register) {
     this.register = register;
