@@ -17,8 +17,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A handler's access to the tables of a read model, within the transaction of the current event. In
- * SQL, write the names of the projection's own tables in braces: {@code {balances}}.
+ * Gives a projection's event handler access to the tables of the read model. All statements run in
+ * the transaction of the event that is being handled. In SQL, write the names of the projection's
+ * own tables in braces: {@code {balances}}.
  */
 public final class ReadModel {
 
@@ -193,7 +194,8 @@ public final class ReadModel {
   }
 
   private String checked(String sql) {
-    // H2 accepts unresolved braces, and tables created by earlier releases rely on that.
+    // Skip this check on H2. H2 accepts a name that is still in braces, and tables created by
+    // earlier releases depend on that behavior.
     if (dialect != Dialect.H2) {
       TableNames.requireResolved(sql, tables);
     }

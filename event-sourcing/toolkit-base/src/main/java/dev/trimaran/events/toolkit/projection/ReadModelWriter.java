@@ -13,13 +13,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies events to a read model, committing each batch in one transaction with the checkpoint.
- * After an exception, create a new writer, which reads the checkpoint to learn whether the last
- * commit succeeded.
+ * Applies events to a read model. Each batch of events is committed in one transaction, together
+ * with the projection's checkpoint. After an exception, the outcome of the last commit may be
+ * unknown. The caller must then create a new writer, which reloads the checkpoint.
  *
  * <p>A failed batch is split in half and retried. This bisection finds the failing event in a few
  * transactions and commits all events before it. If the event keeps failing, its stream is
- * <em>quarantined</em>: the stream's remaining events are not applied until an operator retries it.
+ * <em>quarantined</em>: the stream's remaining events are not applied until an operator retries the
+ * stream.
  */
 final class ReadModelWriter implements AutoCloseable {
 
@@ -49,8 +50,8 @@ final class ReadModelWriter implements AutoCloseable {
     this.waits = waits;
     this.db = db;
     Ownership owner = task.owner();
-    // Use the recorded table list, because an earlier release may have parsed the schema
-    // differently.
+    // Use the table names stored in the database instead of parsing the schema again. The release
+    // that created the tables may have parsed it differently.
     List<String> tables = Tables.of(db, owner.projection(), owner.generation());
     this.model = new ReadModel(db, task.context().database().dialect(db), owner, tables);
     List<Long> positions = ProjectionRegistry.positions(db, owner.projection(), owner.generation());

@@ -19,15 +19,17 @@ import java.util.function.Consumer;
 
 /**
  * Rebuilds a read model. A <em>generation</em> is one set of the read model's tables. The rebuild
- * populates a new generation alongside the current generation, and then switches readers to the new
- * one.
+ * populates a new generation while the current generation stays in use, and then switches readers
+ * to the new one. This switch is called the <em>swap</em>.
  *
- * <pre>
- *   the rebuild                                    the current generation
- *   1. catches up with the current generation      is still written and read
- *   2. takes ownership of the projection           is no longer written, but still read
- *   3. catches up exactly and switches the views   is replaced; its workers use the new tables
- * </pre>
+ * <ol>
+ *   <li>The new generation catches up until it is close to the current generation, which continues
+ *       to receive events.
+ *   <li>The rebuild takes ownership of the projection. This stops writes to the current generation,
+ *       but readers can still query it.
+ *   <li>The new generation advances to exactly the same position, and the swap takes place. The
+ *       projection's workers then continue with the new tables.
+ * </ol>
  *
  * <p>The new generation never overtakes the current generation. For each event, it is therefore
  * clear which generation handles the event first, and only that generation causes the event's side
@@ -175,7 +177,8 @@ final class Rebuild {
       report(Collections.max(positions), Collections.max(positions));
       done = true;
     } catch (FencedException _) {
-      return false; // the lease expired, so the current generation has resumed
+      // The rebuild lost ownership, so writes to the current generation may have resumed.
+      return false;
     } catch (SQLException e) {
       if (!Dialect.isTransient(e)) {
         throw e;

@@ -18,8 +18,9 @@ final class ReportingRun implements RunningProjection {
   private static final System.Logger LOG = System.getLogger(Projector.class.getName());
 
   /**
-   * The first reporting interval, in milliseconds. It is short so that a new run becomes visible
-   * quickly, and it doubles up to {@link #MAX_PAUSE_MS}.
+   * The delay before the first report, in milliseconds. It is short so that monitoring shows a
+   * newly started projection quickly. The delay doubles after each report, up to {@link
+   * #MAX_PAUSE_MS}.
    */
   private static final long FIRST_PAUSE_MS = 100;
 

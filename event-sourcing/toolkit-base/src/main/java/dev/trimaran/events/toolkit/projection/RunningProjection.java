@@ -3,7 +3,10 @@ package dev.trimaran.events.toolkit.projection;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A handle to a projection that is following the log. */
+/**
+ * A handle to a projection that has been started and is applying events from the log to its read
+ * model.
+ */
 public interface RunningProjection extends AutoCloseable {
 
   /**

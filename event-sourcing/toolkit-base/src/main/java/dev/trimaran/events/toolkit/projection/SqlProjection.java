@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a projection that is written entirely in SQL. Comments specify which event types each
- * statement handles.
+ * Parses a projection that is written entirely in SQL. Special comments, called
+ * <em>directives</em>, name the projection and specify which event types each statement handles.
  *
  * <pre>{@code
  * -- projection balances
@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  * UPDATE {balances} SET amount = amount + :amount WHERE account = :account;
  * }</pre>
  *
- * <p>A named parameter such as {@code :amount} is bound to that field of the event's JSON. Use dots
- * for nested fields, as in {@code :owner.name}. The parameters {@code :$stream}, {@code
- * :$revision}, {@code :$position}, {@code :$id}, {@code :$type} and {@code :$created} refer to the
- * recorded event itself. A missing field is bound as NULL. Events whose data subject has been
- * erased are skipped.
+ * <p>A named parameter such as {@code :amount} is bound to the JSON field of the same name in the
+ * event's data. Use dots for nested fields, as in {@code :owner.name}. The parameters {@code
+ * :$stream}, {@code :$revision}, {@code :$position}, {@code :$id}, {@code :$type} and {@code
+ * :$created} refer to properties of the recorded event. A missing field is bound as NULL. An event
+ * is skipped if it contained personal data that has been erased.
  */
 public final class SqlProjection {
 
@@ -51,7 +51,10 @@ public final class SqlProjection {
   private static final Pattern LIKE_DIRECTIVE =
       SqlText.pattern("\\s*--\\s*(projection|version|on)\\b.*");
 
-  /** Matches casts, the upper bound of an array slice, question marks and named parameters. */
+  /**
+   * Matches named parameters and question marks. It also matches casts ({@code ::}) and array slice
+   * bounds ({@code [1:2]}), so that their colons are not mistaken for parameters.
+   */
   private static final Pattern PARAMETER =
       SqlText.pattern("::|(?<=[\\d\\[]):\\d|\\?\\??|:([\\w$]+(?:\\.[\\w$]+)*)");
 

@@ -38,12 +38,17 @@ final class SqlText {
     return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
   }
 
-  /** Blanks comments and string literals, and keeps quoted identifiers. */
+  /**
+   * Returns the SQL text with comments and string literals replaced by spaces. Quoted identifiers
+   * are kept.
+   */
   static String withoutLiterals(String sql) {
     return masked(sql, "\"`");
   }
 
-  /** Blanks comments, string literals and quoted identifiers. */
+  /**
+   * Returns the SQL text with comments, string literals and quoted identifiers replaced by spaces.
+   */
   static String withoutQuotes(String sql) {
     return masked(sql, "");
   }

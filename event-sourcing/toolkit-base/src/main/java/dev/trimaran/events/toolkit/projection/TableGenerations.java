@@ -25,8 +25,8 @@ final class TableGenerations {
   private static final Duration DROP_LOCK_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * How long to wait before dropping old tables in H2, because a reader may have resolved a table
-   * name without having started to read yet.
+   * How long to wait before dropping old tables in H2. The delay protects a query that has already
+   * resolved a name to an old table but has not started reading it.
    */
   private static final Duration GRACE = Duration.ofMillis(50);
 
@@ -37,7 +37,7 @@ final class TableGenerations {
     this.context = context;
   }
 
-  /** Creates any missing registry tables. */
+  /** Creates the tables of the {@link ProjectionRegistry} if they are missing. */
   void prepare() throws SQLException {
     if (!prepared) {
       context.database().prepare();
@@ -90,7 +90,8 @@ final class TableGenerations {
     if (taken == null || taken.generation() > 0) {
       return taken;
     }
-    // After an interrupted first start the tables may already exist.
+    // Choose an unused generation number, because an interrupted first start may have left tables
+    // behind.
     int last = ProjectionRegistry.generations(db, projection.name()).stream().reduce(0, Math::max);
     var first = new Ownership(projection.name(), last + 1, projection.version(), taken.epoch());
     create(db, projection, first, 1);
@@ -110,7 +111,8 @@ final class TableGenerations {
   }
 
   /**
-   * Drops the temporary views of a swap, because they depend on tables that are no longer in use.
+   * Drops the temporary views that a swap creates in H2. They refer to the tables of both
+   * generations, so they must be dropped before either set of tables can be.
    */
   private void dropSwapViews(Connection db, Projection projection) throws SQLException {
     completeSwap(db, projection);
@@ -314,8 +316,9 @@ final class TableGenerations {
   }
 
   /**
-   * Drops a generation unless it is the current generation. After a seemingly failed swap, the new
-   * generation can be current if the swap committed but the database's response was lost.
+   * Drops a generation unless it is the current generation. The check matters when cleaning up
+   * after a failed swap: if only the database's response was lost, the swap has committed and the
+   * new generation is in use.
    */
   void remove(Projection projection, int generation) throws SQLException {
     context
@@ -371,7 +374,7 @@ final class TableGenerations {
       throws SQLException {
     ProjectionRegistry.createCheckpoints(
         db, owner, parts,
-        0); // Checkpoints come first, so that one of two concurrent creators fails here.
+        0); // Create the checkpoints first. If two processes race, one of them fails here.
     try {
       Tables.create(db, projection, owner.generation());
     } catch (ProjectionException e) {
@@ -416,8 +419,8 @@ final class TableGenerations {
           projection,
           generation);
     }
-    // Delete only the outbox entries of a generation that never became current. The entries of
-    // other generations still have to be delivered.
+    // Delete pending side effects only if this generation never became current. The side effects of
+    // a formerly current generation still have to be delivered.
     Database.update(
         db,
         """

@@ -37,8 +37,9 @@ final class TableNames {
       SqlText.pattern(CREATE_TABLE + "[\"`]?" + BRACES + "(?!\\w)");
 
   /**
-   * Matches the creation of a table whose name has no braces. Also matches {@code CREATE TRIGGER IF
-   * NOT EXISTS} with such a name, because a rebuild would silently skip that statement.
+   * Matches a {@code CREATE TABLE} statement whose table name is not in braces. Also matches {@code
+   * CREATE TRIGGER IF NOT EXISTS} with a name that is not in braces: during a rebuild that trigger
+   * would already exist, so none would be created for the new tables.
    */
   private static final Pattern SHARED =
       SqlText.pattern(
@@ -57,7 +58,7 @@ final class TableNames {
           "\\b(?:INTO|UPDATE(?:\\s+OR\\s+\\w+)?|(?<!DISTINCT\\s)FROM|JOIN|TRUNCATE(?:\\s+TABLE)?)\\s+"
               + "(?=(?:(?:public|main)\\.)?[\"`\\[]?(\\w++)(?![.{]))");
 
-  /** The string literals that hold the name of a table or a sequence rather than data. */
+  /** Matches string literals that can contain the name of a table or sequence rather than data. */
   private static final Pattern NAME_LITERAL =
       SqlText.pattern(
           "\\b(?:nextval|currval|setval|pg_get_serial_sequence|to_regclass)\\s*\\(\\s*'[^']*'"

@@ -166,7 +166,7 @@ final class Tables {
     }
   }
 
-  /** Drops the tables of a generation that is not visible. */
+  /** Drops the tables of a generation. No view may still point to them. */
   static void drop(Connection db, String projection, int generation) throws SQLException {
     for (String table : of(db, projection, generation).reversed()) {
       Dialect.execute(db, "DROP TABLE IF EXISTS " + table + "_g" + generation);

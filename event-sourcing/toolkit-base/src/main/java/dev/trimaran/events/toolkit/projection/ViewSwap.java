@@ -9,17 +9,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Atomically switches readers from one set of a projection's tables (a <em>generation</em>) to
  * another. This class is needed for databases such as H2, where every DDL statement commits the
- * transaction. The {@link ProjectionRegistry} records which generation is current.
+ * transaction, so several tables cannot be switched in one transaction.
+ *
+ * <p>Readers query a synonym, such as {@code balances}, that normally points to a table, such as
+ * {@code balances_g1}. During the switch, the synonym points to a temporary view, {@code
+ * balances_g0}. That view selects from whichever generation the {@link ProjectionRegistry} records
+ * as current. Updating one registry row therefore switches all of these views together.
  *
  * <pre>
- *   balances -> balances_g1                    normal state: a synonym for the table
- *   balances -> balances_g0 -> balances_g1     a view selects the generation named in the registry
- *   balances -> balances_g0 -> balances_g2     one registry row is updated, in one commit
- *   balances -> balances_g2                    normal state again
+ *   balances -> balances_g1                    before the switch
+ *   balances -> balances_g0 -> balances_g1     the temporary view is in place
+ *   balances -> balances_g0 -> balances_g2     the registry row has been updated
+ *   balances -> balances_g2                    after the switch
  * </pre>
  *
- * <p>If the swap is interrupted, readers still see one complete generation. The next process that
- * takes over the projection restores the synonyms.
+ * <p>If the switch is interrupted, readers still see one complete generation. The next process that
+ * takes over the projection points the synonyms back at the tables.
  */
 final class ViewSwap {
 
@@ -34,14 +39,15 @@ final class ViewSwap {
   }
 
   /**
-   * Routes readers through views that select whichever generation the registry names. At this point
-   * the registry still names generation {@code from}. A table whose columns have changed cannot
-   * have such a view, so {@link #end} switches it instead.
+   * Creates the temporary views and points the synonyms at them. At this point the registry still
+   * records generation {@code from} as current. No view can be created for a table whose columns
+   * differ between the two generations. Such a table is switched later, by {@link #end}.
    */
   static void begin(Connection db, Dialect dialect, Projection projection, int from, int to)
       throws SQLException {
     end(db, dialect, projection.name());
-    clear(db, projection.name()); // a view must not be replaced while it is read
+    // Drop old views first, because replacing one would break its readers.
+    clear(db, projection.name());
     for (String table : projection.tables()) {
       if (columns(db, table + "_g" + from).equals(columns(db, table + "_g" + to))) {
         Dialect.execute(
@@ -92,8 +98,8 @@ final class ViewSwap {
   }
 
   /**
-   * Drops the temporary views, which depend on the tables of two generations. A reader fails if it
-   * has resolved a view's name but has not started reading yet.
+   * Drops the temporary views, which depend on the tables of two generations. A concurrent query
+   * fails if it has already resolved a name to one of these views but has not started reading it.
    */
   static void clear(Connection db, String projection) throws SQLException {
     Ownership current = inUse(db, projection);

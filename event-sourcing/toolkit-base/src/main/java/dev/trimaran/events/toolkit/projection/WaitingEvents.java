@@ -9,10 +9,13 @@ import dev.trimaran.events.toolkit.log.Selection;
 import java.util.List;
 
 /**
- * Reads the waiting events of a quarantined stream, in order. These are the events that a
- * projection has not applied because the first of them failed. They are normally read from the
- * stream itself. If the stream has since been deleted or truncated, they are read from the whole
- * log with a query instead, as a rebuild would read them.
+ * Reads the waiting events of a quarantined stream, in order. A projection quarantines a stream
+ * when one of its events fails. That event and all later events of the stream then wait to be
+ * applied.
+ *
+ * <p>The events are normally read from the stream itself. If the stream has since been deleted or
+ * truncated, they are read from the whole log with a query instead, because queries can still
+ * return deleted events.
  */
 final class WaitingEvents {
 

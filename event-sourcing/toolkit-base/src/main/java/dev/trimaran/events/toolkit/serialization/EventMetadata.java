@@ -11,25 +11,29 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Converts an event's context to and from metadata, using the same field names as KurrentDB's
- * clients.
+ * Converts an {@link EventContext} (correlation id, causation id and trace context) to and from an
+ * event's JSON metadata. The field names are the same as in KurrentDB's clients.
  */
 final class EventMetadata {
 
   private static final String CORRELATION = "$correlationId";
   private static final String CAUSATION = "$causationId";
 
-  /** The name of the field is defined by W3C Trace Context, section 3.2. */
+  /**
+   * The metadata field for the trace context. Its name is defined by W3C Trace Context, section
+   * 3.2.
+   */
   private static final String TRACE_PARENT = "traceparent";
 
   /**
-   * The schema version of the event's type. It is omitted for version 1, which most events have.
+   * The metadata field for the schema version of the event's type. The field is omitted for version
+   * 1, which most events have.
    */
   private static final String VERSION = "schemaVersion";
 
   /**
-   * The name of the Java class that was serialized. It is used to detect events that another
-   * application wrote under the same type name.
+   * The metadata field for the name of the Java class that was serialized. It is used to detect
+   * events that another application wrote under the same type name.
    */
   private static final String CLASS = "javaClass";
 

@@ -17,7 +17,10 @@ final class EventTypes {
   /** The classes whose values always survive a JSON round trip unchanged. */
   private final Set<Class<?>> exact = new HashSet<>();
 
-  /** Creates the mapping for these records, and for the records of these sealed interfaces. */
+  /**
+   * Creates the mapping for the given classes. A sealed interface stands for all records that
+   * implement it.
+   */
   static EventTypes of(List<Class<?>> families) {
     var types = new EventTypes();
     families.forEach(

@@ -70,8 +70,8 @@ final class ExactTree<T extends JsonNode> extends StdDeserializer<T> {
   }
 
   /**
-   * Parses a fractional number. A double is preferred if it is lossless, because BigDecimal cannot
-   * represent negative zero.
+   * Parses a fractional number. The result is a double if no precision is lost, and a BigDecimal
+   * otherwise. BigDecimal is not used for all numbers because it cannot represent negative zero.
    */
   private static JsonNode fraction(String text) {
     double value = Double.parseDouble(text);
