@@ -36,8 +36,9 @@ import java.util.UUID;
  * Determines from a record's component types whether its values always survive a JSON round trip
  * unchanged. Such a type is called <em>exact</em>.
  *
- * <p>Version 1 of the JSON mapper settings, which earlier releases used, was exact for fewer types.
- * This class also determines whether a type was exact with those settings.
+ * <p>Earlier releases configured the JSON mapper differently, and fewer types were exact. That
+ * configuration is called <em>version 1</em> of the mapper. This class also determines whether a
+ * type was exact in version 1.
  */
 final class ExactTypes {
 

@@ -106,9 +106,9 @@ final class ExactValues extends SimpleModule {
   }
 
   /**
-   * Reads a missing primitive component as zero, because the component may have been added to the
-   * record after the JSON was written. Some Jackson versions would otherwise supply null, which is
-   * an error for a primitive.
+   * Reads a primitive record component as zero if its field is missing from the JSON. The field is
+   * missing if the component was added to the record after the JSON was written. Some Jackson
+   * versions would otherwise supply null, which is an error for a primitive.
    */
   private static final class MissingPrimitives extends ValueDeserializerModifier {
 
@@ -146,8 +146,9 @@ final class ExactValues extends SimpleModule {
   }
 
   /**
-   * Reads the legacy format of enum constants with class bodies, of time zones and of IP addresses.
-   * Such a value was written as an array that held the class name and the value's text.
+   * Reads a format that earlier releases used for three kinds of value: enum constants with class
+   * bodies, time zones, and IP addresses. Such a value was written as an array that held the class
+   * name and the value's text.
    */
   private static final class LegacyTypeIds extends DeserializationProblemHandler {
 
@@ -174,9 +175,9 @@ final class ExactValues extends SimpleModule {
     }
 
     /**
-     * Resolves the JSON field {@code kind}, which names a record of a sealed interface, in its
-     * legacy form. The legacy value was always the record's simple name, even if several records of
-     * the interface had that name.
+     * Resolves a {@code kind} field that an earlier release wrote. In the JSON of a sealed
+     * interface, this field identifies the implementing record. Earlier releases always stored the
+     * record's simple name, even if several records of the interface had that name.
      */
     @Override
     public @Nullable JavaType handleUnknownTypeId(

@@ -16,8 +16,9 @@ import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
 /**
- * The JSON fields of a record. They are used to detect an event that has the record's type name but
- * was written by another application.
+ * The names of the JSON fields that are written for a record class. They are compared with the
+ * fields of a stored event to detect that another application wrote the event, using the same type
+ * name for a different class.
  *
  * @param all the names of all fields, including the fields that earlier releases wrote for getters
  * @param primitives the names of the fields of primitive type, which are always written
@@ -82,11 +83,11 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
   }
 
   /**
-   * Returns the names of the missing fields if the JSON appears to come from another application.
-   * Returns null if the JSON could be one of this application's own events that was written before
-   * the record gained more components.
+   * Checks whether a stored event appears to come from another application. If it does, returns the
+   * names of the expected fields that it lacks. Returns null if the event could have been written
+   * by an older version of this application's record.
    *
-   * @param present the fields that the JSON contains
+   * @param present the fields that the event's JSON contains
    * @param fromOtherClass whether the event's metadata names a different Java class
    */
   @Nullable String missing(Set<String> present, boolean fromOtherClass) {

@@ -23,8 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serializes event records as JSON, with one field per record component. An event's type name in
- * the log is the simple name of its record. Unknown fields are ignored when reading. A component of
- * a sealed type gets an extra field, {@code kind}, that names its record.
+ * the log is the simple name of its record. Unknown fields are ignored when reading. If a
+ * component's type is a sealed interface, its JSON object gets an extra field, {@code kind}, that
+ * names the implementing record.
  *
  * <pre>{@code
  * JsonEvents.of(BankEvent.class)
@@ -33,8 +34,9 @@ import tools.jackson.databind.node.ObjectNode;
  *     .renamed("AccountClosed", "Closed")
  * }</pre>
  *
- * <p>Stored events are never modified. Old events are upcast to the current version each time they
- * are read. Instances are immutable, and each configuration method returns a modified copy.
+ * <p>Stored events are never modified. Instead, old events are converted (upcast) to the current
+ * version each time they are read. Instances are immutable, and each configuration method returns a
+ * modified copy.
  */
 public final class JsonEvents implements EventSerializer {
 
@@ -44,9 +46,7 @@ public final class JsonEvents implements EventSerializer {
   private final Upcasters upcasters;
   private final boolean strict;
 
-  /**
-   * Caches the fields of each class, for checking events that may belong to another application.
-   */
+  /** Caches the JSON field names of each event class, for use by {@link #checkOwnEvent}. */
   private final Map<Class<?>, Fields> fields = new ConcurrentHashMap<>();
 
   private JsonEvents(
@@ -96,8 +96,8 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Uses a custom mapper. To keep the toolkit's JSON conventions, derive it from {@code
-   * mapper().rebuild()}.
+   * Returns a copy that uses a custom Jackson mapper. To keep the default JSON format, derive the
+   * custom mapper from {@code mapper().rebuild()}.
    */
   public JsonEvents with(JsonMapper customMapper) {
     return new JsonEvents(customMapper, types, tags, upcasters, strict);
@@ -133,12 +133,12 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Declares that events of an old version of a type are replaced with zero or more other events
-   * when they are read.
+   * Declares that each event of an old version of a type is replaced with zero or more other events
+   * when it is read.
    *
    * @param from the last version that is replaced; versions start at 1
-   * @param into the type names of the replacement events, so that queries for those types also find
-   *     the old events
+   * @param into the type names of the replacement events. They are declared here so that a query
+   *     for one of these types also finds the old events
    * @param transform a function that converts an old event to its replacements, which may then be
    *     upcast further
    */
@@ -165,8 +165,9 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Sets the replacement for erased events of a class. An event is erased when the personal data of
-   * its {@linkplain Subject data subject} is erased. By default, such events are skipped.
+   * Declares what to return in place of an erased event of the given class. An event's data is
+   * erased when the person that it is about (its {@linkplain Subject data subject}) is erased from
+   * the store. By default, erased events are skipped.
    *
    * @param replacement a function that creates the replacement from the recorded event, whose data
    *     is empty
@@ -181,8 +182,8 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Skips events of unknown types. By default they cause an exception, because a decision that
-   * ignores an event may be wrong.
+   * Returns a copy that skips events of unknown types. By default, such events cause an exception,
+   * because state that is rebuilt without them may be wrong.
    */
   public JsonEvents ignoringUnknown() {
     return new JsonEvents(mapper, types, tags, upcasters, false);
@@ -290,9 +291,10 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Rejects an event that another application wrote to the same store using a record with the same
-   * simple name. This application's own events are accepted even if the record has gained
-   * components since they were written.
+   * Rejects an event that appears to belong to another application. Two applications that share a
+   * store can have different records with the same simple name, and therefore the same type name.
+   * This application's own events are accepted even if the record has gained components since they
+   * were written.
    *
    * @param present the event's fields after upcasting, or null to use the fields of the stored data
    */

@@ -9,12 +9,15 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A Jackson mapper that converts unannotated records to and from JSON without loss. Unknown fields
- * are ignored when reading. A component of a sealed type gets an extra field, {@code kind}, that
- * names its record.
+ * are ignored when reading. If a component's type is a sealed interface, its JSON object gets an
+ * extra field, {@code kind}, that names the implementing record.
  */
 public final class PlainJson {
 
-  /** The maximum number of digits in a number, which is more than an event can hold. */
+  /**
+   * The maximum number of digits in a JSON number. It is as large as the size limit of an event, so
+   * that any stored number can be read.
+   */
   private static final int MAX_DIGITS = 1 << 24;
 
   public static final JsonMapper MAPPER =
@@ -34,9 +37,10 @@ public final class PlainJson {
           .build();
 
   /**
-   * The version of {@link #MAPPER}'s settings, which is part of the names of snapshot streams.
-   * Increment it if snapshots written by the previous version may contain wrong values. Do not
-   * increment it if only the notation changes.
+   * The version of {@link #MAPPER}'s settings. The version is part of the names of snapshot
+   * streams, so incrementing it invalidates existing snapshots. Increment it if snapshots written
+   * with the previous settings may contain wrong values. Do not increment it if the same values are
+   * merely written in a different notation.
    */
   public static final int VERSION = 2;
 
@@ -44,8 +48,9 @@ public final class PlainJson {
 
   /**
    * Returns whether version 1 of the mapper, which earlier releases used, preserved every value of
-   * the class exactly. For example, it did not preserve decimal numbers, because it converted them
-   * to doubles when reading from a JSON tree.
+   * the class exactly. For example, the result is false for a record with a {@code BigDecimal}
+   * component, because version 1 converted decimal numbers to doubles when reading from a JSON
+   * tree.
    */
   public static boolean wasExact(Class<?> type) {
     try {

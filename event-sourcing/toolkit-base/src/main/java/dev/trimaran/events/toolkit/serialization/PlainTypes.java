@@ -13,11 +13,13 @@ import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 
 /**
- * Defines how Jackson handles types without annotations. Annotations take precedence.
+ * Defines how Jackson handles types that have no Jackson annotations. If a type has such
+ * annotations, they override the rules below.
  *
- * <p>A value whose declared type is sealed gets a field {@code kind} with the simple name of its
- * record. An enum constant is written as its {@code toString} value, or as its name if several
- * constants share that value. Both forms can be read.
+ * <p>If a value's declared type is sealed, its JSON gets a field {@code kind} with the simple name
+ * of the implementing record. An enum constant is written as its {@code toString} value, or as its
+ * name if several constants share that value. Both the name and the {@code toString} value are
+ * accepted when reading.
  */
 final class PlainTypes extends JacksonAnnotationIntrospector {
 
@@ -35,8 +37,8 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   private interface ByKind {}
 
   /**
-   * The type information is read from an annotation, because the factory methods that could create
-   * it differ between versions of Jackson.
+   * The Jackson setting that adds the {@code kind} field. It is read from the annotation on {@link
+   * ByKind}, because the factory methods that could create it differ between versions of Jackson.
    */
   private static final JsonTypeInfo.Value BY_KIND =
       JsonTypeInfo.Value.from(ByKind.class.getAnnotation(JsonTypeInfo.class));

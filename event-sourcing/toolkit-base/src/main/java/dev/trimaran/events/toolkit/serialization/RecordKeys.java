@@ -30,9 +30,9 @@ import tools.jackson.databind.type.TypeFactory;
  * Supports maps whose keys are records. JSON keys must be strings, so such a key is written as a
  * string that contains the record's JSON.
  *
- * <p>If a record overrides {@code toString} and can be recreated from the result, that result is
- * used as the key instead. Earlier releases always used {@code toString}, as in {@code
- * Sku[code=tea]}, and such keys can still be read.
+ * <p>If a record overrides {@code toString} and can be recreated from that text, the text is used
+ * as the key instead. Earlier releases always used {@code toString}, which produced keys such as
+ * {@code Sku[code=tea]}. Those keys can still be read.
  */
 final class RecordKeys {
 

@@ -12,9 +12,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The upcasters that convert old events to their current version. For every version of a type
- * except the latest, one {@link Step} converts that version to the next. The steps are applied when
- * an event is read, so the log itself never changes.
+ * The upcasters of a serializer. An upcaster is a function that converts an old event to a newer
+ * version of its type. For every version of a type except the latest, one {@link Step} converts
+ * that version to the next. The steps are applied when an event is read, so the log itself never
+ * changes.
  */
 final class Upcasters {
 
@@ -95,7 +96,8 @@ final class Upcasters {
   }
 
   /**
-   * Returns a copy with a replacement for events of a class whose personal data has been erased.
+   * Returns a copy with a function that creates a substitute for an erased event of the given
+   * class. An event is erased when the personal data in it has been destroyed.
    */
   Upcasters erasedReplacements(Class<?> event, Function<RecordedEvent, ?> factory) {
     var updated = new HashMap<>(erasedReplacements);

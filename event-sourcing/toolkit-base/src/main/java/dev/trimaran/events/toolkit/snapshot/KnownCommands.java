@@ -7,12 +7,14 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The set of commands that have been executed on a stream, which a snapshot stores in order to
- * recognize a resent command. A command is identified by the ids of its events.
+ * The set of commands that have been executed on a stream. Each snapshot stores this set, so that a
+ * resent command is recognized without reading the events that precede the snapshot. A command is
+ * identified by the ids of the events that it produced.
  *
  * <p>Only commands that have an id can be resent, so only those commands are tracked. Their event
- * ids are derived from the command id, and can be recognized because they are version 3 UUIDs. Only
- * the low 64 bits of each event id are stored, of which 62 bits vary.
+ * ids are derived from the command id and are version 3 UUIDs, unlike the random ids of other
+ * events. To save space, only the low 64 bits of each event id are stored. Two of those bits are
+ * the same in every id.
  */
 public final class KnownCommands {
 
@@ -54,8 +56,8 @@ public final class KnownCommands {
   }
 
   /**
-   * Returns whether the set is complete, that is, no id has been evicted. Only a complete set
-   * proves that an id that it does not contain has never been in the stream.
+   * Returns whether the set is complete, that is, no id has been evicted. If the set is incomplete,
+   * an id can be in the stream even though {@link #contains} returns false.
    */
   public boolean isComplete() {
     return complete;

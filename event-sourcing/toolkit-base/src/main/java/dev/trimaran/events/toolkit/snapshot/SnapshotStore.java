@@ -174,17 +174,18 @@ public final class SnapshotStore {
   }
 
   /**
-   * Returns whether to set {@code $maxCount}, which makes the snapshot stream keep only its newest
-   * snapshot. The limit is set with the first snapshot and again at doubling intervals, in case an
-   * earlier attempt was lost.
+   * Returns whether to set the {@code $maxCount} metadata, which makes the snapshot stream keep
+   * only its newest snapshot. The metadata is set after the 1st, 2nd, 4th, 8th snapshot and so on.
+   * The repetitions cover the case in which an earlier attempt was lost.
    */
   private static boolean isLimitDue(AppendResult.Written written) {
     return Long.bitCount(written.revisions().getFirst() + 1) == 1;
   }
 
   /**
-   * Builds the append. The event id is derived from the state's last event, so the same snapshot is
-   * written only once.
+   * Builds the append that writes a snapshot. The id of the snapshot event is derived from the id
+   * of the last event that the snapshot covers, so saving the same snapshot twice writes it only
+   * once.
    */
   private static Append append(String stream, Snapshot<?> snapshot, Saved saved) {
     UUID id = UUID.nameUUIDFromBytes((stream + snapshot.event()).getBytes(StandardCharsets.UTF_8));

@@ -18,13 +18,13 @@ public final class Snapshots {
   public static final Snapshots NONE = new Snapshots(List.of());
 
   /**
-   * The snapshot settings for one state type. A key is the part of a snapshot stream's name that
-   * identifies the state type and its schema.
+   * The snapshot settings for one state type. Snapshots are stored in streams, and a <em>key</em>
+   * is the part of such a stream's name that identifies the state type and its schema.
    *
    * @param key the key of snapshots written with the current schema and JSON mapper
-   * @param legacyKey the key of snapshots written by version 1 of the mapper, which may have
-   *     altered values. Null if version 1 preserved this type exactly, in which case both versions
-   *     use the same key
+   * @param legacyKey the key of snapshots that earlier releases wrote with version 1 of the JSON
+   *     mapper, which may have altered values. It is null if version 1 preserved this type exactly,
+   *     because old and new snapshots then use the same key
    */
   record Kind(Class<?> type, String key, @Nullable String legacyKey, SnapshotPolicy policy) {}
 

@@ -1,7 +1,8 @@
 /**
- * Snapshots of decider state, which avoid reading a stream from its first event for every command.
- * A snapshot is only an optimization. The stream's events are read instead if the snapshot is
- * missing, is corrupt, has a different schema, or does not match the stream.
+ * Snapshots: saved copies of a stream's state. With a snapshot, a command does not have to read the
+ * stream from its first event. A snapshot is only an optimization. The stream's events are read
+ * instead if the snapshot is missing, is corrupt, has a different schema, or does not match the
+ * stream.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.snapshot;

@@ -97,9 +97,9 @@ public final class Subscription {
   }
 
   /**
-   * Returns the page with its {@code next} position advanced as far as possible. If the page
-   * reaches the end of the log, everything up to {@code last} has been read. The position never
-   * moves backward, even if the page came from a node that lags behind the cursor.
+   * Returns a copy of the page whose {@code next} position is as far ahead as possible. If the page
+   * reaches the end of the log, that is the position after the log's last event. The position never
+   * moves backward, even if the page came from a node that lags behind this subscription.
    */
   private Page advance(Page page) {
     long next = Math.max(page.next(), page.end() ? page.last() + 1 : 0);

@@ -2,11 +2,9 @@
  * The gRPC client for the event log of a cluster: {@link
  * dev.trimaran.events.toolkit.remote.RemoteEventLog}.
  *
- * <pre>
- *   RemoteEventLog -> RetryingCalls -> NodeChannels: uses one node until it fails, then the next
- *                       |
- *                       +-> Failure: classifies an error as permanent or retryable
- * </pre>
+ * <p>{@code RemoteEventLog} sends its requests through {@code RetryingCalls}, which retries a
+ * failed request if {@code Failure} classifies the error as retryable. {@code NodeChannels} holds
+ * the connections. It uses one node until that node fails, and then moves to the next node.
  *
  * <p>See {@code docs/internals/toolkit.md} for details.
  */
