@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The outcome of two concurrent commands. Each assertion is checked for both commit orders, and
- * throws an {@link AssertionError} if it fails for either order.
+ * The outcome of two commands that were run concurrently by {@link
+ * DeciderFixture#whenConcurrently}. The commands are run twice, once in each commit order. Each
+ * assertion throws an {@link AssertionError} if it fails for either order.
  */
 public final class ConcurrentOutcome<S, E> {
 

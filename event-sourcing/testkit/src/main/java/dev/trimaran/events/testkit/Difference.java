@@ -23,7 +23,8 @@ final class Difference {
   }
 
   /**
-   * Formats a diff with one line per value. Values in the longest common subsequence are unmarked.
+   * Formats a diff with one line per value. Missing values are marked with {@code -} and unexpected
+   * values with {@code +}. The longest common subsequence of the two lists is left unmarked.
    */
   private static String lines(List<?> expected, List<?> actual) {
     int[][] common = common(expected, actual);

@@ -20,18 +20,18 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reconstructs an application's JSON mapper as it behaved under earlier toolkit releases. {@link
- * GoldenEvents} uses these mappers to check files that those releases wrote in a different JSON
- * notation. The application's own modules and settings are preserved. When a release changes the
- * notation, add the previous behavior here.
+ * Creates variants of an application's JSON mapper that behave as the mapper did in earlier
+ * Trimaran releases. {@link GoldenEvents} uses these variants to check files that those releases
+ * wrote in a different JSON notation. The application's own modules and settings are preserved.
+ * When a release changes the notation, add the previous behavior here.
  */
 final class EarlierMappers {
 
   private EarlierMappers() {}
 
   /**
-   * Returns the earlier variants of a mapper, or just the mapper if it is not derived from the
-   * toolkit's mapper.
+   * Returns the variants of a mapper for the earlier releases. If the mapper is not derived from
+   * {@link PlainJson#MAPPER}, returns only the mapper itself.
    */
   static List<JsonMapper> of(JsonMapper mapper) {
     List<JacksonModule> modules = new ArrayList<>();
@@ -51,8 +51,8 @@ final class EarlierMappers {
       first.accessorNaming(new DefaultAccessorNamingStrategy.Provider());
       second.accessorNaming(new OtherGetters());
     }
-    // Release 0.1.0 used Jackson's defaults for dates unless the application had changed them, so
-    // both variants are returned.
+    // Release 0.1.0 used Jackson's default date settings, unless the application had changed them.
+    // It is not known which case applies, so a mapper is returned for each.
     JsonMapper firstWithOwnDates = first.build();
     JsonMapper firstWithDefaults =
         firstWithOwnDates
@@ -70,8 +70,9 @@ final class EarlierMappers {
   }
 
   /**
-   * Writes the class name of sealed types. Release 0.1.0 did so for every sealed type, and 0.2.0
-   * only for time zones.
+   * Adds the class name to the JSON of a value whose type is sealed, as earlier releases did.
+   * Release 0.1.0 added it for every sealed type. Release 0.2.0 differed from the current release
+   * only by adding it for time zones.
    */
   private static final class SealedKinds extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1;
@@ -99,8 +100,9 @@ final class EarlierMappers {
   }
 
   /**
-   * Writes a field for each getter of a record, except for getters that are named after a
-   * component, as release 0.2.0 did.
+   * Reproduces the behavior of release 0.2.0, which wrote an extra JSON field for each getter of a
+   * record. A getter such as {@code getName()} was ignored if the record had a component {@code
+   * name}.
    */
   private static final class OtherGetters extends DefaultAccessorNamingStrategy.Provider {
     private static final long serialVersionUID = 1;

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A golden-file test that verifies that every version of every event can still be read. The
- * application keeps one file per type and version, such as {@code Opened.2.json}. Each file
+ * application keeps one file per event type and version, such as {@code Opened.2.json}. Each file
  * contains two things: the event's JSON as that version wrote it, and the result of upcasting
  * (converting) the event to the current version. The original JSON must never change. The upcast
  * result may change, and the change then shows up in code review.
@@ -32,8 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
  *     .check(new Opened("ada", "EUR"), new Deposited(50));
  * }</pre>
  *
- * <p>Files written by an earlier toolkit release continue to pass, even if that release used a
- * different notation for some values.
+ * <p>Files that were written with an earlier Trimaran release still pass the test, even if that
+ * release used a different JSON notation for some values.
  *
  * <p>Run the test with {@code -Dgolden.write=true} to create missing files and update the upcast
  * results.
@@ -59,7 +59,7 @@ public final class GoldenEvents {
 
   /**
    * Creates a test that uses the golden files in a directory. A relative path is resolved against
-   * the module under test.
+   * the working directory, which is normally the directory of the module under test.
    */
   public static GoldenEvents in(Path directory, JsonEvents events) {
     return new GoldenEvents(directory, events, Boolean.getBoolean(WRITE));
@@ -71,8 +71,8 @@ public final class GoldenEvents {
   }
 
   /**
-   * Checks that every golden file can still be read, and that each sample serializes to the JSON in
-   * the file for its current version.
+   * Checks that every golden file can still be read. Also serializes each sample event, and checks
+   * that the JSON matches the golden file for the current version of the sample's type.
    *
    * @param samples one event of each current type
    * @throws AssertionError if there are differences; the message lists all of them
@@ -90,7 +90,9 @@ public final class GoldenEvents {
     }
   }
 
-  /** Checks that a sample is written in the format of its version. */
+  /**
+   * Checks that a sample event serializes to the JSON in the golden file for its type and version.
+   */
   private void checkSample(Object sample, List<String> problems) {
     VersionedEvent written = events.toJson(sample);
     Path file = directory.resolve(written.type() + "." + written.version() + ".json");
@@ -160,8 +162,8 @@ public final class GoldenEvents {
     for (Object value : events.with(json).fromJson(written)) {
       upcast.addObject().set(value.getClass().getSimpleName(), json.valueToTree(value));
     }
-    // Convert to bytes and back, as the file was. Otherwise equal numbers such as 1 and 1L would
-    // have unequal JSON nodes.
+    // Serialize the tree and parse it again, because the expected tree was parsed from a file.
+    // Otherwise equal numbers such as 1 and 1L would have unequal JSON nodes.
     return json.readTree(json.writeValueAsBytes(upcast));
   }
 
@@ -189,8 +191,8 @@ public final class GoldenEvents {
 
   /**
    * Returns whether the file's JSON equals the JSON that an earlier release would write for the
-   * same value. The file may lack the fields of getters, because a getter may have been added to
-   * the record after the file was written.
+   * same value. Earlier releases wrote an extra field for each getter of a record. The file may
+   * lack such a field, because the getter may have been added after the file was written.
    */
   private static boolean matches(JsonNode golden, JsonNode earlier, JsonNode current) {
     if (golden.isArray() && earlier.isArray() && golden.size() == earlier.size()) {
@@ -200,8 +202,9 @@ public final class GoldenEvents {
     if (!golden.isObject() || !earlier.isObject()) {
       return golden.equals(earlier);
     }
-    // If the field names differ between the releases, they are map keys in different notations
-    // rather than getters, so the file must have all of them.
+    // A field may be absent from the file only if it comes from a getter. If the current JSON has
+    // names that the earlier JSON lacks, this object is a map whose key notation has changed. A map
+    // has no getter fields, so the file must contain every field.
     boolean sameNames =
         current.isObject() && earlier.propertyNames().containsAll(current.propertyNames());
     return earlier.propertyNames().containsAll(golden.propertyNames())

@@ -53,8 +53,8 @@ final class Story<C, S, E> {
   }
 
   /**
-   * Decides both commands on the same state, commits the faster command, and then retries the
-   * slower command.
+   * Simulates a write conflict. Both commands are first decided on the same state. The events of
+   * {@code faster} are then committed, and {@code slower} is retried on the new state.
    */
   Result<S, E> playConflict(C faster, C slower) {
     tryDecide(slower);

@@ -205,8 +205,8 @@ interface AppendContract extends LogUnderTest {
     String[] tags = new String[65];
     Arrays.setAll(tags, i -> "tag:" + i);
     String tooLong = "x".repeat((64 << 10) + 1);
-    // Each key is a regular expression for the error message. The alternative after "|" is the
-    // wording of release 0.2.0, which is still accepted.
+    // Each key is a regular expression for the error message. Where it has two alternatives, the
+    // second matches the wording of release 0.2.0, which is still accepted.
     Map<String, Append> faults =
         Map.of(
             "an append must name at least one stream|an append names a stream", all(),

@@ -30,8 +30,9 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests append conditions (dynamic consistency boundaries). An append must be rejected if an event
- * that matches the condition's query was written after the writer's read.
+ * Tests append conditions, which implement dynamic consistency boundaries. A writer reads the
+ * events that match a query and then appends with that query as its condition. The append must be
+ * rejected if another matching event was written in between.
  */
 interface ConditionContract extends LogUnderTest {
 

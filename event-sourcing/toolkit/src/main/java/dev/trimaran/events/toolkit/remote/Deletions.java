@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Deletes streams. Each request specifies the last revision to delete, so a delayed or duplicate
- * request cannot delete events that were written later.
+ * Sends requests to delete streams. Each request is conditional on the stream's last revision, so a
+ * delayed or duplicate request cannot delete events that were written later.
  */
 final class Deletions {
 
@@ -26,8 +26,9 @@ final class Deletions {
       new Method<>(EventLogGrpc.getDeleteStreamMethod(), UNKNOWN_OUTCOME_ADVICE, Duration.ZERO);
 
   /**
-   * A deletion that expects the stream not to exist, and therefore never changes anything. It is
-   * used to find a stream's revision: if the stream does exist, the rejection reports its revision.
+   * A delete request that is used only to find a stream's revision. It is conditional on the stream
+   * not existing, so it never deletes anything. If the stream does exist, the server rejects the
+   * request and reports the revision.
    */
   private static final Method<DeleteStreamRequest, AppendEventsResponse> PROBE =
       new Method<>(EventLogGrpc.getDeleteStreamMethod(), "", Duration.ZERO);
@@ -48,7 +49,8 @@ final class Deletions {
   }
 
   /**
-   * Finds the stream's current revision and deletes up to it, retrying if another write intervenes.
+   * Finds the stream's current revision and deletes the stream on condition that it is still at
+   * that revision. Retries if the stream is written to in between.
    */
   private AppendResult deleteAtCurrentRevision(
       String stream, ExpectedRevision expected, Duration timeout) {

@@ -7,15 +7,17 @@ import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classification of a failed attempt, derived from its gRPC status.
+ * The classification of a failed gRPC request to one node, derived from the request's status code.
  *
- * @param kind the kind of exception to throw if no other node is tried
+ * @param kind the kind of exception to throw if the request is not retried on another node
  * @param permanent whether retrying is pointless because every node would respond in the same way
  * @param certain whether the request definitely had no effect and never will
  */
 record Failure(Kind kind, boolean permanent, boolean certain) {
 
-  /** The trailer by which the server reports that it has certainly written nothing. */
+  /**
+   * The gRPC trailer in which the server reports that a failed request definitely wrote nothing.
+   */
   private static final Metadata.Key<String> WRITTEN =
       Metadata.Key.of("trimaran-written", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -27,8 +29,8 @@ record Failure(Kind kind, boolean permanent, boolean certain) {
   static Failure of(StatusRuntimeException thrown, boolean sent) {
     Status status = thrown.getStatus();
     return switch (status.getCode()) {
-      // RESOURCE_EXHAUSTED is permanent because it means that a message is too large. A busy node
-      // reports a different status.
+      // The server returns RESOURCE_EXHAUSTED when a message is too large, not when it is busy.
+      // That status is therefore permanent.
       case INVALID_ARGUMENT,
           NOT_FOUND,
           ALREADY_EXISTS,

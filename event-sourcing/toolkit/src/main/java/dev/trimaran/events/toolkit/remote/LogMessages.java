@@ -18,7 +18,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** Converts between the types of the toolkit's {@code log} package and gRPC messages. */
+/**
+ * Converts between the request and result types of {@link dev.trimaran.events.toolkit.log.EventLog}
+ * and the corresponding gRPC messages.
+ */
 final class LogMessages {
 
   private static final int ID_BYTES = 16;
@@ -51,7 +54,10 @@ final class LogMessages {
     return message.build();
   }
 
-  /** Wraps the event's arrays without copying, which is safe because they must not be modified. */
+  /**
+   * Converts an event to a gRPC message. The event's byte arrays are not copied, which is safe
+   * because they must not be modified.
+   */
   private static dev.trimaran.events.client.log.ProposedEvent event(ProposedEvent event) {
     ByteBuffer id = ByteBuffer.allocate(ID_BYTES);
     id.putLong(event.id().getMostSignificantBits());

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Holds a channel to each node and tracks which node receives calls. Thread-safe. */
+/**
+ * Holds a gRPC channel to each cluster node and tracks which node currently receives calls. This
+ * class is thread-safe.
+ */
 final class NodeChannels implements AutoCloseable {
 
   /** The keepalive ping interval for connections that are in use. */
@@ -35,7 +38,7 @@ final class NodeChannels implements AutoCloseable {
             .toList();
   }
 
-  /** Takes ownership of existing channels. */
+  /** Wraps existing channels. Closing the returned object closes them. */
   static NodeChannels over(List<ManagedChannel> channels) {
     return new NodeChannels(channels, new Metadata());
   }
@@ -77,7 +80,10 @@ final class NodeChannels implements AutoCloseable {
     currentIndex.compareAndSet(node, (node + 1) % channels.size());
   }
 
-  /** Returns the channel to a node. If the channel is backing off, it reconnects immediately. */
+  /**
+   * Returns the channel to a node. If the channel is waiting to reconnect after a failure, the wait
+   * is canceled.
+   */
   Channel channel(int node) {
     ManagedChannel channel = channels.get(node);
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {

@@ -29,13 +29,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A client for the event log of a cluster. Calls go to the node that last responded, and fail over
- * to the next node if that node fails.
+ * A client for the event log of a cluster. Calls go to the node that last responded. If that node
+ * fails, they go to the next node.
  *
- * <p>Retries after a lost response are safe. An append is resent with the same event ids, which the
- * store deduplicates, and a deletion is resent with the same revision. Reads never go back in time
- * after a failover, because the node that serves a read first waits until it has every event that
- * this client has already seen.
+ * <p>Retries after a lost response are safe. An append is resent with the same event ids, so the
+ * store detects the duplicate. A deletion is resent with the same expected revision, so it cannot
+ * remove newer events.
+ *
+ * <p>A read never returns older data than a previous read, even after a failover. The node that
+ * serves the read first waits until it has every event that this client has already seen.
  *
  * <pre>{@code
  * try (var log = RemoteEventLog.connect("10.0.0.1:2113,10.0.0.2:2113,10.0.0.3:2113")) { ... }
@@ -43,7 +45,10 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class RemoteEventLog implements EventLog {
 
-  /** The maximum duration of one long-poll request, so that a failed node is detected. */
+  /**
+   * The maximum duration of one long-poll request. A longer wait is split into several requests, so
+   * that a failed node is detected.
+   */
   private static final Duration POLL = Duration.ofSeconds(5);
 
   /** The timeout for sending a projection report. */

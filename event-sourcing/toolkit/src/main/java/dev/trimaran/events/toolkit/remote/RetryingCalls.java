@@ -49,13 +49,17 @@ final class RetryingCalls {
    */
   record CallResult<R>(R response, boolean certain) {}
 
-  /** Calls a method whose response does not depend on whether an earlier attempt took effect. */
+  /**
+   * Calls a method and returns only the response. Use this form if it does not matter whether an
+   * earlier, failed attempt took effect.
+   */
   <Q, R> R call(Method<Q, R> method, Q request, Duration timeout) {
     return callWithOutcome(method, request, timeout).response();
   }
 
   /**
-   * Calls a method and returns the response.
+   * Calls a method, and returns the response together with whether an earlier attempt may have
+   * taken effect.
    *
    * @throws EventLogException if no node responds in time, or a node rejects the request
    */
@@ -123,8 +127,8 @@ final class RetryingCalls {
   }
 
   /**
-   * Waits before the next attempt, but only after each full round in which every node has been
-   * tried once.
+   * Waits before the next attempt if every node has just been tried. Attempts within one round of
+   * the nodes are made without a delay.
    */
   private void pause(int attempts, long deadline) {
     if (attempts % channels.size() == 0) {
