@@ -67,15 +67,19 @@ public final class Access {
             requirePasswordChange ? defaultPassword : null));
   }
 
-  /** Returns whether {@code admin} still has the default password. This method blocks. */
+  /**
+   * Returns whether {@code admin} is enabled and still has the default password. This method may
+   * block while it reads the account.
+   */
   public boolean hasDefaultPassword() throws IOException {
     return defaultPassword.isInUse();
   }
 
   /**
-   * Sets the password of {@code admin} if it is still the default. This method blocks.
+   * Sets the password of {@code admin} if it is still the default. This method blocks until the
+   * change is written.
    *
-   * @throws StatusRuntimeException if the write fails, or another node changes the password
+   * @throws StatusRuntimeException if the write fails, or if another node changes the password
    *     concurrently
    */
   public void replaceDefaultPassword(String password) throws IOException {
@@ -99,8 +103,9 @@ public final class Access {
   }
 
   /**
-   * Installs the access interceptor on all services. If authentication is disabled, only the
-   * services that use the caller's identity are intercepted.
+   * Returns the given services, wrapped in an interceptor that checks every call. If authentication
+   * is disabled, only the user management service is wrapped, so that it sees every caller as an
+   * administrator.
    */
   public List<ServerServiceDefinition> guard(List<ServerServiceDefinition> services) {
     AccessInterceptor current = interceptor;
@@ -120,7 +125,8 @@ public final class Access {
 
   /**
    * Returns whether an {@code authorization} header contains a user's valid credentials. Always
-   * returns true if authentication is disabled. This method blocks.
+   * returns true if authentication is disabled. This method may block while it reads the account
+   * and hashes the password.
    */
   public boolean isAuthenticated(String authorization) {
     return interceptor == null || interceptor.isAuthenticated(authorization);
@@ -129,7 +135,8 @@ public final class Access {
   /**
    * Returns the user management and operations services.
    *
-   * @param scavenging the scavenge control, or null if the node does not support scavenging
+   * @param scavenging starts and stops the cleanup of deleted events; null if the node does not
+   *     support that cleanup
    */
   public List<BindableService> services(
       RaftNode raft,

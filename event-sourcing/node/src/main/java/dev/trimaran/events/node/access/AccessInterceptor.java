@@ -21,9 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates every call, and checks the permissions that each message requires before the
- * service receives the message. Because the checks are made here, no service can omit one. A call
- * that lacks a permission is closed. After startup, no call is admitted until the node has applied
- * all committed log entries. The interceptor blocks, so each call needs its own thread.
+ * service receives the message. Because the checks are made here, no service can omit one. If the
+ * caller does not have a required permission, the call is closed.
+ *
+ * <p>After startup, the interceptor admits no call until the node has applied all committed log
+ * entries. The interceptor can block, so each call needs its own thread.
  */
 final class AccessInterceptor implements ServerInterceptor {
 

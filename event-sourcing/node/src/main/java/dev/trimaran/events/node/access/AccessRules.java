@@ -11,19 +11,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Evaluates stream permissions. Administrators have all permissions. For other users, the following
- * sources are checked in order, and the first source that has an entry for the permission decides:
+ * Evaluates stream permissions, which are defined by access control lists (ACLs). Administrators
+ * have all permissions. For other users, the following sources are checked in order, and the first
+ * source that mentions the permission is used:
  *
  * <ol>
  *   <li>the {@code $acl} in the stream's metadata,
- *   <li>{@code $userStreamAcl} or {@code $systemStreamAcl} in {@code $settings},
+ *   <li>{@code $userStreamAcl} or {@code $systemStreamAcl} in the {@code $settings} stream,
  *   <li>the default: users have all permissions on ordinary streams and none on system streams.
  * </ol>
  *
- * Only administrators can access streams that contain user passwords, or streams whose ACL cannot
- * be read. The ACL of a deleted stream remains in effect, because the stream's events can still be
- * found until a scavenge removes them from disk. ACLs are cached, and are read from disk again when
- * they change.
+ * <p>Only administrators can access streams that contain user passwords, or streams whose ACL
+ * cannot be read. The ACL of a deleted stream remains in effect, because the stream's events can
+ * still be found until a scavenge removes them from disk. ACLs are cached, and are read from disk
+ * again when they change.
  */
 public final class AccessRules {
 
@@ -42,12 +43,13 @@ public final class AccessRules {
       };
 
   /**
-   * The ACLs found in the last event of a metadata stream or of {@code $settings}. They are cached
-   * together with that stream's state, which shows whether they are still current.
+   * The ACLs found in the last event of a metadata stream or of {@code $settings}.
    *
+   * @param state the state of that stream when the ACLs were read; if the state has changed since,
+   *     the cached ACLs are out of date
    * @param streamAcl the {@code $acl} from a stream's metadata
-   * @param userDefault the default ACL for user streams, from the settings
-   * @param systemDefault the default ACL for system streams, from the settings
+   * @param userDefault the default ACL for user streams, from {@code $settings}
+   * @param systemDefault the default ACL for system streams, from {@code $settings}
    */
   private record CachedAcls(
       StreamState state, StreamAcl streamAcl, StreamAcl userDefault, StreamAcl systemDefault) {

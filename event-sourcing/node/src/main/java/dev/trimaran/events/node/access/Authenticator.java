@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates callers by the {@code authorization: Basic ...} header (RFC 7617). Verified
- * credentials are cached, so a password is not hashed again until it changes. Methods block.
+ * credentials are cached, so a password is not hashed again until it changes. Authentication blocks
+ * while it reads the account and hashes the password.
  */
 final class Authenticator {
 
@@ -69,7 +70,8 @@ final class Authenticator {
         return Identity.of(user);
       }
       if (user == null) {
-        // Hash anyway, so that the response time does not reveal which logins exist.
+        // The user does not exist. Hash the password anyway, so that the response time does not
+        // reveal which logins exist.
         hash(parts[1], PasswordHash.DUMMY);
       }
     } catch (IOException e) {

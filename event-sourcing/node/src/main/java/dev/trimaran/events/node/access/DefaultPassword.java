@@ -21,8 +21,8 @@ final class DefaultPassword {
   private final Authenticator authenticator;
 
   /**
-   * Whether a password hash of {@code admin} matches the default password. The result is cached
-   * because hashing is slow.
+   * A password hash of {@code admin}, and whether that hash matches the default password. This
+   * result is cached because hashing is slow.
    */
   private record CheckedPassword(PasswordHash hash, boolean isDefault) {}
 
@@ -38,7 +38,7 @@ final class DefaultPassword {
     Users.LookupResult found = users.find(Users.ADMIN);
     User admin = found.user();
     if (admin == null || found.state().kind() == StreamState.Kind.ABSENT) {
-      return admin != null; // An admin without stored events has the default password.
+      return admin != null; // If admin has never been modified, it has the default password.
     }
     CheckedPassword checked = cached;
     if (checked == null || !checked.hash().equals(admin.password())) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The caller of a request.
  *
  * @param login the user's name; null for a caller without credentials
- * @param roles the roles that ACLs can refer to, which include the user's groups and the login name
+ * @param roles the roles to which access control lists can grant permissions. They include the
+ *     user's groups and login name
  */
 public record Identity(@Nullable String login, Set<String> roles) {
 

@@ -14,8 +14,9 @@ final class LogPermissions {
   private LogPermissions() {}
 
   /**
-   * Returns the permissions that an append requires. A write without events only checks a stream's
-   * revision. Such a write reveals the stream's state, so it requires read permission.
+   * Returns the permissions that an append requires. An append can check a stream's revision
+   * without adding events to that stream. Such a check reveals the stream's state, so it requires
+   * read permission.
    */
   static List<RequiredPermission> of(AppendEventsRequest append) {
     Set<RequiredPermission> permissions =

@@ -30,7 +30,8 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
   /**
    * Creates the service.
    *
-   * @param scavenging the scavenge control, or null if the node does not support scavenging
+   * @param scavenging starts and stops the cleanup of deleted events; null if the node does not
+   *     support that cleanup
    */
   OperationsService(
       RaftNode raft,
@@ -129,8 +130,9 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
   }
 
   /**
-   * Sets the priority that is used to choose a successor when a leader resigns. Ordinary elections
-   * ignore the priority, because they must elect a node that has all committed entries.
+   * Sets this node's priority. A leader that resigns hands over to the follower with the highest
+   * priority. Ordinary elections ignore the priority, because they must elect a node that has all
+   * committed entries.
    */
   @Override
   public void setNodePriority(SetNodePriorityReq request, StreamObserver<Empty> observer) {

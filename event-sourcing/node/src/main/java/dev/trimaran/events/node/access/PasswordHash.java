@@ -9,7 +9,8 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * A PBKDF2 password hash with HMAC-SHA-512 (RFC 8018), which slows down brute-force attacks.
+ * A password hash computed with PBKDF2 and HMAC-SHA-512 (RFC 8018). The computation is deliberately
+ * slow, to hinder brute-force attacks.
  *
  * @param iterations the iteration count
  * @param salt the random salt, in base64

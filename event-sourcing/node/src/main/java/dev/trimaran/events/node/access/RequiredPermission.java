@@ -45,8 +45,8 @@ sealed interface RequiredPermission {
   record Delete(String stream) implements RequiredPermission {}
 
   /**
-   * Returns the permissions that a message requires. The list is empty for a message that continues
-   * an earlier message of the same call.
+   * Returns the permissions that a message requires. In a streaming call, only the message that
+   * names the stream may need a check; the list is empty for the messages that follow it.
    */
   static List<RequiredPermission> of(String service, MessageLite message) {
     return switch (message) {
@@ -91,8 +91,8 @@ sealed interface RequiredPermission {
   }
 
   private static List<RequiredPermission> records(AppendRecordsRequest request) {
-    // Use a set for fast lookups, because even an unauthorized sender can name a million streams in
-    // one message.
+    // Use a set to keep this loop fast. It runs before the sender is authorized, and one message
+    // can name a million streams.
     Set<RequiredPermission> permissions = new LinkedHashSet<>();
     request.getRecordsList().forEach(appended -> permissions.add(new Write(appended.getStream())));
     for (ConsistencyCheck check : request.getChecksList()) {

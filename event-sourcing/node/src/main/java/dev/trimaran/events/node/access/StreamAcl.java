@@ -11,8 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * An access control list (ACL), in the form used by stream metadata.
  *
- * @param roles the roles that have each permission; a permission without an entry falls back to
- *     another ACL
+ * @param roles the roles that have each permission. For a permission that is missing from the map,
+ *     a default ACL applies (see {@link #orElse})
  */
 record StreamAcl(Map<Permission, Set<String>> roles) {
 

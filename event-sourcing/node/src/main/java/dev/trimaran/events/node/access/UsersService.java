@@ -43,7 +43,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
     this.users = users;
   }
 
-  /** The work of a call. */
+  /** The operation that a call performs. */
   @FunctionalInterface
   private interface Work {
     void run() throws IOException;

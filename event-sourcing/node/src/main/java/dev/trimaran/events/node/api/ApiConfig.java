@@ -9,12 +9,12 @@ import java.time.Duration;
  *
  * @param version the version that {@code ServerFeatures} reports; clients use it to select features
  * @param writeTimeout the maximum duration of a write, even if the client would wait longer
- * @param pageEvents the maximum number of events read per page
- * @param pageBytes the maximum number of bytes read per page
+ * @param pageEvents the maximum number of events that a read fetches from the log at a time
+ * @param pageBytes the maximum number of bytes that a read fetches from the log at a time
  * @param heldBytes the maximum memory, in bytes, used to buffer data for slow clients; reads and
  *     appends each have a budget of this size
- * @param packMark the marker that tells the transport that a buffer contains several gRPC messages
- *     packed together
+ * @param packMark marks a buffer that contains several gRPC messages, so that the transport can
+ *     distinguish it from a single message
  */
 public record ApiConfig(
     String version,

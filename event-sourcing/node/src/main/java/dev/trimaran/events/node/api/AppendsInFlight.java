@@ -11,8 +11,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-flight appends of one call. They share a single timer, because a timer per append would
- * wake a thread for every append. Guarded by the call's lock.
+ * The appends of one gRPC call that have been submitted but have not completed. They share a single
+ * timeout timer, because a timer per append would wake a thread for every append. Callers must hold
+ * the lock of the gRPC call.
  */
 final class AppendsInFlight {
 
@@ -27,8 +28,8 @@ final class AppendsInFlight {
   /**
    * Creates an empty set.
    *
-   * @param onDeadline called when the timer fires, with the timer's deadline as the argument. The
-   *     call's lock is not held. The callback should take the lock and call {@link #expired}
+   * @param onDeadline the callback to run when the timer fires. It receives the timer's deadline
+   *     and runs without the call's lock. It should take the lock and call {@link #expired}
    */
   AppendsInFlight(Clock clock, LongConsumer onDeadline) {
     this.clock = clock;

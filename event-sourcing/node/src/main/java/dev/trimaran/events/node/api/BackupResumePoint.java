@@ -11,10 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The point in the log from which a backup resumes. The resume point also identifies the log, by
- * including the Raft session id and sequence number of the last command that was backed up. These
- * values are suitable because session ids are random, and because a scavenge does not alter them
- * when it rewrites an entry.
+ * The point in the log from which a backup resumes. To make sure that a backup resumes against the
+ * same log, the resume point includes the session header of the last command that was backed up.
+ * This header contains the Raft session id and sequence number. It identifies the log because
+ * session ids are random. It also stays the same when the entry is rewritten to remove deleted
+ * events.
  *
  * @param next the index of the next entry to send
  * @param index the index of the last command that was backed up, or 0 if there is none
