@@ -28,11 +28,11 @@ import java.util.concurrent.TimeoutException;
  * even while appends continue. Any node can serve a backup, and a client that loses its connection
  * can resume on another node.
  *
- * <p>A scavenge (the cleanup of deleted events) can start during a backup. It then removes data
- * from entries that have not been sent yet, because of deletions or metadata changes that may lie
- * beyond the backup's planned end. The backup is therefore extended until it includes those later
- * entries. Otherwise, a restore would produce streams that appear undeleted but have lost their
- * events and ACLs.
+ * <p>A scavenge (the cleanup of deleted events) can start during a backup and remove data from
+ * entries that have not been sent yet. The deletions that justify this removal may have been logged
+ * after the backup's planned end. In that case, restoring the backup would produce streams that
+ * appear undeleted but have lost their events and ACLs. To prevent this, the backup is extended to
+ * the current end of the log whenever a scavenge has started in the meantime.
  */
 public final class BackupService extends BackupGrpc.BackupImplBase {
 
@@ -50,7 +50,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
    * Creates the service.
    *
    * @param index the index of {@code log}
-   * @param heads the stream heads of the same node
+   * @param heads the current state of each stream on this node
    */
   public BackupService(
       LogReader log, EventIndex index, Heads heads, ReadBarrier barrier, long clusterId) {
@@ -114,8 +114,8 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     BackupResumePoint resumePoint = from;
     long scavengeRevision;
     do {
-      // Read this before sending, so that the entries sent next include every scavenge counted
-      // here.
+      // Read the revision before sending. The entries sent next then include every scavenge up to
+      // that revision.
       scavengeRevision = scavengeRevision();
       resumePoint = sendAvailableEntries(resumePoint, out);
     } while (scavengeRevision != scavengeRevision());

@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles one {@code Streams.BatchAppend} call, which carries many appends. Each append consists of
- * one or more parts with the same correlation id. Responses can be sent in any order. For
- * backpressure, the call stops requesting messages while too many appends are in flight or the
+ * one or more parts with the same correlation id. Responses can be sent in any order. To apply
+ * backpressure, this handler stops requesting messages while too many appends are in flight or the
  * client is not reading responses.
  */
 final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
-  /** The maximum number of appends per call that are being written. */
+  /** The maximum number of appends that one call may be writing concurrently. */
   static final int MAX_IN_FLIGHT = 256;
 
-  /** The maximum number of appends per call that are waiting for their final part. */
+  /** The maximum number of appends in one call that may be waiting for their final part. */
   static final int MAX_OPEN = 1_000;
 
-  /** The number of messages that the call requests in advance. */
+  /** The number of messages to request from the client in advance. */
   private static final int PREFETCH = 16;
 
   private final EventServices services;
@@ -54,7 +54,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   private boolean inputComplete;
   private boolean closed;
 
-  /** Creates the handler. Must be called before the service method returns. */
+  /** Creates the handler. gRPC requires this to happen before the service method returns. */
   BatchAppendCall(
       EventServices services,
       MemoryBudget appends,
@@ -70,7 +70,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     responses.setOnCancelHandler(this::cancelled);
   }
 
-  /** Requests more messages from the client, unless backpressure applies. */
+  /** Requests more messages from the client, unless too many appends or responses are pending. */
   void requestMore() {
     int additional;
     synchronized (lock) {
@@ -82,7 +82,8 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       requested += additional;
     }
     if (additional > 0) {
-      // On the socket's thread, this call delivers waiting messages synchronously.
+      // When called on the connection's I/O thread, request() delivers waiting messages
+      // synchronously.
       responses.request(additional);
     }
   }

@@ -111,7 +111,8 @@ final class BatchResponses {
   /**
    * Returns the response for an append that failed or whose outcome is unknown.
    *
-   * @param limit the maximum append size in bytes, which is reported if the append exceeded it
+   * @param limit the maximum append size in bytes, which the response includes if the append was
+   *     too large
    */
   static BatchAppendResp failed(OpenAppend append, Throwable failure, int limit) {
     return response(append).setError(error(failure, limit)).build();

@@ -9,7 +9,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import java.util.Objects;
 
-/** Puts the headers that the services need into the call's context. */
+/** Copies the request headers that the services need into the call's gRPC context. */
 final class CallHeaders implements ServerInterceptor {
 
   private static final Metadata.Key<String> REQUIRES_LEADER =

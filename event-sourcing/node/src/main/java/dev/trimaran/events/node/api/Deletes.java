@@ -17,11 +17,13 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * Deletes streams. A soft delete sets {@code $tb} (truncate before) in the stream's metadata to a
- * value above every revision, and preserves the rest of the metadata. That write succeeds only if
- * neither the stream nor its metadata has changed since the metadata was read. As in KurrentDB,
- * deleting a stream that has neither events nor metadata fails, regardless of the expected
- * revision.
+ * Deletes streams, either permanently (with a tombstone) or softly.
+ *
+ * <p>A soft delete hides the stream's events. It reads the stream's metadata, sets {@code $tb}
+ * (truncate before) to a value above every revision, and writes the metadata back. That write
+ * succeeds only if neither the stream nor its metadata has changed in the meantime. As in
+ * KurrentDB, a soft delete of a stream that has neither events nor metadata fails, regardless of
+ * the expected revision.
  */
 final class Deletes {
 

@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes events as {@code ReadResp} messages. The output is byte for byte what the generated
  * protobuf classes produce, but no message objects are allocated. Fields that consecutive events
- * share (stream, type, content type and time) are encoded only once. Not thread-safe.
+ * share (stream, type, content type and time) are encoded only once. This class is not thread-safe.
+ *
+ * <p>The encoder writes the following protobuf messages, shown with their field numbers:
  *
  * <pre>
- * ReadResp       event 1: ReadEvent
- * ReadEvent      event 1, link 2: RecordedEvent; commit_position 3
- * RecordedEvent  id 1, stream_identifier 2, stream_revision 3, prepare_position 4,
- *                commit_position 5, metadata 6, custom_metadata 7, data 8
+ * ReadResp       ReadEvent event = 1
+ * ReadEvent      RecordedEvent event = 1, RecordedEvent link = 2, commit_position = 3
+ * RecordedEvent  id = 1, stream_identifier = 2, stream_revision = 3, prepare_position = 4,
+ *                commit_position = 5, metadata = 6, custom_metadata = 7, data = 8
  * </pre>
  */
 final class EventEncoder {
@@ -117,7 +119,7 @@ final class EventEncoder {
     out.raw(event.event().data());
   }
 
-  // ---- ids: UUID { structured 1 { high bits 1, low bits 2 } or string 2 }
+  // ---- ids: a UUID message holds either the two halves (field 1) or a string (field 2)
 
   private int idBytes(EventId id) {
     return fieldSize(structured ? structuredBytes(id) : ID_TEXT);

@@ -107,8 +107,8 @@ public record EventServices(
     definitions.add(new StreamsService(this, appends).definition());
     all.forEach(service -> definitions.add(service.bindService()));
     definitions.add(new FeaturesService(config.version(), definitions).bindService());
-    // Added after FeaturesService so that it is not advertised: user-defined projections
-    // are unsupported.
+    // Add this service after FeaturesService has been created, so that it is not advertised to
+    // clients. User-defined projections are unsupported.
     definitions.add(new ProjectionsService().bindService());
     return definitions.stream()
         .map(definition -> ServerInterceptors.intercept(definition, new CallHeaders()))

@@ -20,8 +20,8 @@ final class Expressions {
   }
 
   /**
-   * Parses an expression. Rejects the expression if it is malformed or if matching it could stall
-   * the node.
+   * Parses an expression. Rejects the expression if it is malformed or if evaluating it could take
+   * long enough to stall the node.
    */
   static NameExpression check(String expression) {
     if (expression.length() > MAX_LENGTH) {

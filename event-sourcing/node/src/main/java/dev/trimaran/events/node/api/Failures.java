@@ -77,10 +77,12 @@ public final class Failures {
 
   /**
    * Returns the error for a request for consumer group information that this node cannot serve at
-   * present. Other calls to a follower fail with NOT_FOUND. This error uses UNAVAILABLE instead,
-   * because the Python client interprets NOT_FOUND as an empty list of groups. On receiving the
-   * error, the Java client follows the leader address in the trailers, and the other clients
-   * rediscover the leader.
+   * present.
+   *
+   * <p>A follower normally redirects a client to the leader with the status NOT_FOUND. For this
+   * request, the Python client would interpret NOT_FOUND as an empty list of groups, so this error
+   * uses UNAVAILABLE instead. On receiving the error, the Java client connects to the leader
+   * address in the trailers, and the other clients rediscover the leader.
    */
   static StatusRuntimeException groupsUnknown(String reason, ClusterView.@Nullable Member leader) {
     var trailers = new Metadata();
@@ -293,7 +295,7 @@ public final class Failures {
     return "group " + key.name() + " on stream " + key.stream();
   }
 
-  /** Returns the error for an exhausted memory budget, which slow clients can cause. */
+  /** Returns the error that reports that the memory for buffering client data is used up. */
   static StatusRuntimeException busy(String purpose) {
     return Status.UNAVAILABLE
         .withDescription(

@@ -22,7 +22,7 @@ public final class FlowControlledSender<T> {
   private final MemoryBudget budget;
   private final MemoryBudget.Reservation reservation;
 
-  /** Creates a sender. Must be called before the service method returns. */
+  /** Creates a sender. gRPC requires this to happen before the service method returns. */
   public FlowControlledSender(ServerCallStreamObserver<T> observer) {
     this(observer, new MemoryBudget(Long.MAX_VALUE / 2));
   }

@@ -23,12 +23,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the gRPC call of one consumer in a consumer group. The client sends its options, followed
- * by acknowledgments. The group never sends more messages than fit in the consumer's buffer, so a
- * slow consumer does not block the group.
+ * by acknowledgments. The group never sends more messages than the consumer has buffer space for,
+ * so a slow consumer does not block the group.
  */
 final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
 
-  /** The maximum number of acknowledgment messages queued for the group. */
+  /**
+   * The maximum number of acknowledgments from the client that may wait for the group to process
+   * them.
+   */
   private static final int WINDOW = 64;
 
   /**
@@ -43,13 +46,13 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   private final ReadPermission readPermission = ReadPermission.KEY.get();
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  // These fields are set before the group sends its first message and before the client's second
-  // message is delivered.
+  // These fields are set while the options are processed. That happens before the group sends any
+  // event and before this handler receives the client's next message.
   private volatile GroupKey key = new GroupKey("", "");
   private volatile boolean structured;
   private volatile @Nullable GroupConnection connection;
 
-  /** Creates the handler. Must be called before the service method returns. */
+  /** Creates the handler. gRPC requires this to happen before the service method returns. */
   GroupCall(
       EventServices services,
       PersistentGroups groups,
@@ -224,8 +227,8 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   }
 
   /**
-   * Returns whether this consumer may read the target of a link. A consumer of {@code $all} may
-   * read any target except streams that contain user passwords.
+   * Returns whether this consumer may read the event that a link points to. A consumer of {@code
+   * $all} may follow links into any stream except those that contain user passwords.
    */
   private boolean isReadable(GroupEvent event) throws IOException {
     RecordedEvent target = event.event();

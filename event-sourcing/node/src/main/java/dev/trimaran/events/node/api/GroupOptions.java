@@ -41,7 +41,10 @@ final class GroupOptions {
     return group;
   }
 
-  /** Converts update options to create options. The two messages use the same field numbers. */
+  /**
+   * Converts the options of an update request to those of a create request. The two protobuf
+   * messages use the same field numbers.
+   */
   static CreateReq.Options asCreation(UpdateReq.Options options) {
     try {
       return CreateReq.Options.parseFrom(options.toByteArray());
@@ -51,9 +54,10 @@ final class GroupOptions {
   }
 
   /**
-   * Returns the group definition in a request.
+   * Extracts the group definition from a request.
    *
-   * @param end returns the revision or position that the next event will be assigned
+   * @param end returns the revision or position that the next event in the group's source stream
+   *     will receive
    */
   static GroupDefinition definition(
       CreateReq.Options options, EventLimits limits, Function<GroupKey, Long> end)
@@ -78,7 +82,10 @@ final class GroupOptions {
     }
   }
 
-  /** Returns the revision or position at which the group starts, or -1 for the end. */
+  /**
+   * Returns the revision or position at which the group starts, or -1 to start at the end of the
+   * stream.
+   */
   private static long from(CreateReq.Options options) {
     return switch (options.getStreamOptionCase()) {
       case STREAM ->
@@ -173,7 +180,7 @@ final class GroupOptions {
 
   /**
    * Translates an index name such as {@code $idx-et-<type>} to an equivalent prefix or regex
-   * filter. Such a filter also works if the group later runs on a node with an older release.
+   * filter. The translation lets the group run on a node with an older release too.
    */
   private static GroupFilter index(String index) {
     IndexedName name = IndexedName.parse(index);
