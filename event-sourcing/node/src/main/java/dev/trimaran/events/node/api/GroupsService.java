@@ -49,7 +49,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
     this.groups = groups;
   }
 
-  /** The work of a call, which runs on its own thread. */
+  /** The operation that a call performs. It runs on its own thread. */
   private interface Work<R> {
     R run()
         throws GroupException,
@@ -108,11 +108,12 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   }
 
   /**
-   * Returns the group definition in a request, after checking that its source and start exist in
-   * this store.
+   * Extracts the group definition from a request, and checks that the group's source stream and
+   * start position are valid in this store.
    */
   private GroupDefinition definition(CreateReq.Options options) throws GroupException {
-    groups.awaitReady(); // Until it is ready, this node may not know the true end of the log.
+    // Until the groups are ready, this node may not know the true end of the log.
+    groups.awaitReady();
     GroupDefinition definition = GroupOptions.definition(options, services.limits(), this::end);
     var streams = new ReadableStreams(services);
     long start = definition.settings().start();

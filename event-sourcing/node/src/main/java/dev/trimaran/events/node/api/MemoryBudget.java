@@ -3,11 +3,13 @@ package dev.trimaran.events.node.api;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory that calls hold on behalf of slow clients: pages that have not been sent yet,
+ * Limits the memory that calls hold on behalf of slow clients: events that have not been sent yet,
  * and appends that have not been fully received. Without a limit, this data could exhaust the heap
- * and crash the process. When usage exceeds the limit, only small reservations succeed. When usage
- * exceeds twice the limit, all reservations fail. Readers of small events can therefore continue
- * while another reader is stalled on large events.
+ * and crash the process.
+ *
+ * <p>A call reserves memory before it buffers data. When usage exceeds the limit, only small
+ * reservations succeed. When usage exceeds twice the limit, all reservations fail. Readers of small
+ * events can therefore continue while another reader is stalled on large events.
  */
 final class MemoryBudget {
 
@@ -58,7 +60,10 @@ final class MemoryBudget {
     }
   }
 
-  /** Returns the size of the next page in bytes, which is reduced when memory is scarce. */
+  /**
+   * Returns how many bytes of events a read should fetch next. The result is less than {@code
+   * defaultBytes} only when memory is scarce.
+   */
   int pageSize(int defaultBytes) {
     return held.get() > max / 2 ? Math.min(defaultBytes, SMALL_BYTES) : defaultBytes;
   }

@@ -11,8 +11,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One append of a {@code Streams.BatchAppend} call, whose events arrive in parts. After an error,
- * further parts are ignored, and the error is sent to the client when the final part has arrived.
+ * One append within a {@code Streams.BatchAppend} call. The append's events can arrive in several
+ * messages, called parts. After an error, further parts are ignored, and the error is sent to the
+ * client when the final part has arrived.
  */
 final class OpenAppend {
 
@@ -20,10 +21,10 @@ final class OpenAppend {
 
   private final EventServices services;
 
-  /** The client's correlation id, which the response repeats. */
+  /** The client's correlation id, which is echoed in the response. */
   final UUID correlation;
 
-  /** The client's options, which the response repeats too. */
+  /** The client's options, some of which are echoed in the response. */
   final BatchAppendReq.Options options;
 
   private final long deadlineNanos;

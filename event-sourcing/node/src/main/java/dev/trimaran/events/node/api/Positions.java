@@ -1,9 +1,10 @@
 package dev.trimaran.events.node.api;
 
 /**
- * Converts between internal and client positions. Client positions are one higher, so that position
- * 0 precedes every event, as it does in KurrentDB. Some clients treat position 0 as "no event", and
- * many read everything by starting after 0.
+ * Converts between internal log positions and the positions that clients see. Client positions are
+ * one higher, so that position 0 precedes every event, as it does in KurrentDB. Clients rely on
+ * this: some treat position 0 as "no event", and many read the whole log by asking for the events
+ * after position 0.
  */
 final class Positions {
 
@@ -15,8 +16,8 @@ final class Positions {
   }
 
   /**
-   * Converts a client position to an internal position: -1 for the start, or {@link Long#MAX_VALUE}
-   * for the end.
+   * Converts a client position to an internal position. The start of the log becomes -1, and the
+   * end of the log becomes {@link Long#MAX_VALUE}.
    */
   static long fromClient(long commit) {
     return commit < 0 ? Long.MAX_VALUE : commit - 1;

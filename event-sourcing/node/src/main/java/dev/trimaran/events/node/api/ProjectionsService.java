@@ -30,9 +30,8 @@ import java.util.List;
 /**
  * A minimal implementation of KurrentDB's Projections service. The server runs no projections, but
  * its index provides the streams that three of KurrentDB's system projections would write. These
- * three projections are reported as running. A request succeeds if it would leave them unchanged,
- * such as a request to enable one of them. All other requests return an error that suggests
- * alternatives.
+ * three projections are reported as running. A request that would not change them, such as a
+ * request to enable one, succeeds. All other requests return an error that suggests alternatives.
  */
 final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
 
@@ -41,7 +40,10 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
   /** The system projections whose streams the index provides. */
   private static final List<String> BUILT_IN = List.of(BY_CATEGORY, "$by_event_type", "$streams");
 
-  /** The lines of the only {@code $by_category} configuration that the index implements. */
+  /**
+   * The only {@code $by_category} configuration that the index implements: the category ends at the
+   * first dash. Each element is one line of the configuration.
+   */
   private static final List<String> CATEGORY_RULE = List.of("first", "-");
 
   private static final Value NO_STATE =
@@ -193,8 +195,8 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
   }
 
   /**
-   * Succeeds without doing anything, because the streams already equal what a rebuild from the log
-   * would produce.
+   * Succeeds without doing anything. A reset would rebuild the projection's streams from the log,
+   * and the index already provides the same result.
    */
   @Override
   public void reset(ResetReq request, StreamObserver<ResetResp> observer) {

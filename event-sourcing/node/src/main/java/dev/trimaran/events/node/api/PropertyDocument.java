@@ -12,8 +12,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Serializes a record's properties as JSON, which readers receive as the event's metadata. Equal
- * properties produce identical bytes. The protobuf decoder limits the nesting depth.
+ * Serializes the properties of a record (an event in version 2 of KurrentDB's protocol) as JSON.
+ * Readers receive this JSON as the event's metadata. Equal properties produce identical bytes. The
+ * nesting depth needs no check here, because the protobuf decoder limits it.
  */
 final class PropertyDocument {
 
@@ -54,7 +55,10 @@ final class PropertyDocument {
     };
   }
 
-  /** Converts a number. Numbers arrive as doubles, and integers are written without a fraction. */
+  /**
+   * Converts a number, which protobuf always delivers as a double. A whole number is written
+   * without a decimal point.
+   */
   private static JsonNode number(double number) {
     if (!Double.isFinite(number)) {
       throw Failures.invalid("a numeric property must be finite, but got " + number);

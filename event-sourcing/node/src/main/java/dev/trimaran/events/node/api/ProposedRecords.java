@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts records, the events of version 2 of KurrentDB's protocol, to internal events. The schema
- * name becomes the event type, and the properties become the metadata. As in KurrentDB, the schema
- * information is also added to the properties.
+ * Converts records to internal events. Version 2 of KurrentDB's protocol uses the word "record" for
+ * an event. The record's schema name becomes the event type, and its properties become the
+ * metadata. As in KurrentDB, the schema information is also added to the properties.
  */
 final class ProposedRecords {
 
@@ -30,7 +30,7 @@ final class ProposedRecords {
 
   private ProposedRecords() {}
 
-  /** Checks the name of a stream for a write. */
+  /** Validates the name of a stream that the client wants to write to. */
   static String stream(String name, EventLimits limits) {
     checkName(name, limits);
     String rejection = StreamNames.rejectionReason(name);
@@ -40,7 +40,10 @@ final class ProposedRecords {
     return name;
   }
 
-  /** Checks the name of a stream for a consistency check. */
+  /**
+   * Validates the length of a stream name. This is the only validation for a stream whose state the
+   * client checks without writing to it.
+   */
   static String checkName(String name, EventLimits limits) {
     // A char takes at most three bytes in UTF-8.
     boolean fits =
@@ -53,7 +56,7 @@ final class ProposedRecords {
     return name;
   }
 
-  /** Decodes the expected state of a write. */
+  /** Decodes the state that a write expects its stream to be in. */
   static ExpectedRevision expected(long number) {
     if (number == Revisions.SOFT_DELETED || number == Revisions.TOMBSTONED) {
       throw Failures.invalid(
@@ -62,7 +65,7 @@ final class ProposedRecords {
     return expectedForCheck(number);
   }
 
-  /** Decodes the expected state of a consistency check. */
+  /** Decodes the state that a consistency check expects a stream to be in. */
   static ExpectedRevision expectedForCheck(long number) {
     if (number >= 0) {
       return ExpectedRevision.exactly(number);

@@ -70,9 +70,9 @@ final class ReadCall implements ReadThreads.ReadTask {
   }
 
   /**
-   * Serves a small stream read whose result fits in one message. Link streams such as {@code
-   * $ce-<category>} are excluded, because computing their revisions requires a pass over the whole
-   * index.
+   * Serves a small stream read on the calling thread, if the whole result can be sent at once. Link
+   * streams such as {@code $ce-<category>} are excluded, because computing their revisions requires
+   * a pass over the whole index.
    */
   @Override
   public boolean tryInline() {
@@ -195,10 +195,10 @@ final class ReadCall implements ReadThreads.ReadTask {
   }
 
   /**
-   * Returns the error for a subscription that requires the leader when this node is not the leader.
-   * The error omits the usual trailers with the leader's address. KurrentDB's Java client fails
-   * when it receives those trailers, and then never tells the application that the subscription has
-   * ended.
+   * Returns the error for a subscription that must run on the leader but is on another node. The
+   * error omits the usual trailers with the leader's address. If KurrentDB's Java client receives
+   * those trailers, it fails internally and never notifies the application that the subscription
+   * has ended.
    */
   static StatusRuntimeException leaderChanged() {
     return Status.UNAVAILABLE

@@ -11,12 +11,13 @@ import java.util.List;
  * The validated options of a read.
  *
  * @param stream the stream name, or an empty string for {@code $all}
- * @param from where to start: -1 for the beginning, {@link Long#MAX_VALUE} for the end. The value
- *     is exclusive for subscriptions and for backward reads of {@code $all}, and inclusive for all
- *     other reads
+ * @param from the revision or position at which to start: -1 for the beginning, {@link
+ *     Long#MAX_VALUE} for the end. The value is exclusive for subscriptions and for backward reads
+ *     of {@code $all}, and inclusive for all other reads
  * @param count the maximum number of events, or {@link Long#MAX_VALUE} for no limit
  * @param subscription whether the call stays open after the last event and delivers new events
- * @param interval the number of events between checkpoints of a filtered subscription
+ * @param interval the number of events that a filtered subscription scans between progress reports
+ *     (checkpoints)
  * @param structured true to send ids as two numbers, false to send them as text
  * @param compatibility the protocol level that the client supports; at level 1 and above, the
  *     client also receives the first and last revision of a stream
@@ -35,7 +36,7 @@ record ReadOptions(
 
   private static final long DEFAULT_WINDOW = 32;
 
-  /** The prefix of the names of indexes. */
+  /** The prefix that all index names start with. */
   private static final String INDEX_PREFIX = "$idx-";
 
   boolean all() {

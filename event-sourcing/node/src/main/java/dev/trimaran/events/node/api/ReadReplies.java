@@ -11,9 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the response messages of a read and sends them in batches. A link event is resolved if
- * the client requested that and is allowed to read the link's target. Create the instance in the
- * gRPC context of the call, and call {@link #send} after adding the last message.
+ * Encodes the response messages of a read and sends them in batches. A link event is returned
+ * together with the event that it points to, provided that the client asked for this and may read
+ * that event. Create the instance in the gRPC context of the call, and call {@link #send} after
+ * adding the last message.
  */
 final class ReadReplies {
 

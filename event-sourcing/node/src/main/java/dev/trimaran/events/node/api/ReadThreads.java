@@ -22,7 +22,7 @@ final class ReadThreads {
    */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A read in the context of its call. */
+  /** A read that is run in the gRPC context of its call. */
   interface ReadTask {
 
     /**
@@ -52,12 +52,15 @@ final class ReadThreads {
     this.pausedUntil = clock.nanoTime();
   }
 
-  /** Starts a subscription, in the current context. */
+  /** Starts a subscription on its own thread, in the current gRPC context. */
   void subscribe(ReadTask read) {
     Thread.ofVirtual().start(Context.current().wrap(read::run));
   }
 
-  /** Serves a finite read in the current context, either inline or on its own thread. */
+  /**
+   * Serves a read that is not a subscription, either inline or on its own thread. The read runs in
+   * the current gRPC context.
+   */
   void serve(ReadTask read) {
     Context context = Context.current();
     boolean isOnlyRead = activeReads.getAndIncrement() == 0;

@@ -17,9 +17,10 @@ import java.util.function.LongSupplier;
  *
  * <ul>
  *   <li>ordinary streams;
- *   <li>system link streams such as {@code $ce-<category>}, which are computed from the index;
- *   <li>indexes such as {@code $idx-et-<type>}, which a client selects by reading {@code $all} with
- *       the index name as the filter's only prefix.
+ *   <li>system link streams such as {@code $ce-<category>}, which are computed from the index and
+ *       point to events in other streams;
+ *   <li>named indexes such as {@code $idx-et-<type>}. To read a named index, a client reads {@code
+ *       $all} with a prefix filter that contains only that name.
  * </ul>
  */
 final class ReadableStreams {
@@ -56,7 +57,7 @@ final class ReadableStreams {
   }
 
   /**
-   * Rejects a subscription or group that would wait forever or silently skip events.
+   * Rejects a subscription or consumer group that would wait forever or silently skip events.
    *
    * @param revision the revision after which the subscriber starts, or -1 for the beginning
    */
@@ -73,8 +74,9 @@ final class ReadableStreams {
     if (reader.state(stream).kind() == StreamState.Kind.ABSENT) {
       ProjectionsService.checkProduced(stream);
     }
-    // Check only link streams. A migration from another store preserves the revisions of ordinary
-    // streams, but renumbers the links.
+    // A subscriber may have saved its revision before the data was migrated from another store. A
+    // migration preserves the revisions of ordinary streams but renumbers links, so only link
+    // streams need this check.
     if (links.isLinkStream(stream)
         && revision > 0
         && revision != Long.MAX_VALUE

@@ -4,7 +4,10 @@ import dev.trimaran.events.client.records.AppendRecord;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.core.model.ProposedEvent;
 
-/** Converts the records of an append to events, and checks the limits of the append as a whole. */
+/**
+ * Converts the records of an append (version 2 of KurrentDB's protocol) to events, and enforces the
+ * size limits for the append as a whole.
+ */
 final class RecordBatch {
 
   private final EventServices services;

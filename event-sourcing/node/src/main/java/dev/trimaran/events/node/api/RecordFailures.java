@@ -24,8 +24,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates errors for version 2 of KurrentDB's protocol: a status with one details message in {@code
- * grpc-status-details-bin}.
+ * Creates errors for version 2 of KurrentDB's protocol. Each error is a gRPC status with one
+ * details message in the {@code grpc-status-details-bin} trailer.
  */
 final class RecordFailures {
 

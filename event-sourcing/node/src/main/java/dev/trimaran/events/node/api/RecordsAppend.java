@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An {@code AppendRecords} request, translated to a command. The request contains records for any
- * streams in any order, and consistency checks on any streams. If checks fail, the error lists
- * every failed check.
+ * An {@code AppendRecords} request, translated to a command. The request contains records (events)
+ * for any streams in any order. It can also contain consistency checks, each of which requires a
+ * stream to be in a given state. If checks fail, the error lists every failed check.
  *
  * <p>Each check becomes a <em>guard</em>: a write without events, which only verifies the stream's
  * state. The command starts with the guards, followed by the records, both in request order.
@@ -97,8 +97,9 @@ record RecordsAppend(EventCommand.Append command, int checks) {
   }
 
   /**
-   * Converts violations to an error. A write can fail even without a check, if its stream is
-   * tombstoned or only some of its records were already written.
+   * Converts the reasons for a rejected command to a client error. The command can be rejected even
+   * if all consistency checks pass. This happens if a target stream is permanently deleted, or if
+   * only some of the records duplicate earlier events.
    */
   private RuntimeException rejection(List<CommandResult.Violation> violations) {
     List<ConsistencyViolation> failed = new ArrayList<>();

@@ -3,7 +3,7 @@ package dev.trimaran.events.node.api;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/** Completes unary calls from futures. */
+/** Responds to a unary gRPC call with the result of a future. */
 final class Replies {
 
   private Replies() {}

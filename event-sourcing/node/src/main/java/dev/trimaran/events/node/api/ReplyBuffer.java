@@ -14,8 +14,9 @@ final class ReplyBuffer {
   private static final int INITIAL_BYTES = 1 << 10;
 
   /**
-   * The array is replaced with a small one when it is this many times larger than needed. This
-   * matters because there may be ten thousand subscribers, each with its own buffer.
+   * When the buffer is cleared, its array is replaced with a small one if it is this many times
+   * larger than needed. This saves memory when there are thousands of subscribers, each with its
+   * own buffer.
    */
   private static final int SHRINK_FACTOR = 8;
 
@@ -30,7 +31,8 @@ final class ReplyBuffer {
   /**
    * Creates an empty buffer.
    *
-   * @param mark the marker that packed messages start with
+   * @param mark the marker to put at the start of the buffer, which lets the transport send all
+   *     messages as one unit
    */
   ReplyBuffer(PackMark mark) {
     this.mark = mark;
@@ -102,7 +104,10 @@ final class ReplyBuffer {
     size += PackedMessages.FRAME_PREFIX_BYTES;
   }
 
-  /** Ensures capacity for {@code length} more bytes, which must include frame prefixes. */
+  /**
+   * Ensures capacity for {@code length} more bytes. The caller must count frame prefixes in {@code
+   * length}.
+   */
   void reserve(int length) {
     if (bytes.length - size < length) {
       int needed = Math.addExact(size, length);

@@ -37,7 +37,7 @@ final class Revisions {
 
   /**
    * Returns whether a write failed because the stream is deleted. That is the case if the stream is
-   * tombstoned, or if it is soft-deleted and the client expected it to exist.
+   * permanently deleted, or if it is soft-deleted and the client expected it to exist.
    */
   static boolean isDeleted(ExpectedRevision expected, StreamState actual) {
     return actual.kind() == StreamState.Kind.TOMBSTONED
@@ -46,8 +46,9 @@ final class Revisions {
   }
 
   /**
-   * Decodes the expected revision of a write. All request messages use the same field numbers for
-   * this oneof: {@code revision 2, no_stream 3, any 4, stream_exists 5}.
+   * Decodes the expected revision of a write. In the protocol, the expected revision is a protobuf
+   * {@code oneof} that has the same field numbers in all request messages: {@code revision = 2,
+   * no_stream = 3, any = 4, stream_exists = 5}.
    *
    * @param field the number of the field that is set, or 0 if none is set
    * @param revision the value of field 2
