@@ -81,7 +81,7 @@ public final class Main {
     @Option(
         names = "--down",
         converter = Durations.Seconds.class,
-        paramLabel = "S",
+        paramLabel = "SECONDS",
         defaultValue = "2",
         description =
             "Time until a killed node is restarted, in seconds (default: ${DEFAULT-VALUE}).")

@@ -10,7 +10,7 @@ final class RunOptions {
   @Option(
       names = "--seconds",
       converter = Durations.Seconds.class,
-      paramLabel = "S",
+      paramLabel = "SECONDS",
       defaultValue = "60",
       description =
           "Duration of the fault injection phase, in seconds (default: ${DEFAULT-VALUE}).")
@@ -19,7 +19,7 @@ final class RunOptions {
   @Option(
       names = "--every",
       converter = Durations.Seconds.class,
-      paramLabel = "S",
+      paramLabel = "SECONDS",
       defaultValue = "5",
       description =
           "Minimum time between the starts of two faults, in seconds (default: ${DEFAULT-VALUE}).")
