@@ -19,7 +19,7 @@ import java.util.Set;
  * only if no other remaining operation completed before it was invoked.
  *
  * <p>Equivalent open operations (see {@link EquivalentOperations}) are tried only in order of
- * invocation. Without this rule, n lost requests would produce 2^n search states.
+ * invocation. Without this rule, n such operations would produce 2^n search states.
  */
 final class Search<S> {
 
@@ -29,7 +29,9 @@ final class Search<S> {
     GIVEN_UP
   }
 
-  /** One step of the current path, with the successors that remain to be tried. */
+  /**
+   * One level of the depth-first search: a search state and the successor states to try from it.
+   */
   private static final class Step<S> {
     final Configuration<S> configuration;
     final List<Operation> candidates = new ArrayList<>();
@@ -156,7 +158,9 @@ final class Search<S> {
     }
   }
 
-  /** Saves the path to a dead end if it is the longest so far. */
+  /**
+   * Saves the current order of operations, which cannot be extended, if it is the longest so far.
+   */
   private void recordDeadEnd(Step<S> end) {
     if (end.placed <= longestPlaced) {
       return;

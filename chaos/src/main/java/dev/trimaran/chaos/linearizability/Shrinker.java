@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reduces a non-linearizable history to a small counterexample. Only two kinds of step are used:
- * truncating the history, and removing reads. Operations that are in progress at the point of
- * truncation get an unknown outcome. Neither step can make a linearizable history non-linearizable,
+ * Reduces a non-linearizable history to a small counterexample by truncating the history and
+ * removing reads. Operations that are in progress at the point of truncation are given an unknown
+ * outcome. Neither truncating nor removing reads can make a linearizable history non-linearizable,
  * so any violation in the result also exists in the original.
  */
 final class Shrinker<S> {
@@ -43,8 +43,9 @@ final class Shrinker<S> {
   }
 
   /**
-   * Returns the operations that ran during or after the operations that the search could not fit
-   * into a valid order.
+   * Returns the operations that had not yet completed when the first of the {@code stuck}
+   * operations was invoked. The stuck operations are those that the search could not fit into a
+   * valid order.
    */
   private static List<Operation> window(List<Operation> all, List<Operation> stuck) {
     long from = stuck.stream().mapToLong(Operation::invoked).min().orElse(0);

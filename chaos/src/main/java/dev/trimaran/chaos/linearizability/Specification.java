@@ -4,8 +4,8 @@ import dev.trimaran.chaos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sequential behavior of one key. A specification must treat values as opaque: it may only
- * store them and compare them for equality.
+ * Defines how a single key behaves when operations are applied to it one at a time. A specification
+ * must treat values as opaque: it may only store them and compare them for equality.
  *
  * @param <S> the state, which must be immutable and implement {@code equals} and {@code hashCode}
  *     by content
@@ -22,9 +22,10 @@ public interface Specification<S> {
   @Nullable S after(S state, Operation operation);
 
   /**
-   * Returns whether the response of {@code operation} is impossible in {@code state} and in all
-   * later states. The operation must have a response. This method only serves to prune the search,
-   * so an implementation may always return false.
+   * Returns whether the response of {@code operation} is impossible in {@code state} and in every
+   * state reachable from it. The search calls this method only for operations that have a response,
+   * and uses the result only to skip hopeless branches. An implementation may therefore always
+   * return false.
    */
   default boolean isTooLate(S state, Operation operation) {
     return false;

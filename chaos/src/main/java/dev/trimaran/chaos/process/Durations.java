@@ -11,7 +11,7 @@ final class Durations {
 
   private Durations() {}
 
-  /** A bare number means seconds. */
+  /** Parses a duration. A number without a unit is a number of seconds. */
   static final class Seconds implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
@@ -19,7 +19,7 @@ final class Durations {
     }
   }
 
-  /** A bare number means milliseconds. */
+  /** Parses a duration. A number without a unit is a number of milliseconds. */
   static final class Millis implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {

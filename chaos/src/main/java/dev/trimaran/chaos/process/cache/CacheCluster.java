@@ -23,10 +23,10 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * A cache cluster under test, with up to five nodes that are connected through {@link Wires}. Three
- * nodes are voters, that is, members of the Raft group that assigns the shards (virtual nodes) to
- * nodes. The other two are added and removed during the run. Only one thread may modify the
- * cluster.
+ * A cache cluster under test. It has up to five nodes, which are connected through a simulated
+ * network ({@link Wires}). Three nodes are voters, that is, members of the Raft group that decides
+ * which node stores each shard (virtual node). The other two nodes are added and removed during the
+ * run. Only one thread may modify the cluster.
  */
 final class CacheCluster implements AutoCloseable {
 
@@ -48,8 +48,8 @@ final class CacheCluster implements AutoCloseable {
       List.of("ring_differences_total", "ring_read_repairs_total", "ring_failed_effects_total");
 
   /**
-   * The TCP ports of a node. {@code member} holds the Raft peer port and the port for ordinary
-   * (non-cluster) Redis clients.
+   * A node and its TCP ports. The Raft peer port and the port for ordinary (non-cluster) Redis
+   * clients are part of {@code member}.
    */
   record Node(int number, Member member, int clusterPort, int busPort) {
 
@@ -263,7 +263,8 @@ final class CacheCluster implements AutoCloseable {
   }
 
   /**
-   * Waits until {@code obstacle}, which describes the reason for waiting, returns an empty string.
+   * Polls {@code obstacle} until it returns an empty string. Any other string describes why the
+   * wait must continue.
    */
   private void await(Supplier<String> obstacle) throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * The clients of a cache fault test. They append to a fixed set of Redis lists, and each list has
- * three writers. Two writers connect to different nodes as ordinary Redis clients, so at least one
- * of them is not connected to the faulty node. The third writer acts as a Redis Cluster client.
+ * three writers. Two writers act as ordinary Redis clients and connect to different nodes, so a
+ * fault in one node cannot disconnect both. The third writer acts as a Redis Cluster client.
  * Additional keys are written once at the start, so that there is data to move when nodes join or
  * leave.
  */
@@ -92,9 +92,11 @@ final class CacheLoad implements AutoCloseable {
   }
 
   /**
-   * Waits until a write that started after this call has been acknowledged for every list.
+   * Waits until every list has accepted a new write. Only writes that start after this method is
+   * called are counted.
    *
-   * @return the time from {@code signalledNanos} to the last of these acknowledgments
+   * @param signalledNanos the time at which the fault was injected
+   * @return the time from {@code signalledNanos} until the last list accepted a write
    */
   Duration awaitService(long signalledNanos) throws InterruptedException {
     long now = System.nanoTime();
@@ -114,8 +116,8 @@ final class CacheLoad implements AutoCloseable {
   }
 
   /**
-   * Returns the longest interval without an acknowledged write that any list has had since the
-   * previous call.
+   * Returns the longest time for which any list has gone without an acknowledged write. Each call
+   * restarts the measurement.
    */
   Duration takeStall() {
     return lists.stream()

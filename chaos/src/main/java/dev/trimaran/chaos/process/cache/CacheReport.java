@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * three.
  *
  * @param errors the number of client errors of each kind
- * @param slotAnswers the number of {@code CLUSTER SLOTS} replies that were checked
+ * @param slotReplies the number of {@code CLUSTER SLOTS} replies that were checked
  * @param violations descriptions of the failed checks; empty if the run passed
  * @param keptDirectory the directory with the logs and data, or null if the logs and data were
  *     deleted

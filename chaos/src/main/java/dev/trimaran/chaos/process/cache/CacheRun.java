@@ -11,9 +11,10 @@ import java.util.function.Consumer;
 
 /**
  * A fault test of the cache cluster. The cluster starts with three nodes, grows to five, and
- * shrinks back to three. Faults are injected at each of these sizes (the three stages) and during
- * both transitions. Before each fault, the test waits until the data is fully replicated, because
- * with two replicas, a second failure could legitimately lose data.
+ * shrinks back to three. Each of these three sizes is a stage of the test. Faults are injected in
+ * every stage and during both transitions. Each key has only two replicas, so two overlapping
+ * failures could legitimately lose data. The test therefore waits until the data is fully
+ * replicated before it injects the next fault.
  */
 public final class CacheRun {
 
@@ -95,9 +96,10 @@ public final class CacheRun {
   }
 
   /**
-   * Runs one stage by injecting the planned faults in rounds. Each fault targets a node that stores
-   * one of the Redis lists to which the clients write. The first round always targets the list's
-   * primary, and later rounds may also target a replica.
+   * Runs one stage of the test. The stage consists of rounds, and each round injects every planned
+   * fault once. For each fault, one of the Redis lists that the clients write to is picked at
+   * random. In the first round, the fault targets that list's primary. In later rounds, it targets
+   * either the primary or a replica.
    */
   private void runStage() throws IOException, InterruptedException {
     long end = System.nanoTime() + plan.duration().toNanos() / STAGES;

@@ -20,7 +20,10 @@ final class KeyLedger {
 
   private final String key;
 
-  /** For each word whose append was acknowledged, the list length in the reply. */
+  /**
+   * Maps each acknowledged word to the list length that the server returned when the word was
+   * appended.
+   */
   private final Map<String, Integer> acknowledged = new LinkedHashMap<>();
 
   private final Set<String> unknown = new HashSet<>();
@@ -72,7 +75,10 @@ final class KeyLedger {
     longest = Math.max(longest, length);
   }
 
-  /** Returns the longest interval between two acknowledgments since the previous call. */
+  /**
+   * Returns the longest gap between two consecutive acknowledgments. Each call restarts the
+   * measurement.
+   */
   synchronized Duration takeStall() {
     Duration stall = Duration.ofNanos(stallNanos);
     stallNanos = 0;

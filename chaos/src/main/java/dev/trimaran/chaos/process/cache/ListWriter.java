@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client that appends unique strings (words) to one Redis list and periodically reads the list's
- * length. A writer that acts as an ordinary Redis client always uses the same node, even if that
- * node fails. A writer that acts as a Redis Cluster client follows {@code MOVED} redirects and
- * tries the next node when its connection fails.
+ * length. It has two modes. As an ordinary Redis client, it always uses the same node, even if that
+ * node fails. As a Redis Cluster client, it follows {@code MOVED} redirects and tries the next node
+ * when its connection fails.
  */
 final class ListWriter {
 

@@ -11,8 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP proxy that can simulate a network partition. During a partition, it delays all data and all
- * connection closes. It delivers them when the partition heals, as TCP does after a real partition.
+ * A TCP proxy that can simulate a network partition. During a partition, it holds back all data,
+ * and does not pass on the closing of a connection. When the partition heals, it delivers
+ * everything that it held back, as TCP does after a real partition.
  */
 final class Relay implements AutoCloseable {
 

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The simulated network between the nodes. It has one {@link Relay} (a TCP proxy) for each
- * combination of a connecting node and a destination port.
+ * The simulated network between the cache nodes. Every connection passes through a {@link Relay} (a
+ * TCP proxy). There is one relay for each combination of a connecting node and a destination port.
  *
- * <p>To partition a single node, we must know which node each connection comes from. However, a
- * node advertises the same address to all of its peers. The advertised address therefore uses the
- * host name {@link #HOST}, and each JVM has its own hosts file that maps this name to a different
- * loopback address. Each node thus connects to its own set of relays. This works for any protocol
- * and does not require root.
+ * <p>To partition a single node, the test must know which node each connection comes from. However,
+ * a node advertises the same address to all of its peers. To solve this, the advertised address
+ * uses the host name {@link #HOST}, and each node's JVM has its own hosts file that maps this name
+ * to a different loopback address. Each node thus connects to its own set of relays. This works for
+ * any protocol and does not require root privileges.
  */
 final class Wires implements AutoCloseable {
 

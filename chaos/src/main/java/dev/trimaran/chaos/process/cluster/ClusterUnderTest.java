@@ -104,7 +104,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   }
 
   /**
-   * Waits until every server responds and knows a leader.
+   * Waits until every server responds and knows which server is the leader.
    *
    * @throws NoService if a server times out or exits unexpectedly
    */
@@ -114,7 +114,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
   }
 
-  /** Waits until {@code server} responds and knows a leader. */
+  /** Waits until {@code server} responds and knows which server is the leader. */
   public void awaitAnswer(ServerProcess server, Duration limit) throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     while (probe(server).status().filter(status -> status.getLeader() != 0).isEmpty()) {
