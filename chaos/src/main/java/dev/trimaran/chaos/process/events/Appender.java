@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A client that writes to one stream. It appends one to three events at a time and waits for the
- * acknowledgment before the next append. If an append is not acknowledged, the client looks for a
- * node again and retries with the same event IDs. The client makes at least one append, even if it
- * is stopped immediately.
+ * acknowledgment before the next append. If an append is not acknowledged, the client reconnects
+ * and retries with the same event IDs. The client makes at least one append, even if it is stopped
+ * immediately.
  */
 final class Appender implements Runnable {
 
@@ -49,7 +49,7 @@ final class Appender implements Runnable {
   }
 
   /**
-   * The speed and the source of randomness of a writer.
+   * The settings that control how often and what a writer appends.
    *
    * @param pause the pause after each acknowledgment
    * @param random generates the event IDs and the number of events per append
@@ -79,7 +79,10 @@ final class Appender implements Runnable {
     }
   }
 
-  /** Sends an append. Returns true if it was acknowledged or the connection has been closed. */
+  /**
+   * Sends an append and returns false if it must be retried. Returns true if the append was
+   * acknowledged or if the test has closed the connection.
+   */
   private boolean tryAppend(List<String> ids) throws InterruptedException {
     Channel channel = connection.channel();
     if (channel == null) {

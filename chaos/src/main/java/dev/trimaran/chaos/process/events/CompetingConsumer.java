@@ -10,9 +10,9 @@ import io.grpc.stub.ClientResponseObserver;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A consumer in the test's persistent subscription group. It acknowledges most messages, asks the
- * server to retry or park (set aside) some, and ignores a few. If its gRPC call ends or the group
- * does not exist, the consumer reconnects after a pause.
+ * A consumer in the test's consumer group (persistent subscription). It acknowledges most messages.
+ * It asks the server to retry or park (set aside) some messages, and ignores a few. If its gRPC
+ * call ends or the group does not exist, the consumer reconnects after a pause.
  */
 final class CompetingConsumer implements Runnable {
 
@@ -41,7 +41,10 @@ final class CompetingConsumer implements Runnable {
     }
   }
 
-  /** One subscription call, which replies to each message on the thread that received it. */
+  /**
+   * Handles one gRPC call to the subscription. It replies to each message on the thread that
+   * received the message.
+   */
   private final class Call implements ClientResponseObserver<ReadReq, ReadResp> {
 
     private final CountDownLatch ended = new CountDownLatch(1);

@@ -18,9 +18,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client connection that behaves like KurrentDB's own clients. It discovers the roles of the
- * nodes through gossip, connects to a node with the preferred role, and repeats the discovery after
- * a failure. This class is not thread-safe, except that any thread may call {@link #close}.
+ * A client connection that behaves like KurrentDB's own clients. It asks the cluster's gossip
+ * service which nodes are leader and followers, and connects to a node with the preferred role.
+ * After a failure, it repeats this discovery. This class is not thread-safe, except that any thread
+ * may call {@link #close}.
  */
 final class Connection implements AutoCloseable {
 
@@ -49,7 +50,10 @@ final class Connection implements AutoCloseable {
     headers.put(REQUIRES_LEADER, Boolean.toString(preference == Preference.LEADER));
   }
 
-  /** Makes {@link #channel()} return null after the timeout, whether or not a node was found. */
+  /**
+   * Sets a deadline for this connection. Once {@code limit} has elapsed, {@link #channel()} returns
+   * null, even if a node is available.
+   */
   synchronized void endAfter(Duration limit) {
     timeoutNanos = System.nanoTime() - began + limit.toNanos();
   }
@@ -116,8 +120,8 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Queries the seed nodes until one of them reports a node with the preferred role, and returns
-   * that node's address. Returns null if no seed reports such a node.
+   * Returns the address of a node with the preferred role, or null if none is found. The addresses
+   * in {@code seeds} are asked for the cluster's members, one after another.
    */
   static @Nullable String discover(List<String> seeds, Preference preference) {
     MemberInfo.VNodeState wanted =
@@ -143,7 +147,7 @@ final class Connection implements AutoCloseable {
           .read(Empty.getDefaultInstance())
           .getMembersList();
     } catch (StatusRuntimeException _) {
-      return List.of(); // This seed is down or still starting; try another.
+      return List.of(); // This node is down or still starting; the caller tries another.
     } finally {
       seedChannel.shutdownNow();
     }

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The persistent subscription group that the fault test uses. The group subscribes to {@code $all},
- * with a filter that selects the streams of the workload.
+ * The consumer group (persistent subscription) that the fault test uses. The group subscribes to
+ * {@code $all}, with a filter that selects only the streams that the test writes.
  */
 final class ConsumerGroup {
 
@@ -28,8 +28,8 @@ final class ConsumerGroup {
   private ConsumerGroup() {}
 
   /**
-   * Creates the group. An existing group counts as success, because the response to an earlier
-   * attempt may have been lost.
+   * Creates the group. It is not an error if the group already exists, because an earlier attempt
+   * may have created it even though the response was lost.
    */
   static void create(Connection connection) throws InterruptedException {
     CreateReq request =
@@ -98,12 +98,12 @@ final class ConsumerGroup {
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         return;
       } catch (StatusRuntimeException _) {
-        connection.disconnect(); // Retry on the next leader.
+        connection.disconnect(); // Discover the leader again, and then retry.
       }
     }
   }
 
-  /** Returns the first request of a consumer's call. */
+  /** Returns the request with which a consumer joins the group. */
   static ReadReq connect() {
     return ReadReq.newBuilder()
         .setOptions(

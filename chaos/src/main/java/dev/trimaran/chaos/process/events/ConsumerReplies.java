@@ -8,9 +8,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Chooses and records how the consumers of a group reply to messages. An event counts as settled
- * once any consumer has acknowledged it, even if it is later redelivered and gets a different
- * reply. This class is thread-safe.
+ * Chooses how the consumers of a group reply to each message, and records the replies. An event
+ * counts as acknowledged once any consumer has acknowledged it, even if it is later redelivered and
+ * gets a different reply. This class is thread-safe.
  */
 final class ConsumerReplies {
 

@@ -11,7 +11,8 @@ final class EventChecker {
   private EventChecker() {}
 
   /**
-   * Checks that every node has each acknowledged event exactly once, at its acknowledged position.
+   * Checks that every node stores each acknowledged event exactly once, at the position that was
+   * reported to the writer.
    */
   static List<String> ofNodes(List<ReplicaEvents> nodes, Ledger ledger) {
     List<String> violations = new ArrayList<>();
@@ -67,8 +68,8 @@ final class EventChecker {
   }
 
   /**
-   * Checks that every event whose append was acknowledged was delivered to the group's consumers,
-   * and that a consumer eventually acknowledged it.
+   * Checks that the consumer group has processed every successfully appended event. Each such event
+   * must have been delivered to a consumer and eventually acknowledged by a consumer.
    */
   static List<String> ofGroup(ConsumerReplies replies, Ledger ledger) {
     List<String> violations = new ArrayList<>();

@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Alternates between two faults: killing the leader, and killing a follower and deleting its data
- * so that it must rejoin the cluster. After each fault, the injector waits until appends are
- * acknowledged again and the affected server is ready.
+ * Injects two faults in alternation. The first fault kills the leader. The second kills a follower
+ * and deletes its data, so that the follower must rejoin the cluster. After each fault, the
+ * injector waits until appends are acknowledged again and the affected server is ready.
  */
 final class EventFaultInjector implements AutoCloseable {
 

@@ -108,8 +108,8 @@ final class EventLoad implements AutoCloseable {
   }
 
   /**
-   * Waits until every subscriber has received the number of events that its subscription should
-   * deliver.
+   * Waits until every subscriber has received as many events as its subscription selects from
+   * {@code events}, or until the timeout expires.
    */
   void awaitSubscribers(Collection<Ledger.Place> events, Duration limit)
       throws InterruptedException {

@@ -5,11 +5,12 @@ import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 
 /**
- * The part of the log to read: all events, the streams with a name prefix, or a single stream.
+ * The part of the event log to read. A scope covers all events, the streams whose names start with
+ * a prefix, or a single stream.
  *
  * @param name the name used in reports
- * @param kind how {@code subject} is interpreted
- * @param nameOrPrefix a stream name or prefix
+ * @param kind which of these three parts to read
+ * @param nameOrPrefix the stream name or prefix; unused if all events are read
  */
 record ReadScope(String name, Kind kind, String nameOrPrefix) {
 
@@ -81,8 +82,9 @@ record ReadScope(String name, Kind kind, String nameOrPrefix) {
   }
 
   /**
-   * Returns the position or revision from which to resume after this message. Returns {@code
-   * before} if the message is neither an event nor a checkpoint.
+   * Returns the position or revision from which a subscription should resume after receiving {@code
+   * message}. If the message is neither an event nor a checkpoint, returns {@code before}, which is
+   * the previous resume point.
    */
   long after(ReadResp message, long before) {
     if (message.hasCheckpoint()) {

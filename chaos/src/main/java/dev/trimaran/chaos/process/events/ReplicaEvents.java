@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The workload's events as stored on one node, in the order of {@code $all}. Also holds the
- * inconsistencies that can be detected without comparing nodes, such as gaps and duplicates.
+ * The events written by the test, as read from one node in the order of {@code $all}.
  *
  * @param places the location of each event, keyed by event ID
+ * @param violations the inconsistencies within this node's events, such as gaps and duplicates
  */
 record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String> violations) {
 

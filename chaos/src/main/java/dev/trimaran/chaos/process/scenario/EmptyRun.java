@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fails a run that injected no fault or had no acknowledged operation, because such a run proves
- * nothing.
+ * Detects a run in which no fault was injected or no operation was acknowledged. Such a run proves
+ * nothing and is reported as a failure.
  */
 final class EmptyRun {
 

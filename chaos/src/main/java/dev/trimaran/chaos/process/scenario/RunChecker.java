@@ -16,7 +16,7 @@ import dev.trimaran.raft.client.KvException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs all checks for a run and collects the violations. */
+/** Runs the consistency checks at the end of a key-value fault test and collects the violations. */
 final class RunChecker {
 
   private RunChecker() {}

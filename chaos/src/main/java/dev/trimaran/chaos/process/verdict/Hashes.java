@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Checks that all servers have the same history up to a revision, by comparing their {@code HashKV}
- * results.
+ * Checks that all servers store the same data up to a revision, by comparing the hashes that etcd's
+ * {@code HashKV} method returns.
  */
 public final class Hashes {
 

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Checks a server's final data against the history of client operations. Only unique keys are
- * checked, which are the keys that were put at most once. If a put was acknowledged, the key must
- * have the value and revision of that put, and the put must have been applied exactly once. If a
- * put was rejected, the key must be absent. Keys that no client wrote must also be absent.
+ * Checks a server's final data against the history of client operations. Only unique keys (keys
+ * that are written at most once) are checked. If a put was acknowledged, the key must have the
+ * value and revision of that put, and the put must have been applied exactly once. If a put was
+ * rejected, the key must be absent. Keys that no client wrote must also be absent.
  */
 public final class Readback {
 
