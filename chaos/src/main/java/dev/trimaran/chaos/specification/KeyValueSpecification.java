@@ -8,10 +8,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The specification of one key in a store with etcd v3 revisions. Every write to the store gets the
- * next revision. Each key has two numbers: the revision of its last write, and a version, which
- * counts the writes since the key was created. The checker uses versions to detect a command that
- * was applied twice, and revisions to constrain the order of operations.
+ * The specification of one key in a store that numbers its writes as etcd does. Every write to the
+ * store gets the next revision. Each key has two numbers: the revision of its last write, and a
+ * version, which counts the writes since the key was created. The checker uses versions to detect a
+ * command that was applied twice, and revisions to constrain the order of operations.
  */
 public final class KeyValueSpecification implements Specification<KeyValueSpecification.Held> {
 
@@ -19,8 +19,9 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
    * The state of a key.
    *
    * @param value the value, or null if the key does not exist
-   * @param modRevision the revision of the last write. If {@code known} is false, the actual
-   *     revision is only known to be greater than this value
+   * @param modRevision the revision of the last write, or a lower bound for it if {@code known} is
+   *     false
+   * @param known whether {@code modRevision} is exact. If not, the actual revision is greater
    * @param version the number of writes since the key was created, or 0 if the key does not exist
    * @param seen the highest store revision in any response so far
    */
@@ -60,8 +61,8 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
   }
 
   /**
-   * Returns whether the response has an outdated revision. Revisions only increase, so such an
-   * operation cannot appear at any later point in a valid order either.
+   * Returns whether the operation's response reports a revision that is too old for the given
+   * state. Revisions only increase, so the operation cannot be placed later in the order either.
    */
   @Override
   public boolean isTooLate(Held state, Operation operation) {

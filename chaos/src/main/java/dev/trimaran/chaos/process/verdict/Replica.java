@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The data of one server. It is fetched from that server alone with a linearizable read, so the
- * server has caught up before it responds.
+ * The keys and values stored on one server. They are fetched directly from that server with a
+ * linearizable read, which forces the server to catch up with the leader before it responds.
  *
  * @param revision the store revision at which all keys were read
  * @param held the state of each key

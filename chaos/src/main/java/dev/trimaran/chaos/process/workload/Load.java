@@ -21,7 +21,7 @@ public final class Load implements AutoCloseable {
 
   /**
    * The request timeout for half of the clients. The other half use {@link #LONG_TIMEOUT}, which is
-   * longer than most faults last.
+   * long enough to outlast most faults.
    */
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 

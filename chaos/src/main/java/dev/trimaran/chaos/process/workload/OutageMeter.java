@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures outages. An outage starts when the signal that injects a fault is sent. It ends when any
- * server acknowledges a write that started after the fault took effect. Writes that were already in
- * progress do not end an outage, because they may have been committed before the fault. All times
- * are {@link System#nanoTime} values.
+ * Measures outages. An outage starts when the test sends a signal, such as SIGKILL, to a server. It
+ * ends when any server acknowledges a write that started after the signal took effect. Writes that
+ * were already in progress do not end an outage, because they may have been committed before the
+ * fault. All times are {@link System#nanoTime} values.
  */
 public final class OutageMeter {
 
@@ -19,10 +19,10 @@ public final class OutageMeter {
   private long faultInjected;
 
   /**
-   * Starts an outage. If the previous outage has not ended, the previous outage is discarded.
+   * Starts measuring an outage. If the previous outage has not ended, its measurement is discarded.
    *
    * @param signalledNanos the time just before the signal was sent
-   * @param effectiveNanos a time at which the signal had certainly arrived
+   * @param effectiveNanos a time by which the signal is known to have taken effect
    */
   public synchronized void faultInjected(long signalledNanos, long effectiveNanos) {
     Checks.argument(

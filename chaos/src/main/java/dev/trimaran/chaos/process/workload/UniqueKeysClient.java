@@ -8,8 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A client that puts new keys at a fixed rate. It does not wait for earlier puts to complete, so a
- * slow or unresponsive server does not delay later puts. The interval between puts therefore
- * determines how precisely outages are measured.
+ * slow or unresponsive server does not delay later puts. An outage ends with the first successful
+ * write, so the interval between puts determines how precisely outages are measured.
  */
 final class UniqueKeysClient implements Runnable {
 
