@@ -29,7 +29,10 @@ final class CacheOutput {
     };
   }
 
-  /** Returns the version and settings of each program, one per line. */
+  /**
+   * Returns a heading that lists the version and settings of each program, one per line. Every line
+   * after the first starts with "against".
+   */
   static String against(List<CacheProgram> programs) {
     return String.join(
         System.lineSeparator() + "against ",

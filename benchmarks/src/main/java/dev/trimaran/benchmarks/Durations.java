@@ -11,7 +11,7 @@ final class Durations {
 
   private Durations() {}
 
-  /** Allows fractions of a second. */
+  /** Parses a duration into seconds, allowing fractions of a second. */
   static final class Seconds implements ITypeConverter<Double> {
     @Override
     public Double convert(String text) {
@@ -19,7 +19,7 @@ final class Durations {
     }
   }
 
-  /** Rejects fractions of a second. */
+  /** Parses a duration into seconds, rejecting fractions of a second. */
   static final class WholeSeconds implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String text) {

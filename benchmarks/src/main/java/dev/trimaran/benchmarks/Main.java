@@ -23,7 +23,8 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    // The client libraries of the other systems log verbosely, which would hide the progress lines.
+    // The client libraries of the systems being compared log so much that the benchmark's progress
+    // messages would be hard to see.
     System.setProperty("trimaran.log.level", "warn");
     CommandLine line = new CommandLine(new Main());
     line.setExecutionExceptionHandler((failure, command, parsed) -> {

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 
 /**
  * Measures the throughput of two clusters. As in {@link ThroughputBenchmark}, each workload runs on
- * one cluster and immediately afterwards on the other. Both clusters keep running across all
- * rounds, because three JVMs take a long time to warm up.
+ * one cluster and immediately afterwards on the other. The clusters are not restarted between
+ * rounds, because Trimaran's three JVMs take a long time to warm up.
  */
 public final class ClusterBenchmark {
 
@@ -43,7 +43,10 @@ public final class ClusterBenchmark {
     }
   }
 
-  /** Runs all rounds with the given replication factor, which includes the primary. */
+  /**
+   * Runs all rounds of the benchmark. The replication factor counts the primary as one of the
+   * replicas.
+   */
   public List<ThroughputCell> run(CacheProgram ours, CacheProgram baseline, int replicationFactor)
       throws IOException, InterruptedException {
     progress.accept("replication factor " + replicationFactor + ": starting and warming up");

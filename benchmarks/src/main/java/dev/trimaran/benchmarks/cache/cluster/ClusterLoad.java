@@ -40,7 +40,7 @@ final class ClusterLoad {
    */
   record Result(long requests, double perSecond, Histogram micros) {}
 
-  /** A primary, with one request for each of its keys. */
+  /** The address of a primary and the encoded requests to send to it, one per key. */
   private record Target(InetSocketAddress address, List<byte[]> requests) {}
 
   private final List<Target> targets = new ArrayList<>();
@@ -53,8 +53,10 @@ final class ClusterLoad {
   /**
    * Prepares the requests.
    *
-   * @param shape the workload, whose row must be SET or GET; for GET, the keys must already be set
-   * @param waits whether a pipeline of writes ends with {@code WAIT 1 0}
+   * @param shape the workload, whose command must be SET or GET; for GET, the keys must already be
+   *     set
+   * @param waits whether a pipeline of writes ends with {@code WAIT 1 0}, which waits for one
+   *     replica to acknowledge the writes
    */
   ClusterLoad(
       Map<InetSocketAddress, List<String>> keys, ThroughputCell.Shape shape, boolean waits) {

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A cluster with three primaries on loopback and without persistence. Closing it stops the nodes
- * and deletes their files.
+ * A cache cluster with three primaries. Its nodes listen on the loopback interface and have
+ * persistence disabled. Closing the cluster stops the nodes and deletes their files.
  */
 final class RunningCluster implements AutoCloseable {
 
@@ -32,7 +32,11 @@ final class RunningCluster implements AutoCloseable {
   private static final int PORTS_PER_NODE = 4;
   private static final Duration START_LIMIT = Duration.ofSeconds(120);
 
-  /** The ports of a node. A Redis node uses only {@code port} and {@code bus}. */
+  /**
+   * The name and TCP ports of a node. {@code port} serves cluster clients, and {@code bus} serves
+   * other nodes. Only Trimaran uses {@code plain} (for non-cluster clients) and {@code peer} (for
+   * Raft).
+   */
   private record Node(String name, int port, int bus, int plain, int peer) {
     InetSocketAddress address() {
       return new InetSocketAddress(getLoopbackAddress(), port);

@@ -1,4 +1,7 @@
-/** Measures the delay of expiry notifications while the server holds many other keys with a TTL. */
+/**
+ * Measures how long after a key's expiry time the server sends its expiry notification. During the
+ * measurement, the server holds many other keys that have a TTL.
+ */
 @NullMarked
 package dev.trimaran.benchmarks.cache.expiry;
 
