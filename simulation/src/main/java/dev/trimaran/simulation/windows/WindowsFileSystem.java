@@ -18,14 +18,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of the real file system that rejects the operations that the JDK rejects on Windows:
+ * A wrapper around the real file system that emulates Windows. It rejects the following operations,
+ * as the JDK does on Windows:
  *
  * <ul>
  *   <li>opening a directory or setting POSIX permissions;
- *   <li>renaming a file onto an open file;
- *   <li>reusing the name of a deleted file that is still open (newer versions of Windows release
- *       the name immediately on NTFS).
+ *   <li>replacing an open file by renaming another file to its name;
+ *   <li>reusing the name of a deleted file that is still open. (Recent versions of Windows allow
+ *       this on NTFS, but this class applies the stricter rule.)
  * </ul>
+ *
+ * <p>For example:
  *
  * <pre>{@code
  * var windows = new WindowsFileSystem();

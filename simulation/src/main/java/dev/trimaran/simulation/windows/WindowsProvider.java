@@ -31,7 +31,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the rules of {@link WindowsFileSystem}, then passes each operation to the real files. */
+/**
+ * The provider of a {@link WindowsFileSystem}. It rejects the operations that Windows would reject,
+ * and delegates all others to the real file system.
+ */
 final class WindowsProvider extends FileSystemProvider {
 
   private final WindowsFileSystem system;
@@ -58,8 +61,9 @@ final class WindowsProvider extends FileSystemProvider {
   }
 
   /**
-   * Completes pending deletions of files that have been closed, then checks access and returns the
-   * real path.
+   * Checks that a path is accessible and returns the corresponding real path. Before the check,
+   * this method completes the deletion of any file that was deleted while open and has since been
+   * closed.
    */
   private synchronized Path checkReachable(Path path) throws IOException {
     List<Path> open = openFiles();

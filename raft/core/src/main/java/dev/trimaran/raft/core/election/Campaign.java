@@ -8,8 +8,9 @@ import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.Transitions;
 
 /**
- * The candidate's side of an election (Raft paper, section 5.2), including the pre-vote
- * (dissertation, section 9.6).
+ * The candidate's side of an election (Raft paper, section 5.2). An election starts with a
+ * pre-vote, in which the node checks that it could win before it increments its term (Ongaro's
+ * dissertation, section 9.6).
  */
 public final class Campaign {
 

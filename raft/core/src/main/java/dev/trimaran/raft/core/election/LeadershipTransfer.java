@@ -41,8 +41,9 @@ public final class LeadershipTransfer {
   }
 
   /**
-   * Sends TimeoutNow to the target once the target's log has caught up. Called after each input has
-   * been handled.
+   * Sends a TimeoutNow message to the transfer target once the target's log has caught up. The
+   * message makes the target start an election immediately. This method is called after each input
+   * has been handled.
    */
   public static void flush(CoreState state) {
     PendingTransfer transfer = state.transfer();

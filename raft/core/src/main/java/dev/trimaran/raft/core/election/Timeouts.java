@@ -12,8 +12,8 @@ import dev.trimaran.raft.core.state.PendingTransfer;
 import dev.trimaran.raft.core.state.Transitions;
 
 /**
- * Counts clock ticks for three timeouts: the election timeout, the leader's periodic check that a
- * quorum still responds (check-quorum), and the leadership transfer timeout.
+ * Counts clock ticks for three timers: the election timeout, the leadership transfer timeout, and
+ * the interval at which the leader checks that a quorum is still responding (check-quorum).
  */
 public final class Timeouts {
 
@@ -60,8 +60,9 @@ public final class Timeouts {
   }
 
   /**
-   * Handles a lost connection to a peer. A lost connection is only a hint that the peer has failed.
-   * The hint can trigger an election sooner, but safety does not depend on it.
+   * Handles a lost connection to a peer. If the peer is the leader, this node shortens its election
+   * timeout. A lost connection does not prove that the peer has failed, but an unnecessary election
+   * is safe.
    */
   public static void unreachable(CoreState state, NodeId peer) {
     switch (state.role()) {

@@ -18,9 +18,9 @@ public final class Votes {
 
   /**
    * Returns whether to ignore a vote request entirely, without even adopting its higher term. A
-   * node ignores requests while it is in contact with a leader. The candidate has then probably
-   * been partitioned from that leader, and must not disrupt the group (dissertation, section
-   * 4.2.3).
+   * node ignores vote requests while it is in contact with a leader. In that situation, the
+   * candidate has probably been cut off from a healthy leader, and an election would only disrupt
+   * the group (dissertation, section 4.2.3).
    */
   public static boolean shouldIgnore(CoreState state, Message.VoteRequest request) {
     if (request.transfer() || request.term() <= state.term()) {
@@ -28,7 +28,7 @@ public final class Votes {
     }
     return switch (state.role()) {
       case Follower follower -> follower.hasActiveLeader(state.limits().electionTicks());
-      case Leader _ -> true; // a leader without a quorum steps down by itself
+      case Leader _ -> true; // if the leader has lost its quorum, it will soon step down anyway
       case PreCandidate _, Candidate _ -> false;
     };
   }

@@ -21,8 +21,8 @@ import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.Transitions;
 
 /**
- * Routes each message to its handler. A message with a higher term first makes this node a follower
- * in that term (Raft paper, figure 2, "Rules for Servers").
+ * Routes each message to its handler. If the message has a higher term, this node first adopts that
+ * term and becomes a follower (Raft paper, figure 2, "Rules for Servers").
  */
 final class Dispatch {
 
@@ -59,8 +59,9 @@ final class Dispatch {
   }
 
   /**
-   * Returns whether the message is a pre-vote request or a granted pre-vote. These carry a future
-   * term, which the receiver must not adopt.
+   * Returns whether the message is a pre-vote request or a response that grants a pre-vote. Such a
+   * message carries the term of an election that has not started yet, so the receiver must not
+   * adopt that term.
    */
   private static boolean isPreVote(Message message) {
     return (message instanceof Message.VoteRequest request && request.pre())

@@ -31,10 +31,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The production implementation of {@link Consensus}. Each call to {@link #step} first applies the
- * input to the state. It then returns the effects, which are the actions that the caller must
- * perform: sending requests to followers, at most one disk write, and applying the newly committed
- * entries.
+ * The production implementation of {@link Consensus}. Each call to {@link #step} first updates the
+ * node's state according to the input. It then returns the effects, which are the actions that the
+ * caller must perform. Typical effects are sending requests to followers, writing to the disk (at
+ * most once per step) and applying newly committed entries.
  */
 public final class RaftCore implements Consensus {
 
@@ -53,8 +53,8 @@ public final class RaftCore implements Consensus {
   }
 
   /**
-   * Creates a core with custom settings, which may enable deliberately planted bugs. Tests enable
-   * these bugs to prove that the test suite detects them.
+   * Creates a core with custom settings. The settings may enable deliberate bugs ({@code
+   * PlantedBug}), which are used to verify that the test suite detects them.
    */
   public RaftCore(
       NodeId self,

@@ -81,7 +81,7 @@ final class EntryRing {
     }
     int count = (int) (to - from + 1);
     if (lastSlice.size() == count && lastSlice.getFirst().index() == from) {
-      return lastSlice; // the same batch goes to the disk and to each follower
+      return lastSlice; // reuse the list: the disk and each follower get the same batch
     }
     var copy = new Entry[count];
     int start = slot(from);

@@ -6,9 +6,10 @@ import java.util.ArrayDeque;
 /**
  * The disk writes that are not yet durable, identified by sequence number.
  *
- * <p>When the log is truncated, a pending write must no longer mark the removed indexes as durable.
- * A different entry may be appended at one of those indexes, and that entry is durable only once
- * its own write completes (the ABA problem).
+ * <p>The log may be truncated while a write is pending, and different entries may then be appended
+ * at the removed indexes. When the old write completes, it must not mark those indexes as durable,
+ * because the new entries have not been written yet (an instance of the ABA problem). Truncation
+ * therefore lowers the last index of each pending write.
  */
 final class PendingWrites {
 

@@ -12,10 +12,15 @@ import org.jspecify.annotations.Nullable;
  * The in-memory log and its indexes. Invariant: {@code firstIndex - 1 <= snapshot <= applied <=
  * committed <= durable <= last}.
  *
- * <p>There are two commit indexes. The field {@code knownCommit} is the commit index of the Raft
- * paper. It can be greater than this node's durable index, because other nodes may form a quorum
- * before this node's disk write completes. {@link #committed} is the smaller of {@code knownCommit}
- * and the durable index. Entries are applied only up to {@link #committed}.
+ * <p>There are two commit indexes:
+ *
+ * <ul>
+ *   <li>{@link #knownCommit} is the commit index as the Raft paper defines it. It can be greater
+ *       than this node's durable index, because other nodes may form a quorum before this node's
+ *       disk write completes.
+ *   <li>{@link #committed} is the smaller of {@code knownCommit} and the durable index. Entries are
+ *       applied only up to this index.
+ * </ul>
  */
 public final class RaftLog {
 
@@ -31,7 +36,10 @@ public final class RaftLog {
   private @Nullable SnapshotMeta snapshot;
   private long applied;
 
-  /** The last index handed to the state machine: {@code applied <= applying}. */
+  /**
+   * The index of the last entry passed to the state machine, which may not have applied it yet.
+   * Invariant: {@code applied <= applying}.
+   */
   private long applying;
 
   /** The highest index known to be committed, whether or not it is durable locally. */
@@ -39,7 +47,10 @@ public final class RaftLog {
 
   private long durable;
 
-  /** The last index included in a disk write: {@code durable <= issued <= last}. */
+  /**
+   * The index of the last entry submitted for writing to disk. Invariant: {@code durable <= issued
+   * <= last}.
+   */
   private long issued;
 
   public RaftLog(Restored restored) {
@@ -150,10 +161,11 @@ public final class RaftLog {
   }
 
   /**
-   * Returns whether a candidate's log is at least as up to date as this log. The last terms are
-   * compared first, then the last indexes. Every committed entry is stored on a majority of the
-   * nodes. A candidate that passes this check on a majority therefore has all committed entries
-   * (Raft paper, section 5.4.1).
+   * Returns whether a candidate's log is at least as up to date as this log. The terms of the last
+   * entries are compared first, and then their indexes.
+   *
+   * <p>Every committed entry is stored on a majority of the nodes. If a majority finds the
+   * candidate up to date, then the candidate has all committed entries (Raft paper, section 5.4.1).
    */
   public boolean isUpToDate(long candidateLastIndex, long candidateLastTerm) {
     long ownTerm = lastTerm();
@@ -162,10 +174,12 @@ public final class RaftLog {
   }
 
   /**
-   * Returns the largest index up to {@code index} whose term is at most {@code term}. A follower
-   * that rejects a request sends this index as a hint, so that the leader can skip a whole range of
-   * conflicting entries. The search stops at the commit index, because committed entries always
-   * match the leader's log.
+   * Returns the last index at which this follower's log may match the leader's log. This is the
+   * largest index up to {@code index} whose entry has a term of at most {@code term}.
+   *
+   * <p>A follower that rejects an AppendEntries request sends the result as a hint, so that the
+   * leader can skip a whole range of conflicting entries. The search stops at the commit index,
+   * because committed entries always match the leader's log.
    */
   public long lastPossibleMatch(long index, long term) {
     long candidate = Math.min(index, lastIndex());
@@ -288,9 +302,9 @@ public final class RaftLog {
   }
 
   /**
-   * Removes entries from memory after a local snapshot. Entries before {@code retainFrom} are
-   * removed. If the remaining entries that the snapshot covers exceed {@code retainedBytes}, the
-   * oldest of them are removed too. Entries after the snapshot are always kept.
+   * Removes entries from memory after this node has taken a snapshot. Entries after the snapshot
+   * are always kept. Of the entries that the snapshot covers, the most recent are kept too, back to
+   * the index {@code retainFrom} and up to a total size of {@code retainedBytes}.
    */
   public void compact(SnapshotMeta meta, long retainFrom, long retainedBytes) {
     Checks.that(

@@ -1,5 +1,6 @@
 /**
- * The in-memory log and its indexes.
+ * The in-memory log, and the indexes that track how far its entries have progressed. In the
+ * diagram, the indexes are above the line and the state of the entries between them is below it.
  *
  * <pre>
  *              snapshot    applied         committed         durable            last

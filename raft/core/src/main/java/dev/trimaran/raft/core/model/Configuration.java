@@ -6,8 +6,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The members of a Raft group. During joint consensus (Raft paper, section 6), every decision needs
- * a majority of both the new and the old voters.
+ * The members of a Raft group. While the membership is changing, the group is in joint consensus
+ * (Raft paper, section 6). Every decision then needs a majority of the new voters and a majority of
+ * the old voters.
  *
  * @param voters the voters, or the new voters during joint consensus; never empty
  * @param outgoing the old voters during joint consensus, otherwise empty
@@ -37,7 +38,9 @@ public record Configuration(Set<NodeId> voters, Set<NodeId> outgoing, Set<NodeId
     return voters.size() == 1 && outgoing.isEmpty() && learners.isEmpty();
   }
 
-  /** Returns whether the node is a new or an outgoing voter. */
+  /**
+   * Returns whether the node may vote. During joint consensus, both new and old voters may vote.
+   */
   public boolean isVoter(NodeId node) {
     return voters.contains(node) || outgoing.contains(node);
   }

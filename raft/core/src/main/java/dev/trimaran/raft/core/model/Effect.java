@@ -16,9 +16,9 @@ public sealed interface Effect {
    *
    * @param sequence the number of this write, counting from 1
    * @param hardState the term and vote to store, or null if they are unchanged
-   * @param entries consecutive entries, possibly none. If the stored log already has an entry at
-   *     the index of the first of these entries, the driver first removes that stored entry and all
-   *     later ones (Raft paper, section 5.3).
+   * @param entries the consecutive entries to append, possibly none. They may overlap the end of
+   *     the stored log. In that case, the driver first removes all stored entries from the index of
+   *     the first new entry onward (Raft paper, section 5.3).
    */
   record Persist(long sequence, @Nullable HardState hardState, List<Entry> entries)
       implements Effect {}
@@ -35,7 +35,10 @@ public sealed interface Effect {
   /** Reports that a read was rejected. */
   record ReadRefused(long id, Refusal why) implements Effect {}
 
-  /** Reports that these proposals from this node were definitely not appended. */
+  /**
+   * Reports that some of this node's proposals were rejected and are guaranteed not to be in the
+   * log.
+   */
   record ProposalsRefused(List<Long> ids, Refusal why, @Nullable NodeId leader) implements Effect {}
 
   /**
@@ -64,13 +67,15 @@ public sealed interface Effect {
   record InstallSnapshot(SnapshotMeta meta) implements Effect {}
 
   /**
-   * Reads entries that are no longer in memory for a follower that is far behind. Used only with
+   * Reads entries from the disk in order to send them to a follower. This is needed when the
+   * follower is so far behind that the entries are no longer in memory, and happens only with
    * {@link Retention#KEEP}. The driver responds with {@link Input.EntriesRead} or {@link
    * Input.EntriesUnreadable}.
    *
    * @param from the first index to read; the driver also reports the term of the preceding entry
    * @param last the highest index that may be read; all entries up to it are committed
-   * @param maxEntries the maximum number of entries, or 0 to read only the preceding term
+   * @param maxEntries the maximum number of entries, or 0 to read only the term of the entry before
+   *     {@code from}
    * @param maxBytes the maximum size of the entries' data; a single entry may exceed it
    */
   record ReadEntries(NodeId to, long from, long last, int maxEntries, int maxBytes)

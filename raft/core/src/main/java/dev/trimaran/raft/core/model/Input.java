@@ -36,8 +36,8 @@ public sealed interface Input {
   /**
    * The {@link Effect.Persist} with this sequence number and all earlier ones are durable.
    *
-   * @param sequence the number of the write. A log index would be ambiguous, because the same index
-   *     can be written again after a truncation.
+   * @param sequence the sequence number of the write. Writes are not identified by log index,
+   *     because the same index can be written again after a truncation.
    */
   record Persisted(long sequence) implements Input {}
 
@@ -49,7 +49,8 @@ public sealed interface Input {
    * snapshot covers.
    *
    * @param retainFrom the index of the first entry to keep even though the snapshot covers it.
-   *     These entries let followers that are slightly behind catch up without a snapshot.
+   *     Keeping some of the covered entries lets a follower that is slightly behind catch up
+   *     without a snapshot.
    * @param retainedBytes the maximum total size of the retained entries, which prevents a few large
    *     commands from filling the heap
    */

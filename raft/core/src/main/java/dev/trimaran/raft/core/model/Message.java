@@ -34,10 +34,10 @@ public sealed interface Message {
    * The AppendEntries RPC (Raft paper, figure 2). A request without entries is a heartbeat, or a
    * probe that checks whether the logs match at {@code prevIndex}.
    *
-   * @param readContext a number that the leader increments whenever it needs to confirm its
-   *     leadership for a batch of reads. The follower copies the number into its response.
-   *     Responses from a quorum prove that the sender is still the leader (dissertation, section
-   *     6.4).
+   * @param readContext a counter that the leader increments whenever it needs to confirm its
+   *     leadership for a batch of reads. The follower copies the value into its response. Once a
+   *     quorum has returned the value, the leader knows that it has not been replaced and can serve
+   *     the reads (dissertation, section 6.4).
    */
   record AppendRequest(
       long term,
@@ -53,8 +53,8 @@ public sealed interface Message {
    * durable.
    *
    * @param success whether the follower's log matched at {@code prevIndex}
-   * @param matchIndex on success, the last index known to match and to be durable; otherwise the
-   *     rejected {@code prevIndex}
+   * @param matchIndex on success, the last index up to which the follower's log is durable and
+   *     known to match the leader's; on rejection, the {@code prevIndex} of the rejected request
    * @param hintIndex on rejection, the largest index at which the logs may still match
    * @param hintTerm the term of the follower's entry at {@code hintIndex}
    */
@@ -96,7 +96,10 @@ public sealed interface Message {
   record ProposalsRefused(long term, List<Long> ids, Refusal why, @Nullable NodeId leader)
       implements Message {}
 
-  /** A follower's request for a read index (dissertation, section 6.4). */
+  /**
+   * A follower's request for a read index. This is the log index that the follower must have
+   * applied before it can serve a linearizable read (dissertation, section 6.4).
+   */
   record ReadIndexRequest(long term, long context) implements Message {}
 
   /**
@@ -107,16 +110,18 @@ public sealed interface Message {
   record ReadIndexResponse(long term, long context, long index) implements Message {}
 
   /**
-   * Sent to the leader by a voter that has lost its log and its vote. The voter asks which log
-   * entry it must store before it can count toward a quorum again.
+   * A request that a voter sends to the leader after losing its stored log and vote, for example
+   * because its disk was replaced. The voter asks how much of the log it must store before it can
+   * count toward a quorum again.
    */
   record RejoinRequest(long term) implements Message {}
 
   /**
    * The response to a {@link RejoinRequest}.
    *
-   * @param barrier the log index that the voter must reach before it may vote again. The leader
-   *     appended the entry at this index in {@code term}, after learning of the data loss.
+   * @param barrier the index up to which the voter must store the log before it may vote again. The
+   *     entry at this index belongs to {@code term}, and the leader appended it after receiving the
+   *     voter's request.
    */
   record RejoinResponse(long term, long barrier) implements Message {}
 }

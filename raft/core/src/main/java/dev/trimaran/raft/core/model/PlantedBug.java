@@ -2,8 +2,8 @@ package dev.trimaran.raft.core.model;
 
 /**
  * Known Raft implementation bugs that can be switched on deliberately. Tests enable a bug to prove
- * that the test suite detects it. Bugs can be enabled only through constructors, never through
- * configuration.
+ * that the test suite detects it. A bug can be enabled only by passing it to a constructor, never
+ * through a configuration file or flag. Section numbers refer to the Raft paper.
  */
 public enum PlantedBug {
   /** A message is sent before the term, vote or entries that it depends on are durable. */
@@ -18,15 +18,21 @@ public enum PlantedBug {
   APPEND_WITHOUT_LOG_CHECK,
   /** The leader answers reads without hearing from a quorum. */
   READ_WITHOUT_QUORUM,
-  /** ReadIndex is answered before an entry of the leader's own term is committed. */
+  /** The leader serves reads before it has committed an entry from its own term. */
   READ_BEFORE_OWN_TERM_COMMIT,
   /**
    * The leader serves reads without confirming its leadership, relying on a lease that is measured
    * by its own clock.
    */
   LEASE_READ_BY_LOCAL_TICKS,
-  /** A snapshot is installed without resetting the log (implemented in the node). */
+  /**
+   * A snapshot is installed without resetting the log. This bug is implemented in the node module,
+   * not in the core.
+   */
   SNAPSHOT_WITHOUT_LOG_RESET,
-  /** Writes are acknowledged before they are synced to disk (implemented in the node). */
+  /**
+   * Writes are acknowledged before they are synced to disk. This bug is implemented in the node
+   * module, not in the core.
+   */
   ACKNOWLEDGE_BEFORE_FSYNC
 }

@@ -3,7 +3,8 @@ package dev.trimaran.raft.core.model;
 /** The reason why a request was rejected. A rejected request was not appended to the log. */
 public enum Refusal {
   /**
-   * This node does not know of a leader, or the node that received the request is not the leader.
+   * Either this node does not know who the leader is, or it forwarded the request to a node that is
+   * not the leader.
    */
   NO_LEADER,
   /** The leader has reached its limit of uncommitted data. */

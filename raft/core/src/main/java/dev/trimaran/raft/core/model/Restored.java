@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param snapshot the latest durable snapshot, or null if there is none. The snapshot has already
  *     been loaded into the state machine.
- * @param entries the consecutive stored entries, without a gap between the snapshot and the first
- *     entry. With {@link Retention#KEEP}, the earlier entries that the snapshot covers are omitted.
- * @param retention whether storage still holds the entries that precede {@code entries}
+ * @param entries the consecutive stored entries. There must be no gap between the snapshot and the
+ *     first entry. With {@link Retention#KEEP}, the list omits older entries that the snapshot
+ *     covers, although they remain on disk.
+ * @param retention whether entries that the snapshot covers are deleted from storage or kept
  */
 public record Restored(
     HardState hardState,
