@@ -3,8 +3,9 @@ package dev.trimaran.raft.core.progress;
 import java.util.Arrays;
 
 /**
- * The unacknowledged AppendEntries requests to one follower. A ring buffer stores the last entry
- * index and the size of each request. Both the number of requests and their total size are bounded.
+ * The unacknowledged AppendEntries requests to one follower. For each request, a ring buffer stores
+ * the index of its last entry and its size in bytes. Both the number of requests and their total
+ * size are bounded.
  */
 final class Inflight {
 
@@ -41,7 +42,10 @@ final class Inflight {
     count++;
   }
 
-  /** Removes the requests whose entries have been acknowledged up to {@code index}. */
+  /**
+   * Removes the requests that contain no entries beyond {@code index}, the follower's acknowledged
+   * index.
+   */
   void freeUpTo(long index) {
     while (count > 0 && lastIndexes[head] <= index) {
       bytes -= sizes[head];

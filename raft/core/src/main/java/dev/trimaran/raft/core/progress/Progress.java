@@ -131,10 +131,12 @@ public final class Progress {
   }
 
   /**
-   * Returns whether to read more entries from disk for this follower. Only one read runs at a time,
-   * and only while at most one request is unacknowledged. A lagging follower therefore receives
-   * entries as fast as it can store them. At the same time, at most two batches of entries are
-   * queued ahead of any other message to that follower.
+   * Returns whether the leader should read another batch of entries from disk for this follower. It
+   * should if no other read is in progress and at most one request is unacknowledged.
+   *
+   * <p>Allowing one unacknowledged request keeps a lagging follower busy while the next batch is
+   * read. Allowing no more than one ensures that other messages to the follower, such as
+   * heartbeats, wait behind at most two batches.
    */
   public boolean mayFetch() {
     return fetching == 0 && isReady() && inflight.count() <= 1;
@@ -180,8 +182,8 @@ public final class Progress {
   }
 
   /**
-   * Records that the requests in flight were lost with the connection. Probing resumes at the next
-   * heartbeat.
+   * Records that the connection to the follower was lost, along with any requests in flight. The
+   * leader starts probing at the next heartbeat.
    */
   public void connectionLost() {
     if (state == ProgressState.REPLICATE) {
@@ -192,9 +194,11 @@ public final class Progress {
   }
 
   /**
-   * Detects lost requests before each heartbeat. An unanswered probe is repeated without entries,
-   * so that no bandwidth is wasted on a follower that is down. The pipeline is marked as stalled if
-   * requests are in flight but the match index has not advanced since the last heartbeat.
+   * Checks for lost requests. This method is called once per heartbeat interval.
+   *
+   * <p>If the last probe is still unanswered, it will be repeated without entries, so that no
+   * bandwidth is wasted on a follower that is down. If requests are in flight but the match index
+   * has not advanced since the previous call, the pipeline is marked as stalled.
    */
   public void heartbeatTick() {
     emptyProbe = probeSent;

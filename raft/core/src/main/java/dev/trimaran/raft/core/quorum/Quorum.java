@@ -8,9 +8,10 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Decides whether a quorum of a configuration agrees. A quorum is a majority of the voters, so any
- * two quorums overlap. A joint configuration needs majorities of both the new and the old voters,
- * so that neither set can decide alone (Raft paper, section 6). Learners never count.
+ * Decides whether a set of nodes forms a quorum. A quorum is a majority of the voters, so any two
+ * quorums overlap. During a membership change (joint consensus), a quorum must include a majority
+ * of the new voters and a majority of the old voters, so that neither set can decide alone (Raft
+ * paper, section 6). Learners never count.
  */
 public final class Quorum {
 

@@ -38,8 +38,9 @@ public final class FollowerReads {
   }
 
   /**
-   * Requests a read index for the next batch of reads. The request carries a new context ID, which
-   * the leader copies into its response. Called after each input has been handled.
+   * Asks the leader for a read index for the next batch of reads. The request carries a unique
+   * number (the context), which the leader copies into its response so that the two can be matched.
+   * This method is called after each input has been handled.
    */
   public static void flush(CoreState state) {
     if (!(state.role() instanceof Follower follower) || !follower.reads().canForward()) {

@@ -13,8 +13,9 @@ import java.util.List;
 /**
  * The leader's side of the ReadIndex protocol (dissertation, section 6.4). The leader records its
  * commit index as the read index and sends a numbered round of heartbeats. Each follower echoes the
- * round number in its response. Echoes from a quorum prove that this node is still the leader, so
- * the reads may be served once the read index is applied.
+ * round number in its response. Once a quorum has echoed the number, this node knows that it is
+ * still the leader. The reads may then be served as soon as all entries up to the read index have
+ * been applied.
  */
 public final class LeaderReads {
 

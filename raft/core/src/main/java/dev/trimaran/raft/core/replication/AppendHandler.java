@@ -36,7 +36,7 @@ public final class AppendHandler {
       state.sendAfterTerm(from, response);
       return;
     }
-    if (request.entries().isEmpty()) { // a heartbeat never waits for the disk
+    if (request.entries().isEmpty()) { // answer a heartbeat without waiting for the disk
       state.sendAfterTerm(from, response.upTo(log.durable()));
     }
     state.sendDurable(from, response);
@@ -68,9 +68,10 @@ public final class AppendHandler {
   }
 
   /**
-   * Appends the entries that are missing. If an existing entry has a different term, it is removed
-   * together with all later entries. Matching entries are left alone, because a delayed request
-   * must not remove entries that a newer request has appended (Raft paper, figure 2).
+   * Appends the request's entries that are not yet in the log. If an existing entry has the same
+   * index as a new entry but a different term, the existing entry and all later entries are removed
+   * first. Entries that match are never removed, because a delayed request must not undo what a
+   * newer request has appended (Raft paper, figure 2).
    */
   private static void accept(CoreState state, Message.AppendRequest request) {
     RaftLog log = state.log();

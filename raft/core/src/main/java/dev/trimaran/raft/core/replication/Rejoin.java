@@ -7,32 +7,38 @@ import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.state.CoreState;
 
 /**
- * The leader's side of the protocol that readmits a voter that has lost its log and its vote. Such
- * a voter is said to be <em>rejoining</em>.
+ * The leader's side of the protocol that readmits a voter after it has lost its stored log and
+ * vote. Such a voter is said to be <em>rejoining</em>. It may have acknowledged entries or cast a
+ * vote that it no longer remembers, so it cannot safely take part in Raft right away.
  *
- * <p>When the leader learns of the loss, it appends an empty entry called the <em>barrier</em>. The
- * leader does not count the rejoining voter toward any quorum (for commits, reads or check-quorum)
- * until the other voters have committed the barrier.
+ * <p>When the leader learns of the loss, it appends an empty entry called the <em>barrier</em>.
+ * Until the other voters have committed the barrier, the leader does not count the rejoining voter
+ * toward any quorum. This applies to committing entries, to confirming reads and to the leader's
+ * periodic quorum check.
  *
- * <p>The rejoining voter, in turn, does not vote, start elections or acknowledge any other leader.
- * This restriction ends when the voter has stored the barrier and has learned that the barrier is
- * committed. Both must happen in the term in which the barrier was appended.
+ * <p>The rejoining voter, in turn, does not vote, does not start elections and acknowledges entries
+ * only to the leader that appended its barrier. These restrictions end once the voter has stored
+ * the barrier and knows that the barrier is committed. Both must happen in the term in which the
+ * barrier was appended.
  *
- * <p>To see why this is safe, let T be the leader's term, and let Q be the majority that stored the
- * barrier in T. The rejoining voter is not in Q.
+ * <p>To see why this is safe, let T be that term, and let Q be the majority that stored the barrier
+ * during T. The rejoining voter is not in Q. Every other majority overlaps Q, so it contains a
+ * member of Q, which has not lost any data.
  *
  * <ol>
- *   <li>No committed entry is lost. Suppose that an entry was committed with the help of an
- *       acknowledgment from the rejoining voter, sent before the data loss. The other voters that
- *       store the entry are at most one short of a majority, so at least one of them is in Q. When
- *       the members of Q stored the barrier, none of them had entered a term after T. The leader's
- *       log therefore contains the entry, and so does every log that contains the barrier.
- *   <li>A vote that the rejoining voter cast in a term after T, and then forgot, cannot elect a
- *       leader. The candidate's other votes would have to be at most one short of a majority, so
- *       one of them would have to come from a member of Q. Once that member has stored the barrier,
- *       it rejects a candidate whose log lacks the barrier. If the member had voted before storing
- *       the barrier, it would already have been in the later term and would have rejected the
- *       barrier.
+ *   <li>No leader was elected for a term after T before the data loss. Such a leader would have
+ *       needed a vote from a member of Q. That member would then have been in a later term and
+ *       would have rejected the barrier.
+ *   <li>No committed entry is lost. Suppose that the rejoining voter acknowledged an entry before
+ *       the data loss, and that the acknowledgment helped to commit the entry. By point 1, the
+ *       acknowledgment went to the leader of T or of an earlier term. The leader of T therefore has
+ *       the entry (Leader Completeness), at an index before the barrier. The rejoining voter gets
+ *       the entry back when it stores the log up to the barrier.
+ *   <li>A forgotten vote cannot elect a leader for a term after T. The candidate requested that
+ *       vote before the data loss, so its log did not contain the barrier. To win, the candidate
+ *       also needs a vote from a member of Q. As in point 1, that member cannot have voted in the
+ *       later term before storing the barrier. After storing the barrier, the member rejects the
+ *       candidate, whose log is less up to date than its own.
  * </ol>
  */
 public final class Rejoin {
@@ -40,8 +46,8 @@ public final class Rejoin {
   private Rejoin() {}
 
   /**
-   * Handles a rejoin request. Appends a barrier entry unless this voter already has one, and
-   * replies with the barrier's index.
+   * Handles a rejoin request and replies with the index of the barrier. A new barrier is appended
+   * unless an earlier barrier for this voter is still uncommitted.
    */
   public static void onRequest(CoreState state, NodeId from) {
     Leader leader = state.leading();

@@ -101,10 +101,12 @@ public final class Replication {
   }
 
   /**
-   * Sends a heartbeat, which asserts leadership and lets the leader confirm pending reads. The
-   * heartbeat's {@code prevIndex} is normally the match index, which the follower always accepts.
-   * If the follower has stopped acknowledging the requests in flight, {@code prevIndex} is the last
-   * index sent instead. The follower then rejects the heartbeat if one of those requests was lost.
+   * Sends a heartbeat, which asserts leadership and lets the leader confirm pending reads.
+   *
+   * <p>The heartbeat's {@code prevIndex} is normally the match index, so the follower's consistency
+   * check always succeeds. However, if the follower has stopped acknowledging requests, {@code
+   * prevIndex} is the index of the last entry sent. If a request was lost, the follower then
+   * rejects the heartbeat, which makes the leader resend the entries.
    */
   private static void heartbeat(CoreState state, Leader leader, NodeId to, Progress progress) {
     RaftLog log = state.log();
@@ -154,8 +156,8 @@ public final class Replication {
   }
 
   /**
-   * Serves a follower that needs an entry that is no longer in memory, by reading the entry from
-   * disk or by sending a snapshot.
+   * Helps a follower catch up when the next entry that it needs is no longer in memory. The leader
+   * reads the entries from disk if the log is never compacted, and sends its snapshot otherwise.
    */
   private static void sendFromDisk(CoreState state, NodeId to, Progress progress) {
     RaftLog log = state.log();

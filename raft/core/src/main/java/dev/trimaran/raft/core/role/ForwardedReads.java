@@ -27,8 +27,8 @@ public final class ForwardedReads {
   }
 
   /**
-   * Turns the waiting reads into the forwarded batch. {@code newContext} is the context ID of the
-   * request that is sent for this batch.
+   * Marks all waiting reads as forwarded to the leader. {@code newContext} is the context ID of the
+   * request that is sent for these reads.
    */
   public void forward(long newContext) {
     forwarded = waiting;

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * The state of a leader: the progress of its followers, its pending reads, and its timers for
  * sending heartbeats and for checking that a quorum still responds (check-quorum).
  *
- * <p>The leader also tracks rejoining voters, which are voters that have lost their log. Each
- * rejoining voter has a barrier: a log entry that the other voters must commit before the rejoining
- * voter counts toward a quorum again.
+ * <p>The leader also tracks rejoining voters, which are voters that have lost their log. For each
+ * rejoining voter, the leader appends an empty log entry called a barrier. The voter does not count
+ * toward a quorum until the other voters have committed that entry.
  */
 public final class Leader implements RoleState {
 
@@ -126,7 +126,10 @@ public final class Leader implements RoleState {
     followers.put(node, new Progress(barrier, limits));
   }
 
-  /** Readmits the rejoining voters whose barriers are committed, given the new commit index. */
+  /**
+   * Records a new commit index. Each rejoining voter whose barrier is now committed counts toward
+   * quorums again.
+   */
   public void committed(long index) {
     barriers.values().removeIf(barrier -> barrier <= index);
   }
@@ -160,7 +163,7 @@ public final class Leader implements RoleState {
     return true;
   }
 
-  /** Counts one tick and returns whether check-quorum is due. */
+  /** Counts one tick and returns whether it is time to check that a quorum is still responding. */
   public boolean tickQuorum(int interval) {
     quorumTicks++;
     if (quorumTicks < interval) {
@@ -175,8 +178,8 @@ public final class Leader implements RoleState {
   }
 
   /**
-   * Returns the last index of this term that is committed and locally durable, or {@code
-   * openingIndex - 1} if there is none.
+   * Returns the index of the last entry in this term that is both committed and durable on this
+   * node, or {@code termStartIndex - 1} if there is none.
    */
   public long settled() {
     return settled;
@@ -189,8 +192,8 @@ public final class Leader implements RoleState {
   }
 
   /**
-   * Returns the total size of this term's entries after index {@link #settled}. The result is never
-   * negative.
+   * Returns the total size of this term's entries that are still uncommitted or not yet durable on
+   * this node. The result is never negative.
    */
   public long uncommittedBytes() {
     return uncommittedBytes;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a node during a pre-vote (dissertation, section 9.6). Before incrementing its term,
- * the node asks the voters whether it could win an election. This check prevents a node that cannot
- * win from deposing a healthy leader with a higher term.
+ * the node asks the voters whether it could win an election. Without this check, a node that cannot
+ * win would still raise the term, which would force a healthy leader to step down.
  */
 public final class PreCandidate implements RoleState {
 

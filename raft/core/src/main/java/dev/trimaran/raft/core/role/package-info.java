@@ -10,9 +10,9 @@
  * </pre>
  *
  * <p>A role change creates a new object, so no state from the old role can leak into the new one.
- * Vote counts, follower progress and pending reads are discarded with the old object. Before that
- * happens, {@link dev.trimaran.raft.core.state.Transitions} rejects the pending reads so that their
- * clients can retry.
+ * Vote counts, follower progress and pending reads are discarded with the old object. {@link
+ * dev.trimaran.raft.core.state.Transitions} first rejects the pending reads, so that their clients
+ * can retry.
  *
  * <p>The term, the vote and the log survive role changes and are kept in {@link
  * dev.trimaran.raft.core.state.CoreState}. See {@code docs/internals/consensus.md}.

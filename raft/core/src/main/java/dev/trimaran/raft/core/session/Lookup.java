@@ -6,17 +6,18 @@ public sealed interface Lookup<R> {
   /** The command is new. The caller applies it and then calls {@link SessionTable#record}. */
   record Fresh<R>() implements Lookup<R> {}
 
-  /** The command is a duplicate, and its first application produced {@code result}. */
+  /** The command is a duplicate. {@code result} is the result from when it was first applied. */
   record Previous<R>(R result) implements Lookup<R> {}
 
   /**
-   * The proposer is no longer waiting for the result. The caller neither applies the command nor
-   * responds.
+   * The client is no longer waiting for the result of this command. The caller must neither apply
+   * the command nor send a response.
    */
   record Stale<R>() implements Lookup<R> {}
 
   /**
-   * The session has reached its limit of unacknowledged results. The caller rejects the command.
+   * The session already stores the maximum number of results that its client has not acknowledged.
+   * The caller must reject the command.
    */
   record Full<R>() implements Lookup<R> {}
 }

@@ -4,9 +4,8 @@ import dev.trimaran.base.Checks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored command results of one client session. The session keeps results from its low-water
- * mark upward; the low-water mark is the lowest sequence number for which the client is still
- * waiting.
+ * The stored command results of one client session. The lowest sequence number for which the client
+ * is still waiting is called the low-water mark. Results with lower sequence numbers are discarded.
  *
  * <p>Results are stored in a ring buffer that is indexed by sequence number and grows as needed. An
  * empty slot means that the command has not been applied yet.
@@ -26,14 +25,18 @@ final class Session<R> {
   }
 
   /**
-   * Returns the low-water mark. The proposer has acknowledged all lower sequence numbers, although
-   * some of those commands may never have been applied.
+   * Returns the low-water mark. The client is no longer waiting for any command with a lower
+   * sequence number. It has either received the result or given up, so some of those commands may
+   * never have been applied.
    */
   long lowest() {
     return lowest;
   }
 
-  /** Returns the highest sequence number that has been applied or acknowledged. */
+  /**
+   * Returns the highest sequence number that has been applied, or {@code lowest() - 1} if that is
+   * higher.
+   */
   long highest() {
     return highest;
   }

@@ -8,21 +8,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects duplicate commands (dissertation, section 6.3). A proposer that times out cannot know
- * whether its command was committed, so it proposes the command again with the same session and
- * sequence number. This table ensures that the state machine applies the command only once. The
+ * Detects duplicate commands (dissertation, section 6.3). A client whose request times out cannot
+ * know whether its command was committed, so it proposes the command again with the same session ID
+ * and sequence number. This table ensures that the state machine applies the command only once. The
  * table is part of the replicated state, so all nodes make the same decision.
  *
- * <p>The proposer chooses a 64-bit ID for its session, and the first command with that ID opens the
+ * <p>The client chooses a 64-bit ID for its session, and the first command with that ID opens the
  * session. Commands of a session may arrive in any order. Each command carries the session's
- * low-water mark, which is the lowest sequence number for which the proposer is still waiting.
+ * low-water mark, which is the lowest sequence number for which the client is still waiting.
  * Results below the low-water mark are discarded.
  *
- * <p>When the table is full, the least recently used session expires. If the proposer of an expired
- * session sends another command, a new empty session is opened, and a retried command may be
- * applied twice. The session limit should therefore be far above the number of proposers.
+ * <p>When the table is full, the least recently used session is evicted. If the client of an
+ * evicted session sends another command, a new empty session is opened, and a retried command may
+ * be applied twice. The session limit should therefore be far above the number of clients.
  *
- * @param <R> the result of applying a command
+ * @param <R> the type of a command's result
  */
 public final class SessionTable<R> {
 
@@ -47,7 +47,7 @@ public final class SessionTable<R> {
    * Decides whether a command should be applied. Must be called for every command, in log order.
    *
    * @param index the log index of the command
-   * @param lowestUnacknowledged the lowest sequence number for which the proposer is still waiting
+   * @param lowestUnacknowledged the lowest sequence number for which the client is still waiting
    */
   public Lookup<R> lookup(long session, long seq, long lowestUnacknowledged, long index) {
     Checks.argument(
@@ -132,7 +132,10 @@ public final class SessionTable<R> {
     return Arrays.copyOf(out.array(), out.position());
   }
 
-  /** Deserializes a table written by {@link #encode}. Other input causes an unchecked exception. */
+  /**
+   * Deserializes a table written by {@link #encode}. Throws an unchecked exception if the input is
+   * malformed.
+   */
   public static <R> SessionTable<R> decode(
       byte[] encoded, SessionLimits limits, ResultCodec<R> codec) {
     var in = ByteBuffer.wrap(encoded);

@@ -20,8 +20,9 @@ public final class SnapshotReceiving {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();
     SnapshotMeta meta = chunk.meta();
     if (incomingSnapshot.isInstalling() || state.log().isKept()) {
-      // Ignore the chunk. A running installation sends its own response when it finishes, and a log
-      // that is never compacted must not be replaced by a snapshot.
+      // Ignore the chunk. If a snapshot is being installed, the leader gets a response when the
+      // installation finishes. If the log is configured never to be compacted, a snapshot must not
+      // replace it.
       return;
     }
     if (isInLog(state, meta)) {
@@ -34,7 +35,7 @@ public final class SnapshotReceiving {
       incomingSnapshot.begin(from, state.term(), meta);
     }
     if (incomingSnapshot.phase() != IncomingSnapshot.Phase.WAITING) {
-      return; // handle one chunk at a time; a response follows the pending write
+      return; // the previous chunk is still being handled and will be answered
     }
     if (chunk.offset() != incomingSnapshot.nextOffset()) {
       state.sendAfterTerm(

@@ -1,6 +1,6 @@
 /**
- * The mutable state of one node, its role transitions, and the effects (actions for the caller to
- * perform) that are collected while an input is processed.
+ * The mutable state of one node and its role transitions. This package also collects the effects
+ * (actions for the caller to perform) that arise while an input is processed.
  */
 @NullMarked
 package dev.trimaran.raft.core.state;
