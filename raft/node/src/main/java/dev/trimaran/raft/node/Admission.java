@@ -26,53 +26,62 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a node may participate in its Raft group, in order to protect the group from
  * nodes that have lost data. Raft assumes that a node never forgets a vote or an acknowledgment.
  * That assumption is violated if the node's data directory is deleted or restored from a backup.
- * This class runs on the node's main event loop and inspects every incoming frame before any other
- * component does.
+ * This class runs on the node's main event loop and is the first to inspect every incoming network
+ * message (frame).
  *
- * <p><b>Storage IDs.</b> Each data directory has a random storage ID, which is sent with every
- * frame. A node records the storage ID of each peer in its member file. The node drops a peer's
- * frames until the peer's ID has been durably recorded. It also drops any frame whose storage ID
- * differs from the recorded one.
+ * <p><b>Storage IDs.</b> Each data directory has a random storage ID, which the node sends with
+ * every frame. A node records the storage ID of each peer in its {@link MemberFile}, and drops the
+ * peer's frames until that record is durable. If a later frame has a different storage ID, the peer
+ * has lost its directory, and the frame is rejected. The peer can replace its recorded ID only by
+ * announcing that it is rejoining (see below).
  *
  * <p><b>New nodes.</b> A node that starts with an empty directory sends a handshake to all voters.
- * It sends nothing else until one of two rules admits it:
+ * If a voter has recorded a different storage ID for the node, it rejects the handshake, and the
+ * node stops with an error. Otherwise, the node starts to participate in Raft as soon as one of two
+ * rules admits it:
  *
  * <ol>
- *   <li>A majority of the <em>other</em> voters has recorded the new storage ID. If the node had
- *       participated before with another directory, a majority would have recorded the old ID. The
- *       two majorities overlap, so at least one voter would have rejected the new ID.
- *   <li>No voter has rejected the handshake within an election timeout, and a majority of all
- *       voters (counting this node) started with empty directories. The whole group is then assumed
- *       to be new. The only alternative is that a majority has lost its data, which Raft cannot
- *       survive anyway. This rule lets a group start before all of its nodes are up.
+ *   <li>Enough other voters have recorded the new storage ID to form a majority of the group
+ *       without this node. (In a group of two, the other voter is enough.) If the node had
+ *       participated before with another directory, a majority would know its old ID. The two
+ *       majorities overlap, so at least one voter would have rejected the new ID.
+ *   <li>An election timeout has passed without a rejection, and a majority of the voters (counting
+ *       this node) started with empty directories. Either the whole group is new, or a majority has
+ *       lost its data, which Raft cannot survive anyway. This rule lets a new group start before
+ *       all of its nodes are up.
  * </ol>
  *
- * <p>The second rule wrongly admits a node if three conditions hold at the same time: one voter has
- * never contacted any other node, a second voter has lost its directory, and a network partition
- * separates these two voters from the rest.
+ * <p>The second rule can admit a node that it should not. In a group of three, this happens if one
+ * voter has never contacted any other node, a second voter has lost its directory, and a network
+ * partition separates both from the third voter.
  *
- * <p><b>Rejoining nodes.</b> A node that is known to have lost data is <em>rejoining</em>: it
- * receives the log but does not vote. The node reports its data loss to the leader, which responds
- * with a <em>barrier</em>: a log index that the node must reach before it may vote. The node
- * accepts entries only from the leader that sent the barrier. The node is readmitted once it has
- * stored the barrier entry and has learned, in the same term, that the entry is committed. {@link
- * dev.trimaran.raft.core.replication.Rejoin} explains why readmission is then safe.
+ * <p><b>Rejoining nodes.</b> A node that is known to have lost data is <em>rejoining</em>: it takes
+ * a new storage ID and receives the log, but does not vote. The node reports its data loss to the
+ * leader, which appends an empty entry called the <em>barrier</em> and replies with its index. The
+ * node accepts entries only from that leader in that term. If the leader changes, the node requests
+ * a new barrier. The node is readmitted once it has stored the barrier and knows that the barrier
+ * is committed. {@link dev.trimaran.raft.core.replication.Rejoin} explains why readmission is then
+ * safe.
  *
  * <p>Some peers may be down during a rejoin. The node therefore repeats its handshake until every
- * peer has recorded the new storage ID, even after readmission or a restart. While repeating the
- * handshake, the node ignores rejections, because a peer that has not yet received the handshake
- * rejects every frame with the new ID.
+ * peer has recorded the new storage ID, even after readmission or a restart. A peer that has not
+ * yet received the handshake rejects every frame with the new ID, so the node ignores rejections,
+ * except during the startup check.
  *
- * <p><b>Existing members.</b> At startup, an existing member asks its peers whether it has ever
- * sent them a vote or an acknowledgment that is missing from its disk. If a peer says yes, the
- * member's directory was restored from an older copy, and the member becomes a rejoining node.
+ * <p><b>The startup check.</b> When an existing member starts, it checks whether its directory was
+ * restored from an older copy. It asks each peer whether the peer has received a vote or an
+ * acknowledgment from it that is missing from its disk. If so, or if a peer has recorded a
+ * different storage ID for it, the member becomes a rejoining node.
  */
 final class Admission {
 
   /** The number of ticks between handshake attempts. */
   private static final int HANDSHAKE_TICKS = 5;
 
-  /** The leader that accepted this node's rejoin request, and the barrier that it assigned. */
+  /**
+   * The leader that accepted this node's rejoin request, its term, and the index of the barrier
+   * entry.
+   */
   private record RejoinGrant(NodeId leader, long term, long barrier) {}
 
   /** The parts of the node that this class uses. */
@@ -101,8 +110,8 @@ final class Admission {
   private @Nullable RejoinGrant rejoinGrant;
 
   /**
-   * The running check for a directory that was restored from an older copy. Null if the check has
-   * finished or is not needed.
+   * The startup check, which detects whether the data directory was restored from an older copy.
+   * Null if the check has finished or is not needed.
    */
   private @Nullable OlderCopyCheck olderCopyCheck;
 
@@ -111,7 +120,7 @@ final class Admission {
   /**
    * Creates the admission state for a starting node.
    *
-   * @param startState the member record with which the node starts
+   * @param startState the contents of the member file at startup
    * @param log the Raft state recovered from disk
    */
   Admission(
@@ -170,8 +179,8 @@ final class Admission {
   }
 
   /**
-   * Returns an explanation and a remedy if the group has permanently lost its quorum, otherwise
-   * null.
+   * Returns an error message with a remedy if the group has permanently lost its quorum. Otherwise
+   * returns null.
    */
   @Nullable String quorumLoss() {
     return quorumLoss.errorMessage();
@@ -236,7 +245,10 @@ final class Admission {
     return durableId != null;
   }
 
-  /** Continues after a peer's storage ID has been durably recorded. */
+  /**
+   * Starts accepting a peer's frames once its storage ID has been durably recorded. If the frame
+   * that introduced the ID was a handshake, this method also answers it.
+   */
   private void onPeerRecorded(NodeId from, long storage, Frame frame) {
     if (memberRecord.known().getOrDefault(from, 0L) == storage) {
       durablePeerIds.put(from, storage);
@@ -373,8 +385,8 @@ final class Admission {
   }
 
   /**
-   * Readmits this node if it is rejoining and has stored and committed its barrier entry. Called
-   * after each iteration of the event loop.
+   * Readmits this node if it is rejoining, has stored its barrier entry and knows that the entry is
+   * committed. Called after each iteration of the event loop.
    */
   void observe(View view) {
     leaderKnown = view.leader() != null;

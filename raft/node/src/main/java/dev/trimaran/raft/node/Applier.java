@@ -73,8 +73,9 @@ final class Applier implements Poller {
   private final ReentrantLock applyLock = new ReentrantLock();
 
   /**
-   * Whether the applier's loop may have failed to acquire the lock. If so, the driver's loop must
-   * wake the applier's loop after releasing the lock. Written only by the applier's loop.
+   * Whether the applier's loop may have found {@code applyLock} held by the driver's loop. If so,
+   * the driver's loop must wake the applier's loop after releasing the lock. Only the applier's
+   * loop writes this field.
    */
   private volatile boolean needsWake;
 
@@ -86,8 +87,8 @@ final class Applier implements Poller {
   private boolean writingSnapshot;
 
   /**
-   * Pending snapshot requests. The first {@code capturedCalls} of them are waiting for the snapshot
-   * that is being written.
+   * The pending requests to take a snapshot, oldest first. The snapshot that is currently being
+   * written will complete the first {@code capturedCalls} requests.
    */
   private final Queue<CompletableFuture<Long>> snapshotCalls = new ConcurrentLinkedQueue<>();
 
@@ -174,8 +175,8 @@ final class Applier implements Poller {
   }
 
   /**
-   * Records that a snapshot failed because the disk is full. The next snapshot is due after the
-   * usual interval.
+   * Records that writing a snapshot failed because the disk is full. The next attempt is made after
+   * the usual snapshot interval.
    */
   void snapshotAbandoned() {
     inbox.execute(() -> {
@@ -203,10 +204,11 @@ final class Applier implements Poller {
   }
 
   /**
-   * Processes queued work on the applier's own loop. This method must not wait for the lock while
-   * the driver's loop is applying entries. A callback on the driver's loop may stop the node and
-   * wait for the applier's loop to exit, which would deadlock. If the lock is taken, this method
-   * returns, and the driver's loop wakes the applier's loop later.
+   * Processes queued work on the applier's own loop. If the driver's loop holds the lock, this
+   * method returns immediately, and the driver's loop wakes the applier's loop later.
+   *
+   * <p>Waiting for the lock could deadlock. While the driver's loop holds the lock, it may run a
+   * callback that stops the node and waits for the applier's loop to exit.
    */
   @Override
   public long poll(long nowNanos) {
@@ -313,8 +315,8 @@ final class Applier implements Poller {
 
   /**
    * Returns whether a snapshot is due. After a large snapshot, the next one is not due until the
-   * log has grown by the size of that snapshot. Snapshots therefore never write more data than the
-   * log does, no matter how large the state is.
+   * log has grown by the size of that snapshot. This keeps the volume of snapshot writes in
+   * proportion to the volume of log writes, no matter how large the state is.
    */
   private boolean isDue() {
     boolean due =

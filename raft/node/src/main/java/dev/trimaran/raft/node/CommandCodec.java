@@ -31,8 +31,8 @@ final class CommandCodec {
   /**
    * Returns whether {@code data} is a well-formed command. All nodes skip malformed commands.
    *
-   * @throws InvariantViolation if a newer release wrote the command. Nodes that run the newer
-   *     release will apply the command, so this node must stop rather than skip it.
+   * @throws InvariantViolation if the command was written by a newer release. Skipping it would
+   *     make this node diverge from the nodes that run the newer release and apply it.
    */
   static boolean isValid(byte[] data) {
     if (data.length > 0 && data[0] != VERSION) {

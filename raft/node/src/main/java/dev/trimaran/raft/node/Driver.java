@@ -21,15 +21,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's main event loop. It takes events from the inbox and passes them to the consensus core.
- * It then executes, in order, the effects (actions) that the core returns. In a node with peers,
- * the driver never blocks on the disk, the network or the state machine.
+ * The node's main event loop. It takes events from its queue (the inbox) and passes them to the
+ * consensus core. It then executes, in order, the effects (actions) that the core returns. In a
+ * node with peers, the driver never blocks on the disk, the network or the state machine.
  *
  * <pre>
- *   inbox -> core.step -> effects -+-> messages to send, grouped by peer
- *                                  +-> log writes, as one batch with one sync
- *                                  +-> committed entries for the applier, as one batch
- *                                  +-> snapshot file operations for the snapshot loop
+ *   inbox -> core.step -> effects -+-> Outbound:     messages, grouped by peer
+ *                                  +-> Wal:          log writes, as one batch with one sync
+ *                                  +-> Applier:      committed entries, as one batch
+ *                                  +-> SnapshotLoop: snapshot file operations
  * </pre>
  */
 final class Driver implements Poller {
@@ -37,7 +37,8 @@ final class Driver implements Poller {
   /**
    * The components that execute effects.
    *
-   * @param repair the log repairer, or null if the log is compacted
+   * @param repair the component that repairs corrupt log entries, or null. Repair is available only
+   *     for a log that is never compacted.
    */
   record Components(
       Wal wal,
@@ -52,8 +53,8 @@ final class Driver implements Poller {
   private static final int SPACE_CHECK_TICKS = 50;
 
   /**
-   * The maximum number of entries to apply directly on this loop. Larger batches are passed to the
-   * applier's loop; they occur when the log is replayed after a restart.
+   * The maximum number of entries to apply directly on this loop. Larger batches, such as those
+   * from replaying the log after a restart, are passed to the applier's loop.
    */
   private static final int MAX_INLINE_ENTRIES = 1024;
 
@@ -120,8 +121,9 @@ final class Driver implements Poller {
     }
     inboxDepth.set(context.inbox().drain(this::event));
     reportApplied();
-    // A node that was suspended must read its queued messages before it considers an election. So
-    // handle events before the tick, and count a long pause as a single tick.
+    // After a long pause of the process, heartbeats from the leader may be waiting in the inbox. To
+    // avoid a needless election, handle the events before the tick, and count the whole pause as a
+    // single tick.
     if (nowNanos - nextTick >= 0) {
       tick();
       nextTick = Math.max(nextTick + tickNanos, nowNanos + tickNanos / 2);
@@ -135,7 +137,7 @@ final class Driver implements Poller {
     return shutdown.isStopped() ? IDLE : nextTick;
   }
 
-  /** Returns true, because long-running work is left to the applier and the snapshot loop. */
+  /** Returns true: every poll is short, because slow work runs on other event loops. */
   @Override
   public boolean isShort() {
     return true;
@@ -152,9 +154,9 @@ final class Driver implements Poller {
   }
 
   /**
-   * Reports a durable local snapshot to the core, after bringing the core's applied index up to
-   * date. The report is skipped if a snapshot from the leader has superseded the local snapshot.
-   * The core learns about the leader's snapshot separately, through {@link #installed}.
+   * Notifies the core that a snapshot taken by this node is durable. The core is not notified if a
+   * newer snapshot from the leader has arrived in the meantime, because {@link #installed} reports
+   * that snapshot.
    */
   void snapshotTaken(SnapshotMeta meta, long from, long retainedBytes) {
     reportApplied();
@@ -167,8 +169,9 @@ final class Driver implements Poller {
   void installed(SnapshotMeta meta) {
     reportedApplied = meta.index();
     step(new Input.SnapshotInstalled(meta));
-    // The snapshot may already include the effects of this node's pending proposals. Retry those
-    // proposals, so that duplicate detection returns their stored results.
+    // This node's pending proposals may be included in the snapshot, in which case this node will
+    // never apply their entries. Propose them again, so that duplicate detection returns their
+    // stored results.
     context.proposals().leaderChanged();
   }
 

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads log entries from disk for followers that are far behind. The reads run on the event loop
- * for snapshot files, which is allowed to block on the disk.
+ * Reads log entries from disk for followers that are far behind. The reads run on the same event
+ * loop as snapshot file operations, because that loop is allowed to block.
  */
 final class EntryFeed {
 

@@ -118,9 +118,10 @@ final class GracefulShutdown {
   }
 
   /**
-   * Tries to transfer leadership, because a leader with a full disk cannot accept writes. Called
-   * periodically while the disk is full. Each voter is tried at most once per minute, so that
-   * leadership does not bounce between nodes whose disks are all full.
+   * Tries to transfer leadership to another voter, because a leader with a full disk cannot accept
+   * writes. This method is called periodically while the disk is full. Each voter is tried at most
+   * once per minute, so that leadership does not keep moving between nodes whose disks are all
+   * full.
    */
   void transferOnFullDisk(View view) {
     if (phase != Phase.RUNNING || view.role() != Role.LEADER) {

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * the queue by swapping two lists, so it takes the lock only once, regardless of the number of
  * items.
  *
- * <p>{@link #offer} is for events from peers and fails when the queue is at its capacity. The other
- * methods always accept an item, because the number of such items is already limited elsewhere.
+ * <p>{@link #offer} rejects an event when the queue is full, and is used for events from peers. The
+ * other methods ignore the capacity, because their callers already limit the number of items that
+ * they add.
  *
  * @param <E> the event type
  */

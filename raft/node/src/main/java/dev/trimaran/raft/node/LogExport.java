@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Exports the log of a stopped node that has no peers and never compacts its log. Such a node would
- * commit every stored entry at its next start, so it is safe to export the whole log. The files are
- * closed after the last batch of entries has been returned.
+ * Exports the log of a stopped node. The node must have no peers and must never compact its log.
+ * Every stored entry is exported, because a node without peers would commit all of them at its next
+ * start. The log files are closed when the end of the log is reached.
  */
 final class LogExport implements EntrySource {
 

@@ -20,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Imports another cluster's log into the directory of a node that has never run, and writes a
  * snapshot of the resulting state. The node then starts as if it had applied the log itself.
- * Entries keep their index, term and data, so all nodes that import the same log agree from the
- * start. Configuration entries of the old cluster become empty entries, because the new cluster has
- * its own voters.
+ * Entries keep their index, term and data, so all nodes that import the same log start with
+ * identical logs. The exception is that membership configuration entries are replaced with empty
+ * entries, because the new cluster has its own voters.
  *
  * <p>Entries are applied as they are written, so only a few batches are in memory at a time. A
  * crash leaves a partial log, which the caller must remove before retrying.

@@ -3,22 +3,25 @@
  * dev.trimaran.raft.node.StateMachine}. The entry point for applications is {@link
  * dev.trimaran.raft.node.RaftNode}.
  *
+ * <p>The consensus core performs no I/O. The {@link dev.trimaran.raft.node.Driver} takes events
+ * from a queue (the inbox) and passes them to the core one at a time. The core returns actions to
+ * perform, called effects, which the driver hands to the components on the right:
+ *
  * <pre>
  *   clients ─► RunningNode ─┐                        ┌─► Wal           writes and syncs the log
- *                           ├─► Inbox ─► Driver ─────┼─► Outbound      sends frames to peers
- *   peers ───► network ─────┘     ▲      core.step   ├─► Applier       runs the state machine
+ *                           ├─► Inbox ─► Driver ─────┼─► Outbound      sends messages to peers
+ *   peers ───► network ─────┘     ▲                  ├─► Applier       runs the state machine
  *                                 │                  └─► SnapshotLoop  handles snapshot files
  *                                 └── completions ◄──────────┘
  * </pre>
  *
- * <p>The core performs no I/O. The {@link dev.trimaran.raft.node.Driver} passes one input at a time
- * to the core and executes the actions (effects) that the core returns. The completion of a write
- * is just another input. In a node with peers, the driver's event loop therefore never blocks, and
- * heartbeats are sent on time even when the disk or the state machine is slow.
+ * <p>These components work asynchronously and report completions back through the inbox. In a node
+ * with peers, the driver's event loop therefore never blocks, and heartbeats are sent on time even
+ * when the disk or the state machine is slow.
  *
  * <p>{@link dev.trimaran.raft.node.Proposals} retries a command whose outcome is unknown. The
- * session table in {@link dev.trimaran.raft.node.ReplicatedState} ensures that the state machine
- * applies the command only once.
+ * session table in {@link dev.trimaran.raft.node.ReplicatedState} detects the duplicates, so the
+ * state machine applies the command only once.
  *
  * <p>{@link dev.trimaran.raft.node.Admission} decides whether the node may participate in the
  * group. This check is needed because a node that has lost its data could contradict its earlier

@@ -157,16 +157,16 @@ public final class CoreState {
   }
 
   /**
-   * Returns a short random timeout for use after the leader has become unreachable. It is random so
-   * that followers rarely start elections at the same time.
+   * Returns a short election timeout, which a follower uses after losing its connection to the
+   * leader. The timeout is random so that followers rarely start elections at the same time.
    */
   public int randomShortTimeout() {
     return 1 + randomness.nextInt(2 * limits.heartbeatTicks());
   }
 
   /**
-   * Returns an ID for a read index request to the leader. No earlier request from this node has
-   * used the ID, even before a restart.
+   * Returns a new ID for a read index request to the leader. IDs start at a random 64-bit value, so
+   * in practice they do not repeat even across restarts.
    */
   public long nextReadContext() {
     return ++readContext;

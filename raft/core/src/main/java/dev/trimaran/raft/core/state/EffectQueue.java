@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Collects the effects (actions for the caller to perform) of the current step, in order. A step is
  * the processing of one input.
  *
- * <p>This class also holds back messages until a disk write is durable. A message waits for a
- * write's sequence number rather than for a log index, because the same index can be written again
- * after a truncation (the ABA problem).
+ * <p>This class also holds back messages that must not be sent until a disk write is durable. The
+ * write is identified by its sequence number. A log index would be ambiguous, because the same
+ * index can be written again after a truncation.
  */
 public final class EffectQueue {
 

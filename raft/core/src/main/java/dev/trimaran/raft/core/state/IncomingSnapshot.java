@@ -13,11 +13,14 @@ public final class IncomingSnapshot {
   /** The steps from the first chunk to the installed snapshot. */
   public enum Phase {
     IDLE,
-    /** Waiting for the next chunk. */
+    /** The node is waiting for the next chunk. */
     WAITING,
     /** A chunk is being written to disk. */
     WRITING,
-    /** All chunks are written. Waiting for the state machine to apply its pending entries. */
+    /**
+     * All chunks have been written. The node is waiting for the state machine to apply its pending
+     * entries.
+     */
     COMPLETE,
     /** The snapshot is being verified and restored. The log does not change in this phase. */
     INSTALLING

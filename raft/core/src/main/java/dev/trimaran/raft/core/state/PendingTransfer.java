@@ -3,8 +3,9 @@ package dev.trimaran.raft.core.state;
 import dev.trimaran.base.NodeId;
 
 /**
- * A leadership transfer in progress (dissertation, section 3.10). It is kept outside the leader's
- * role state, because the result is known only after the leader has stepped down.
+ * A leadership transfer in progress (dissertation, section 3.10). This state is not part of the
+ * {@code Leader} object, because that object is discarded when the leader steps down, before the
+ * result of the transfer is known.
  */
 public final class PendingTransfer {
 
@@ -33,8 +34,8 @@ public final class PendingTransfer {
   }
 
   /**
-   * Returns true if TimeoutNow has not been sent to the target yet. This call marks the message as
-   * sent, so further calls return false until {@link #allowResend} is called.
+   * Returns whether the leader should now send TimeoutNow, the message that makes the target start
+   * an election. Returns true only once, until {@link #allowResend} is called.
    */
   public boolean shouldSendTimeoutNow() {
     boolean first = !timeoutNowSent;

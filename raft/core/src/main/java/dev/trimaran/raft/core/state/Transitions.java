@@ -23,8 +23,8 @@ public final class Transitions {
   private Transitions() {}
 
   /**
-   * Becomes a follower in a higher term that was seen in a message. The node has not voted in that
-   * term and does not know its leader.
+   * Becomes a follower after receiving a message with a higher term. The node has not voted in the
+   * new term and does not know its leader yet.
    */
   public static void enterTerm(CoreState state, long term) {
     rejectPendingReads(state);
