@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The parsed value of {@code notify-keyspace-events}, which selects the events to publish and their
- * channels. {@code K} enables the per-key channels and {@code E} the per-event channels. Each event
- * class has its own letter, and {@code A} stands for all classes except key misses and new keys.
+ * The parsed value of the {@code notify-keyspace-events} parameter, a string of letters that
+ * selects which events are published, and on which channels. {@code K} enables one channel per key,
+ * and {@code E} enables one channel per event name. Each class of events, such as list events or
+ * expiry events, has its own letter. {@code A} stands for all classes except key misses and new
+ * keys.
  *
  * @param byKey whether to publish on {@code __keyspace@0__:key}
  * @param byEvent whether to publish on {@code __keyevent@0__:event}
@@ -26,7 +28,10 @@ public record EventClasses(boolean byKey, boolean byEvent, Set<KeyEvent> classes
     classes = Set.copyOf(classes);
   }
 
-  /** Parses the letters. Returns an empty result if any letter is unknown. */
+  /**
+   * Parses a value of {@code notify-keyspace-events}. Returns an empty result if any letter is
+   * unknown.
+   */
   public static Optional<EventClasses> parse(String letters) {
     boolean byKey = false;
     boolean byEvent = false;
@@ -63,8 +68,9 @@ public record EventClasses(boolean byKey, boolean byEvent, Set<KeyEvent> classes
   }
 
   /**
-   * Returns the letters in the order in which Redis prints them. The letter {@code n} (new keys) is
-   * omitted when {@code A} is present.
+   * Formats this object as a value of {@code notify-keyspace-events}, with the letters in the order
+   * in which Redis prints them. The letter {@code n} (new keys) is omitted when {@code A} is
+   * present.
    */
   public String text() {
     StringBuilder text = new StringBuilder();

@@ -10,10 +10,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates keyspace events into {@link KeyChange}s for one listener. A change counts as a
- * creation if the store has just created an entry for the key. A key that a command deletes and
- * recreates, such as the destination of {@code RENAME}, is therefore reported as created rather
- * than updated. Setting or removing a TTL is not reported.
+ * Translates keyspace events into {@link KeyChange}s and passes them to one listener. A change is
+ * reported as {@code CREATED} whenever the store has just created a new entry for the key. This
+ * includes a key that a command deletes and then recreates, such as the destination of {@code
+ * RENAME}. Setting or removing a TTL is not reported.
  */
 public final class KeyChanges {
 

@@ -54,8 +54,8 @@ public final class Bytes {
   }
 
   /**
-   * The SplitMix64 finalizer: a bijection in which each input bit flips about half of the output
-   * bits.
+   * Applies the SplitMix64 finalizer, a bijection in which flipping any input bit flips about half
+   * of the output bits.
    */
   private static long mix(long value) {
     long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;

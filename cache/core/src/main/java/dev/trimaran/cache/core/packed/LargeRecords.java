@@ -3,9 +3,10 @@ package dev.trimaran.cache.core.packed;
 import java.util.Arrays;
 
 /**
- * The large records (key-value pairs) of one {@link Segment} of a hash table. Each large record is
- * stored in its own array, with the key followed by the value. Keeping large records separate makes
- * it cheap to move the segment's other records.
+ * The large records (key-value pairs) of one {@link Segment} of a hash table. A segment packs its
+ * small records into one array, but each large record is stored here in an array of its own, with
+ * the key followed by the value. The segment can therefore compact or split its array without
+ * copying large records.
  */
 final class LargeRecords {
 

@@ -89,7 +89,7 @@ public final class PackedList {
     insert(end, element);
   }
 
-  /** Inserts an element before the one at {@code at}. */
+  /** Inserts an element before the element at offset {@code at}. */
   public void insert(int at, View element) {
     int length = element.length();
     int size = Bytes.lengthSize(length) + length;
@@ -155,7 +155,10 @@ public final class PackedList {
     return result;
   }
 
-  /** Makes room for {@code extraBytes} bytes at {@code at} and writes a length there. */
+  /**
+   * Opens a gap of {@code extraBytes} bytes at offset {@code at}, and writes {@code length} there
+   * as an element's length prefix. Returns the offset after the prefix.
+   */
   private int openGap(int at, int extraBytes, int length) {
     if (data.length - end < extraBytes) {
       int wanted = end + extraBytes;

@@ -9,8 +9,9 @@ import java.util.Arrays;
  * A hash table from byte strings to byte strings. The table uses extendible hashing (Fagin,
  * Nievergelt, Pippenger and Strong, 1979): it is divided into segments, and a directory maps the
  * high bits of a key's hash to a segment. A segment is a small hash table of at most 512 slots,
- * whose records (key-value pairs) are packed into one byte array. A full segment is split in two.
- * No single operation therefore moves more than one segment's records, however large the table is.
+ * whose records (key-value pairs) are packed into one byte array. When a segment is full, only that
+ * segment is split in two. As a result, the amount of data that one operation moves does not grow
+ * with the size of the table.
  *
  * <p>Methods return data by pointing a {@link View} at the internal storage. Such a view is valid
  * until the table is next modified.
@@ -38,7 +39,7 @@ public final class PackedTable {
   /**
    * Creates an empty table.
    *
-   * @param seed the hash seed, which must be unknown to clients
+   * @param seed the seed of the hash function; clients must not know the seed
    */
   public PackedTable(long seed) {
     this.seed = seed;
@@ -77,9 +78,9 @@ public final class PackedTable {
   }
 
   /**
-   * Loads into the CPU cache the memory that a lookup of these keys will read. Loading all keys
-   * together lets the CPU handle their cache misses in parallel. The return value has no meaning;
-   * it only prevents the compiler from optimizing the reads away.
+   * Prefetches the records of the given keys into the CPU cache. Prefetching several keys together
+   * lets the CPU handle their cache misses in parallel. The return value has no meaning; it only
+   * prevents the compiler from optimizing the memory reads away.
    */
   public int prefetch(Arguments keys) {
     int sink = 0;
@@ -187,8 +188,8 @@ public final class PackedTable {
   }
 
   /**
-   * Returns a cursor before the first record. The table must not be modified while the cursor is in
-   * use.
+   * Returns a cursor positioned before the first record. The table must not be modified while the
+   * cursor is in use.
    */
   public Cursor cursor() {
     return new Cursor();

@@ -8,17 +8,18 @@ import dev.trimaran.cache.core.model.LittleEndian;
  * whose hashes start with the same {@code depth} bits.
  *
  * <p>Records are found through an array of slots with linear probing. An empty slot is 0. A used
- * slot contains the record's offset plus one, and a <i>tag</i>: 8 bits of the key's hash, which
- * rule out most non-matching keys without reading the record. A key's <i>home slot</i> is the slot
- * at which probing starts. A higher hash never has a lower home slot, and {@link #scan} relies on
- * this order.
+ * slot contains the record's offset plus one, and a <i>tag</i> consisting of 8 bits of the key's
+ * hash. Comparing tags rules out most non-matching keys without reading their records. A key's
+ * <i>home slot</i> is the slot at which probing starts. Home slots are assigned in ascending order
+ * of hash, and {@link #scan} relies on this order.
  *
- * <p>The records are stored consecutively in {@code data}, in one of two forms. The lowest bit of
- * the first field distinguishes the forms:
+ * <p>The records are stored consecutively in {@code data}. A small record contains its key and
+ * value. A large record contains only an index into {@link LargeRecords}, where its key and value
+ * are stored. The first field is even for a small record and odd for a large record:
  *
  * <pre>
- *   2 * key length | value length | key | value
- *   2 * key length + 1 | value length | index of a {@link LargeRecords large record}
+ *   small:  2 * key length     | value length | key | value
+ *   large:  2 * key length + 1 | value length | index
  * </pre>
  */
 final class Segment {
@@ -130,8 +131,8 @@ final class Segment {
   }
 
   /**
-   * Loads into the CPU cache the record that a lookup of this hash will probably find. The return
-   * value only prevents the compiler from optimizing the read away.
+   * Prefetches the record that a lookup of this hash will probably find into the CPU cache. The
+   * return value only prevents the compiler from optimizing the read away.
    */
   int prefetchRecord(int hash) {
     int slot = findTag(hash, homeSlot(hash));
@@ -164,8 +165,7 @@ final class Segment {
   /**
    * Visits about {@code wanted} records whose hashes are at least {@code from}, roughly in hash
    * order. Returns the unsigned hash at which to continue. If the segment has no more records, the
-   * result is the first hash beyond this segment. For the last segment that value is
-   * 2<sup>32</sup>, so the result is a {@code long}.
+   * result is the lowest hash of the next segment, or 2<sup>32</sup> if this is the last segment.
    */
   long scan(long from, int wanted, PackedTable.Visitor visitor, View key, View value) {
     int bits = Integer.numberOfTrailingZeros(slots.length);
@@ -248,9 +248,10 @@ final class Segment {
   }
 
   /**
-   * Copies records to another segment during a split or merge. If {@code bit} is -1, all records
-   * are copied. Otherwise, a record is copied if the hash bit that follows the first {@code depth}
-   * bits equals {@code bit}. This segment must be discarded afterward.
+   * Copies records to another segment. This segment must be discarded afterward. For a merge,
+   * {@code bit} is -1 and all records are copied. For a split, {@code bit} is 0 or 1 and selects
+   * half of the records: those whose hash has that value in the first bit after the segment's
+   * common prefix of {@code depth} bits.
    */
   void copyInto(Segment other, int bit) {
     View key = new View();

@@ -43,8 +43,8 @@ public final class ValueLimits {
   /**
    * Returns the maximum total size in bytes of the requests that a client may queue for {@code
    * EXEC}. The limit is the lower of {@code client-query-buffer-limit} and the amount of memory
-   * that one client may use. The query buffer limit applies because queued requests have been read
-   * but not yet executed.
+   * that one client may use. The former applies because queued requests, like requests in the query
+   * buffer, have been read but not yet executed.
    */
   public long queuedBytes() {
     return Math.min(queryBytes, clientLimitBytes);
@@ -55,9 +55,10 @@ public final class ValueLimits {
   }
 
   /**
-   * Throws an error if a string would grow larger than the free memory or the amount of memory that
-   * one client may use. This check is needed because a tiny request, such as {@code SETRANGE} with
-   * a large offset, can create a huge string.
+   * Checks that a string may grow to {@code newLength} bytes. Throws an out-of-memory error if that
+   * length exceeds either the free memory or the amount of memory that one client may use. This
+   * check is needed because a tiny request, such as {@code SETRANGE} with a large offset, can
+   * create a huge string.
    */
   public void checkGrowth(long oldLength, long newLength) {
     boolean isLarge = newLength > oldLength && newLength > LARGE_BYTES;

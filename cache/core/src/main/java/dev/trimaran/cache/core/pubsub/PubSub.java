@@ -28,12 +28,12 @@ public final class PubSub {
     /** The subscribers of the channel and of matching patterns. */
     CHANNEL,
     /**
-     * For a keyspace event, the subscribers of the event's channel and of matching patterns. An
-     * event from another node is delivered only to subscribers for which {@link
+     * The subscribers of the channel and of matching patterns, when the message is a keyspace
+     * event. An event from another node is delivered only to subscribers for which {@link
      * Subscriber#receivesRemoteEvents} is true.
      */
     EVENT,
-    /** The subscribers of the shard channel. */
+    /** The subscribers of a shard channel ({@code SSUBSCRIBE}). */
     SHARD
   }
 
@@ -221,8 +221,9 @@ public final class PubSub {
   }
 
   /**
-   * Returns the subscribed channel names of one kind that match the pattern at argument {@code
-   * patternIndex}. Returns all of the names if the request has no pattern.
+   * Returns the names of the channels that have subscriptions of the given kind and match a glob
+   * pattern. The pattern is the argument at {@code patternIndex}; if that argument is absent, every
+   * channel matches.
    */
   List<Name> names(SubscriptionKind kind, Arguments args, int patternIndex) {
     List<Name> names = new ArrayList<>(of(kind).keySet());

@@ -8,8 +8,9 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * The three kinds of subscription. Each kind defines the message types of its subscribe and
- * unsubscribe confirmations, and which subscriptions are counted in those confirmations.
+ * The kind of a subscription: to a channel, to a channel pattern, or to a shard channel. The server
+ * confirms each subscribe and unsubscribe request with a message that contains a type name and a
+ * subscription count. Each constant defines these type names and how the count is computed.
  */
 enum SubscriptionKind {
   CHANNEL("subscribe", "unsubscribe", s -> s.channels, s -> s.channels() + s.patterns()),

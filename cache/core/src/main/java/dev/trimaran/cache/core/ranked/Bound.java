@@ -4,9 +4,10 @@ import dev.trimaran.cache.core.packed.Bytes;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * A position between two adjacent elements of a sorted set. Each element has a score and a member.
- * A bound is defined by a score, by a score and a member, or by a member alone. A bound defined by
- * a member alone is meaningful only if all elements have the same score. Instances are mutable so
+ * A position in the order of a sorted set, used as one end of a range. A bound lies between
+ * elements, never on one. Each element consists of a score and a member, and a bound can be
+ * specified by a score, by a score and a member, or by a member alone. A bound specified by a
+ * member alone is meaningful only if all elements have the same score. Instances are mutable so
  * that they can be reused.
  */
 public final class Bound {

@@ -7,9 +7,9 @@ import java.util.Arrays;
 
 /**
  * An inner node of the B+ tree of a sorted set. For each child, the node stores the number of
- * elements in that child and a lower bound for those elements. The lower bound is the score and
- * member that the child's first element had when the child was created by a split. The lower bound
- * of the first child is never used.
+ * elements in that child and a lower bound for those elements. The lower bound is a copy of the
+ * child's first element (score and member), taken when the child was created. The lower bound of
+ * the first child is never used.
  */
 final class Inner extends Node {
 
@@ -105,7 +105,8 @@ final class Inner extends Node {
     int index = childOf(bound);
     Node child = children[index];
     if (!child.remove(bound)) {
-      // If the element equals the next child's lower bound, it is the first element of that child.
+      // The element was not in this child. It may be equal to the next child's lower bound, in
+      // which case it is the first element of the next child.
       if (index + 1 == count || !children[index + 1].remove(bound)) {
         return false;
       }
