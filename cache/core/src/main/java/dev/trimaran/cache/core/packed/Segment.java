@@ -266,7 +266,7 @@ final class Segment {
     }
   }
 
-  /** Adds a record from another segment that is about to be discarded. */
+  /** Copies a record into this segment. The source segment must be discarded afterward. */
   private void adopt(int hash, Segment from, int record) {
     int size = from.size(record);
     int at = allocate(size);

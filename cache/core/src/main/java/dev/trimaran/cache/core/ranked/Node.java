@@ -36,10 +36,11 @@ abstract sealed class Node permits Leaf, Inner {
   abstract boolean canMergeWith(Node next);
 
   /**
-   * Moves the second half of the elements to a new sibling, and returns that sibling.
+   * Moves the second half of this node's contents to a new sibling, and returns that sibling.
    *
-   * @param atEnd true if elements are being inserted in ascending order; only the last element or
-   *     child is then moved, so that this node stays full
+   * @param atEnd true if the most recent insertion was at the end of the node, which suggests
+   *     insertions in ascending order. In that case, only the last element or child is moved, so
+   *     that this node stays full.
    */
   abstract Node split(boolean atEnd);
 

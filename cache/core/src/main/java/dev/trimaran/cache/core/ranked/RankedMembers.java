@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A set of distinct members with scores, ordered by score and then by the members' bytes. Scores
- * must not be NaN, and ranks start at 0. The members are stored in a B+ tree. Once they no longer
- * fit in one leaf, a hash table from member to score is created as well.
+ * must not be NaN. A member's rank is its position in this order, starting at 0. The members are
+ * stored in a B+ tree. When they outgrow a single leaf, a hash table from member to score is
+ * created as well.
  *
  * <p>Methods return members by pointing a {@link View} at the internal storage. Such a view is
  * valid until the set is next modified.
@@ -38,7 +39,7 @@ public final class RankedMembers {
   /**
    * Creates an empty set.
    *
-   * @param seed the hash seed, which must be unknown to clients
+   * @param seed the seed of the hash function; clients must not know the seed
    */
   public RankedMembers(long seed) {
     this.seed = seed;
@@ -87,9 +88,9 @@ public final class RankedMembers {
   }
 
   /**
-   * Sets the score of a member without looking up its current score. The caller passes the current
-   * {@link #score} as {@code oldScore}, or NaN if the member does not exist. Returns whether the
-   * member is new.
+   * Sets the score of a member whose current score the caller already knows, which saves a lookup.
+   * {@code oldScore} must be the result of {@link #score} for the member, which is NaN if the
+   * member does not exist. Returns whether the member is new.
    */
   public boolean put(View member, double oldScore, double score) {
     Checks.that(!Double.isNaN(score), "a score must not be NaN");
@@ -160,20 +161,20 @@ public final class RankedMembers {
     return root.countBefore(position);
   }
 
-  /** Returns the rank of a member that has the given score. */
+  /** Returns the rank of a member. {@code score} must be the member's current score. */
   public int rank(View member, double score) {
     return root.countBefore(bound.beforeElement(score, member));
   }
 
   /**
-   * Returns a cursor that moves up from the given rank. The set must not be modified while the
-   * cursor is in use.
+   * Returns a cursor that starts at the given rank and moves in ascending order. The set must not
+   * be modified while the cursor is in use.
    */
   public Cursor ascending(int rank) {
     return new Cursor(rank, false);
   }
 
-  /** Returns a cursor that moves down from the given rank. */
+  /** Returns a cursor that starts at the given rank and moves in descending order. */
   public Cursor descending(int rank) {
     return new Cursor(rank, true);
   }
@@ -255,8 +256,8 @@ public final class RankedMembers {
   }
 
   /**
-   * Scans like {@link PackedTable#scan}. A set that fits in one leaf is visited completely in one
-   * call.
+   * Visits the next batch of members and returns the next cursor, as described in {@link
+   * PackedTable#scan}. If the set fits in one leaf, one call visits all of its members.
    */
   public long scan(long cursor, long count, Visitor visitor) {
     PackedTable large = table;

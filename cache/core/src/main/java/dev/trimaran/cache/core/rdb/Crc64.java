@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.rdb;
 
 /**
- * The checksum of a {@code DUMP} payload: CRC-64/Jones with the reflected polynomial {@code
- * ad93d23594c935a9} and an initial value of 0.
+ * The checksum of a {@code DUMP} payload: CRC-64/Jones, with the polynomial {@code
+ * ad93d23594c935a9}, reflected bit order, and an initial value of 0.
  */
 public final class Crc64 {
 
@@ -27,7 +27,10 @@ public final class Crc64 {
     return update(0, array, offset, length);
   }
 
-  /** Extends the checksum {@code checksum} with more bytes. */
+  /**
+   * Returns the checksum that results from appending the given bytes to data whose checksum is
+   * {@code checksum}.
+   */
   public static long update(long checksum, byte[] array, int offset, int length) {
     long sum = checksum;
     for (int i = offset; i < offset + length; i++) {

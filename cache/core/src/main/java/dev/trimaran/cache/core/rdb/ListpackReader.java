@@ -3,9 +3,9 @@ package dev.trimaran.cache.core.rdb;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * Reads the elements of a listpack, Redis's compact encoding for a sequence of values, without
- * copying them. Each element is an integer or a string, followed by its encoded length. Malformed
- * input causes a {@link BadPayloadException}.
+ * Reads the elements of a listpack without copying them. A listpack is Redis's compact encoding for
+ * a sequence of values. Each element is an integer or a string, and is followed by a field that
+ * holds the element's size. Malformed input causes a {@link BadPayloadException}.
  */
 public final class ListpackReader {
 

@@ -11,7 +11,9 @@ import java.util.Arrays;
  */
 public final class ListpackWriter {
 
-  /** The maximum size of an element, excluding the bytes of its string. */
+  /**
+   * The maximum number of bytes that an element needs in addition to the contents of its string.
+   */
   private static final int MAX_OVERHEAD = 10;
 
   /**
@@ -20,7 +22,9 @@ public final class ListpackWriter {
    */
   private static final int SPARE_BYTES = 32;
 
-  /** The element count stored in the header when the real count does not fit. */
+  /**
+   * The element count stored in the header when the real count is too large for the two-byte field.
+   */
   private static final int UNKNOWN_COUNT = 0xFFFF;
 
   private byte[] array;
@@ -126,8 +130,8 @@ public final class ListpackWriter {
 
   /**
    * Returns the size of the length field that follows an element. The field stores 7 bits per byte.
-   * To match Redis, the field is one byte longer than necessary for the lengths 2^14 - 1, 2^21 - 1
-   * and 2^28 - 1.
+   * For compatibility with Redis, the field is one byte longer than necessary when the length is
+   * exactly 2^14 - 1, 2^21 - 1 or 2^28 - 1.
    */
   static int backLengthBytes(int size) {
     return size < 1 << 7 ? 1 : (Integer.SIZE - Integer.numberOfLeadingZeros(size + 1) + 6) / 7;

@@ -1,10 +1,11 @@
 package dev.trimaran.cache.core.rdb;
 
 /**
- * Decompresses LZF, the format in which Redis compresses strings. A control byte {@code n} below 32
- * is followed by {@code n + 1} literal bytes. Any other control byte starts a back-reference to
- * earlier output. That control byte contains the length of the back-reference and the high bits of
- * its distance.
+ * Decompresses LZF, the format in which Redis compresses strings. LZF data is a sequence of blocks,
+ * each of which starts with a control byte. If the control byte has a value {@code n} below 32, it
+ * is followed by {@code n + 1} literal bytes. Otherwise, the block repeats earlier output, and the
+ * control byte contains the number of bytes to repeat and the high bits of the distance back to
+ * those bytes.
  */
 public final class Lzf {
 

@@ -19,7 +19,10 @@ public final class RdbInput {
   private final int end;
   private int at;
 
-  /** Creates a reader for the payload in the given range. The footer is not read. */
+  /**
+   * Creates a reader for the payload in the given range. The reader stops before the footer, the
+   * last ten bytes, which hold the format version and the checksum.
+   */
   public RdbInput(byte[] array, int offset, int length) {
     this.array = array;
     at = offset;
@@ -117,8 +120,8 @@ public final class RdbInput {
   }
 
   /**
-   * Reads a double stored as length-prefixed text. The lengths 253, 254 and 255 mean NaN, positive
-   * infinity and negative infinity.
+   * Reads a double stored as text after a one-byte length. The special length values 253, 254 and
+   * 255 stand for NaN, positive infinity and negative infinity, respectively.
    */
   public double numberText() {
     int size = readByte();

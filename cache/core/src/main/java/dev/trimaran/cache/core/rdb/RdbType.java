@@ -28,7 +28,10 @@ public final class RdbType {
   /** A set stored as a listpack, as written by Redis 7.2. */
   public static final int SET_LISTPACK = 20;
 
-  /** A stream that also has an active time for each consumer, as written by Redis 7.2. */
+  /**
+   * A stream that also records when each consumer last read or claimed entries, as written by Redis
+   * 7.2.
+   */
   public static final int STREAM_WITH_ACTIVE_TIMES = 21;
 
   /** A hash with field TTLs, as written by Redis 7.4. */

@@ -8,9 +8,9 @@ import java.util.function.LongPredicate;
 
 /**
  * The output buffer of one connection: a growable byte array of replies in the connection's
- * protocol, RESP2 or RESP3 (redis.io/docs/reference/protocol-spec). RESP3 types that do not exist
- * in RESP2 are converted as in Redis. A map is written as a flat array, a set as an array, a double
- * as a bulk string, and null as a null bulk string.
+ * protocol, RESP2 or RESP3 (redis.io/docs/reference/protocol-spec). On a RESP2 connection, types
+ * that exist only in RESP3 are converted as in Redis: a map is written as a flat array, a set as an
+ * array, a double as a bulk string, and null as a null bulk string.
  *
  * <p>A command that has modified data must not fail while writing its reply, so the buffer does not
  * throw an exception when the output exceeds the size limit. Instead, the buffer <i>overflows</i>:
@@ -306,8 +306,9 @@ public final class Reply {
   }
 
   /**
-   * Makes room for a few bytes. After an overflow, the write position is reset to 0, so that the
-   * caller can write those bytes without a check; they are never sent.
+   * Makes room for a few bytes. If the buffer has overflowed, this method resets the write position
+   * to 0 instead. The caller can therefore always write the bytes without checking for an overflow.
+   * Bytes written after an overflow are never sent.
    */
   private void reserve(int extraBytes) {
     if (!ensureCapacity(extraBytes)) {

@@ -3,11 +3,11 @@ package dev.trimaran.cache.core.resp;
 import dev.trimaran.cache.core.model.Arguments;
 
 /**
- * Splits an inline command into words, with the shell-like quoting of Redis's {@code sdssplitargs}.
- * Double quotes support the escapes {@code \n \r \t \b \a \xHH}, and a backslash before any other
- * byte yields that byte. Single quotes support only {@code \'}. A quote may open in the middle of a
- * word, but a closing quote must be followed by a space or the end of the line. A zero byte ends
- * the line.
+ * Splits an inline command (a request sent as one line of plain text) into words. Quoting works as
+ * in Redis's {@code sdssplitargs} function, which resembles a Unix shell. Double quotes support the
+ * escapes {@code \n \r \t \b \a \xHH}, and a backslash before any other byte yields that byte.
+ * Single quotes support only {@code \'}. A quote may open in the middle of a word, but a closing
+ * quote must be followed by a space or the end of the line. A zero byte ends the line.
  */
 public final class InlineCommand {
 

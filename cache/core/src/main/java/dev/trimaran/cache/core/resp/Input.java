@@ -55,11 +55,12 @@ public final class Input {
   }
 
   /**
-   * Makes room to append {@code bytes} bytes of a request that consists mostly of one long
-   * argument.
+   * Makes room to append {@code bytes} bytes, with a limit on how far the array grows. The limit
+   * avoids wasting memory on a request that consists mostly of one long argument, whose size is
+   * known in advance.
    *
-   * @param finalSize the buffer size needed to complete that argument; the array is not doubled
-   *     beyond this size
+   * @param finalSize the buffer size needed to complete the long argument; doubling the array stops
+   *     at this size
    */
   public void reserve(int bytes, int finalSize) {
     if (array.length - end >= bytes) {

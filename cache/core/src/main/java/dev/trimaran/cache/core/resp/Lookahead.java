@@ -8,9 +8,9 @@ import dev.trimaran.cache.core.model.LittleEndian;
  * keys into the CPU cache together. If all requests use the same key, this class instead finds the
  * members (hash fields or set elements) that the requests access.
  *
- * <p>Requests are parsed only partially, and scanning stops at anything unusual. A wrong guess
- * affects only speed, because the requests that actually run are parsed separately by {@link
- * RequestParser}.
+ * <p>Requests are parsed only partially, and scanning stops at the first request that does not have
+ * the expected simple form. Misidentifying a key affects only speed, because {@link RequestParser}
+ * parses each request again before it runs.
  */
 public final class Lookahead {
 
@@ -27,7 +27,10 @@ public final class Lookahead {
   private int end;
   private int kind;
 
-  /** Returns the first argument of each request found, which is usually a key. */
+  /**
+   * Returns the first argument after the command name in each scanned request. That argument is
+   * usually a key.
+   */
   public Arguments keys() {
     return keys;
   }
@@ -84,7 +87,7 @@ public final class Lookahead {
 
   /**
    * Scans the next request and records its key and member. Returns false if the request is
-   * incomplete or unusual.
+   * incomplete or does not have the expected form.
    */
   private boolean scanRequest() {
     int count = number('*');

@@ -6,13 +6,15 @@ import dev.trimaran.cache.core.text.Numbers;
 /**
  * Parses the requests of one connection incrementally. A request is either an array of bulk
  * strings, such as {@code *2\r\n$4\r\nECHO\r\n$2\r\nhi\r\n}, or an inline command, such as {@code
- * ECHO hi\r\n}. The arguments are views into the input. Parsing of an incomplete request resumes
- * where it stopped, so a request that arrives in pieces costs no more than one that arrives whole.
- * The contents of bulk strings are never read.
+ * ECHO hi\r\n}. The parsed arguments refer to the input buffer and are not copied. Parsing of an
+ * incomplete request resumes where it stopped, so a request that arrives in pieces costs no more
+ * than one that arrives whole. The parser skips over the contents of bulk strings without examining
+ * them.
  *
- * <p>As in Redis 7.0, the two bytes after a bulk string are skipped without being checked, and an
- * empty array is ignored. After {@link Outcome#BROKEN}, the request boundaries are unknown, so the
- * caller must send {@link #error} and close the connection.
+ * <p>As in Redis 7.0, the two bytes after a bulk string (normally CR LF) are skipped without being
+ * checked, and an empty array is ignored. If the parser returns {@link Outcome#BROKEN}, it can no
+ * longer tell where the next request starts, so the caller must send {@link #error} to the client
+ * and close the connection.
  */
 public final class RequestParser {
 
@@ -69,9 +71,9 @@ public final class RequestParser {
   }
 
   /**
-   * Returns the input length needed to complete the current argument, so that the caller can size
-   * the input buffer exactly. This applies only if the argument makes up most of the request;
-   * otherwise returns {@link Integer#MAX_VALUE}.
+   * Returns the total number of input bytes needed to complete the argument that is being received,
+   * so that the caller can size the input buffer exactly. Returns {@link Integer#MAX_VALUE} unless
+   * that argument is longer than everything that precedes it in the request.
    */
   public int expected() {
     boolean isLong = remainingArgs > 0 && bulk != UNKNOWN && bulk > position;
@@ -197,8 +199,9 @@ public final class RequestParser {
   }
 
   /**
-   * Parses the header line of a bulk string of up to 9,999 bytes. This is the fast path. If the
-   * line is complete, consumes it and returns the length; otherwise returns {@code UNKNOWN}.
+   * Parses the header line of a bulk string on the fast path, which handles lengths of up to 9,999
+   * bytes. Consumes the line and returns the length, or returns {@code UNKNOWN} if the fast path
+   * does not apply or the line is incomplete.
    */
   private int shortBulkLength(byte[] array, int at, int end) {
     int length = shortNumber(array, at, end, '$');
