@@ -62,7 +62,7 @@ public final class Lookahead {
     }
     int requests = Math.max(1, keys.count());
     if (repeatsKey(1)) {
-      one();
+      keepFirstKey();
     } else {
       members.begin(array);
     }
@@ -78,7 +78,7 @@ public final class Lookahead {
   }
 
   /** Keeps only the first key. */
-  private void one() {
+  private void keepFirstKey() {
     int offset = keys.offset(0);
     int length = keys.length(0);
     keys.begin(array);
