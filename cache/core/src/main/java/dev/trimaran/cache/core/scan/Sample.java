@@ -7,10 +7,13 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.packed.PackedTable;
 import dev.trimaran.cache.core.packed.View;
 
-/** Count parsing and random sampling for commands such as {@code SRANDMEMBER}. */
+/**
+ * Helpers for commands such as {@code SRANDMEMBER}: parsing the count argument and selecting random
+ * elements.
+ */
 public final class Sample {
 
-  /** The maximum estimated size in bytes of a reply that samples with replacement. */
+  /** The maximum estimated size of a reply, in bytes, when the client allows repeated elements. */
   private static final long MAX_BYTES = 1L << 30;
 
   private static final CommandException OUT_OF_RANGE =
@@ -25,7 +28,10 @@ public final class Sample {
 
   private Sample() {}
 
-  /** Parses a count argument. A negative count requests sampling with replacement. */
+  /**
+   * Parses a count argument. A negative count means that the same element may be returned more than
+   * once.
+   */
   public static long count(Call call, int index) {
     long count = call.integer(index);
     if (count == Long.MIN_VALUE) {
@@ -34,7 +40,10 @@ public final class Sample {
     return count;
   }
 
-  /** Rejects a count that would overflow when doubled. */
+  /**
+   * Validates the count for a reply that contains two values per element. Throws the error reply if
+   * twice the count would overflow.
+   */
   public static void checkPairs(long count) {
     if (count < -(Long.MAX_VALUE / 2) || count > Long.MAX_VALUE / 2) {
       throw OUT_OF_RANGE;
@@ -42,8 +51,9 @@ public final class Sample {
   }
 
   /**
-   * Converts a negative count to the number of samples. Throws a {@link CommandException} if a
-   * reply with that many samples would be too large.
+   * Returns the number of elements to select for a negative count argument, which is the absolute
+   * value of the count. Throws a {@link CommandException} if a reply with that many elements would
+   * be too large.
    */
   public static int draws(long count, CollectionValue collection) {
     long bytesPerElement = collection.bytes() / collection.size() + 1;
@@ -75,7 +85,10 @@ public final class Sample {
     }
   }
 
-  /** Selection sampling: Knuth, The Art of Computer Programming 2, 3.4.2, algorithm S. */
+  /**
+   * Selects distinct random elements in one pass, using selection sampling (Knuth, The Art of
+   * Computer Programming, volume 2, section 3.4.2, algorithm S).
+   */
   private static void inOrder(
       Sampleable from, long wanted, Randomness randomness, PackedTable.Visitor visitor) {
     long[] remaining = {Math.min(wanted, from.size()), from.size()};

@@ -10,7 +10,8 @@ public interface Sampleable {
   int size();
 
   /**
-   * Points the views at a uniformly random element and its value. The collection must not be empty.
+   * Selects an element uniformly at random, and points {@code element} and {@code value} at the
+   * element and its value. The collection must not be empty.
    */
   void random(Randomness randomness, View element, View value);
 

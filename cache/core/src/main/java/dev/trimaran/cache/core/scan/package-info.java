@@ -1,6 +1,6 @@
 /**
- * Argument parsing and pattern matching shared by {@code SCAN}, {@code HSCAN}, {@code SSCAN} and
- * {@code ZSCAN}, and random sampling of collections.
+ * Helpers for iterating over and sampling collections. They parse the arguments of {@code SCAN},
+ * {@code HSCAN}, {@code SSCAN} and {@code ZSCAN}, match glob patterns, and select random elements.
  */
 @NullMarked
 package dev.trimaran.cache.core.scan;

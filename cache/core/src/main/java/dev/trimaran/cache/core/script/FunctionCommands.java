@@ -23,7 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code FUNCTION} with its subcommands. */
+/** Implements {@code FUNCTION} and its subcommands. */
 final class FunctionCommands {
 
   private static final Word REPLACE = Word.of("REPLACE");
@@ -92,8 +92,9 @@ final class FunctionCommands {
       }
     }
     byte[] code = call.arguments().copy(last);
-    // Redis Cluster clients send FUNCTION LOAD to every node. Here, the first load already installs
-    // the library on all nodes, so loading identical code again must not fail.
+    // Redis Cluster clients send FUNCTION LOAD to every node. In a Trimaran cluster, the first of
+    // these requests already installs the library on all nodes, so loading identical code again
+    // must not fail.
     boolean isRepeated =
         call.session().port() == Session.Port.CLUSTER
             && libraries.all().stream().anyMatch(library -> Arrays.equals(library.code(), code));

@@ -49,9 +49,11 @@ public interface Interpreter {
   Routine compile(String name, byte[] body);
 
   /**
-   * Runs the code of a library, without its shebang, and returns the functions that it registers.
+   * Runs the code of a library and returns the functions that the code registers. The code must not
+   * include the library's first ({@code #!}) line.
    *
-   * @param mayContinue polled periodically; if it returns false, loading fails with an error
+   * @param mayContinue a check that is called periodically; if it returns false, loading fails with
+   *     an error
    */
   List<Script> load(byte[] code, BooleanSupplier mayContinue);
 

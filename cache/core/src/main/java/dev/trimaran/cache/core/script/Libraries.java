@@ -75,8 +75,9 @@ public final class Libraries {
   }
 
   /**
-   * Indexes the functions by name. The new libraries are processed last, so that the error for a
-   * name conflict quotes the name as the new library spells it.
+   * Returns a map from function name to function for all libraries. The newly loaded libraries are
+   * processed last, so that if two names conflict, the error message uses the capitalization from
+   * the new library.
    */
   private static Map<String, Script> functionsOf(Collection<Library> all, List<Library> loaded) {
     Map<String, Script> index = new HashMap<>();

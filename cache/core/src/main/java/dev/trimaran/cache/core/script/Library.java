@@ -7,7 +7,8 @@ import java.util.function.BooleanSupplier;
 /**
  * A library of functions that were loaded together.
  *
- * @param code the source code as the client sent it, including the shebang
+ * @param code the source code as the client sent it, including the shebang (the first line, which
+ *     starts with {@code #!})
  */
 public record Library(String name, byte[] code, List<Script> functions) {
 

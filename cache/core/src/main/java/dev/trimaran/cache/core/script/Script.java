@@ -19,13 +19,20 @@ public record Script(
 
   /** How the code was declared. */
   public enum Kind {
-    /** A script without a shebang. Whether it writes is not known in advance. */
+    /**
+     * A script without a shebang (a first line that starts with {@code #!}). Such a script declares
+     * no flags, so whether it writes is not known in advance.
+     */
     PLAIN,
     /**
-     * A script with a shebang. It is treated as a write unless it has the {@code no-writes} flag.
+     * A script with a shebang. The script is assumed to write unless its shebang declares the
+     * {@code no-writes} flag.
      */
     DECLARED,
-    /** A library function. Its flags have the same meaning as in a shebang. */
+    /**
+     * A function in a library. It is assumed to write unless it declares the {@code no-writes}
+     * flag.
+     */
     FUNCTION
   }
 

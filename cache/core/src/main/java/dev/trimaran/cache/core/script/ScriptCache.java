@@ -14,10 +14,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The compiled scripts, by SHA-1 digest. Scripts added by {@code SCRIPT LOAD} are kept until they
- * are flushed. Scripts that were added only by {@code EVAL} are limited in number, and the least
- * recently used script is evicted first. Without this limit, an application that embeds values in
- * its script text would fill the memory.
+ * A cache of compiled scripts, indexed by the SHA-1 digest of their source. Scripts added by {@code
+ * SCRIPT LOAD} are kept until {@code SCRIPT FLUSH}. Scripts that were added only by {@code EVAL}
+ * are limited in number, and the least recently used script is evicted first. Without this limit,
+ * an application that embeds values in its script text would add a script with every call, and
+ * eventually fill the memory.
  */
 public final class ScriptCache {
 
@@ -89,8 +90,8 @@ public final class ScriptCache {
   }
 
   /**
-   * Returns whether the code starts with a valid shebang that declares the flag. Does not compile
-   * the code.
+   * Returns whether the code declares the flag in a valid shebang (a first line that starts with
+   * {@code #!}). Does not compile the code.
    */
   static boolean declares(byte[] code, ScriptFlag flag) {
     try {

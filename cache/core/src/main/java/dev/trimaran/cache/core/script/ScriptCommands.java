@@ -181,7 +181,10 @@ public final class ScriptCommands {
     call.reply().ok();
   }
 
-  /** Returns whether the mode argument of a {@code FLUSH} is absent or valid. */
+  /**
+   * Returns whether the optional {@code SYNC} or {@code ASYNC} argument of {@code SCRIPT FLUSH} or
+   * {@code FUNCTION FLUSH} is absent or valid.
+   */
   static boolean isFlushModeValid(Call call) {
     return call.count() == 2 || call.arguments().is(2, SYNC) || call.arguments().is(2, ASYNC);
   }

@@ -4,7 +4,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A flag that a script declares in its shebang, or that a function declares when it is registered.
+ * A flag that describes the behavior of a script or function. A script declares its flags in its
+ * first ({@code #!}) line, and a function declares them when it is registered.
  */
 public enum ScriptFlag {
   NO_WRITES,

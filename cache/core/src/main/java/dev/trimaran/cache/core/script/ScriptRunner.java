@@ -5,16 +5,16 @@ import dev.trimaran.cache.core.model.Arguments;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs scripts one at a time. Implemented by the engine. */
+/** Runs scripts one at a time. The cache engine implements this interface. */
 public interface ScriptRunner {
 
   /** A running script, the request that started it, and its elapsed time. */
   record Running(Script script, Arguments request, long milliseconds) {}
 
   /**
-   * Runs a script for a call whose key count has been validated.
+   * Runs a script and writes its result as the call's reply.
    *
-   * @param keys the number of key arguments
+   * @param keys the number of key arguments, which the caller must already have validated
    */
   void run(Call call, Script script, int keys, boolean readOnly);
 

@@ -2,16 +2,21 @@
  * Scripts and functions: the commands {@code EVAL}, {@code SCRIPT}, {@code FCALL} and {@code
  * FUNCTION}, and the code that they store.
  *
- * <pre>{@code
- * EVAL, FCALL -> Script -> ScriptRunner -> Interpreter.Routine      outside the core
- *                               ^                 |
- *                               +-- ScriptHost <--+   redis.call, and periodic kill checks
- * }</pre>
+ * <p>The cache's core module does not depend on a scripting language. Another module implements the
+ * language behind the {@link dev.trimaran.cache.core.script.Interpreter} interface. A script runs
+ * as follows:
  *
- * <p>The cache's core module does not depend on a scripting language. The language is provided from
- * outside, through the {@link dev.trimaran.cache.core.script.Interpreter} interface. The engine
- * runs each request from a script like a request in a transaction. The append-only log and the
- * replicas therefore receive the individual writes of a script, never the script itself.
+ * <pre>
+ *   EVAL or FCALL        finds or compiles the Script, and passes it to
+ *   ScriptRunner         (implemented by the engine), which runs the compiled code, an
+ *   Interpreter.Routine  (implemented by the language module), which calls back into
+ *   ScriptHost           (implemented by the engine) to run commands (redis.call)
+ *                        and to check whether the script has been killed
+ * </pre>
+ *
+ * <p>The engine treats the requests that a script sends like the requests in a transaction. The
+ * append-only log and the replicas therefore receive the individual writes of a script, never the
+ * script itself.
  *
  * <p>See docs/internals/cache.md.
  */

@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code k}: the number of keys, fields, members or commands named in the request
  *   <li>{@code r}: the number of elements returned or removed
- *   <li>{@code n} and {@code m}: the number of elements or bytes in the values
+ *   <li>{@code n} and {@code m}: the sizes of the values that the command accesses, in elements or
+ *       bytes
  *   <li>{@code N}: the number of keys in all databases
  *   <li>{@code c}: the number of connected or subscribed clients
  * </ul>
  *
- * <p>Small collections use compact encodings that are searched linearly. Because their size is
- * bounded, such a search counts as O(1).
+ * <p>Small collections use compact encodings that are searched linearly. Because the size of such a
+ * collection is bounded, the search counts as O(1).
  */
 final class Complexity {
 

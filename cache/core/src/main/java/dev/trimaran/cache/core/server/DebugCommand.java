@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The subset of {@code DEBUG} that the test suites of clients and tools use. It must be enabled
- * with {@code enable-debug-command}.
+ * Implements the {@code DEBUG} subcommands that are used by the test suites of Redis clients and
+ * tools. {@code DEBUG} is rejected unless it is enabled with {@code enable-debug-command}.
  */
 final class DebugCommand {
 
-  /** The limit for {@code DEBUG SLEEP}, which blocks the whole server. */
+  /** The maximum duration of {@code DEBUG SLEEP}, which blocks the whole server. */
   private static final double MAX_SECONDS = 60;
 
   private static final long MAX_PACKED = 1L << 32;
