@@ -18,14 +18,14 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Counts the calls of a gRPC server, under the metric names that Go's gRPC servers use. All calls
- * of a method share one tracer, so a call costs one lookup and no allocation.
+ * Counts the calls to a gRPC server, using the same metric names as gRPC servers written in Go. All
+ * calls to one method share a tracer, so counting a call costs one map lookup and no allocation.
  */
 public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
   /**
-   * The tracer for unknown methods. Calls to these methods are not counted, because clients could
-   * otherwise create an unlimited number of metric labels.
+   * The tracer for calls to methods that the server does not have. These calls are not counted,
+   * because clients could otherwise create an unlimited number of metric labels.
    */
   private static final ServerStreamTracer UNKNOWN = new ServerStreamTracer() {};
 

@@ -5,7 +5,10 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the calls of the event store as KurrentDB does. All calls share one tracer. */
+/**
+ * Counts the gRPC calls to the event store, using KurrentDB's metric names. All calls share one
+ * tracer.
+ */
 final class KurrentCalls extends ServerStreamTracer.Factory {
 
   private final LongAdder started = new LongAdder();
@@ -34,7 +37,7 @@ final class KurrentCalls extends ServerStreamTracer.Factory {
   }
 
   void addTo(Samples samples) {
-    // Read this counter first, so that the number of calls in progress is never negative.
+    // Read the finished calls before the started calls, so that their difference is never negative.
     long finished = ended.sum();
     long all = started.sum();
     samples.gauge("current_incoming_grpc_calls", "Calls in progress.", all - finished);

@@ -28,6 +28,8 @@ public final class KurrentMetrics implements MultiCollector {
   private final KurrentCalls calls = new KurrentCalls();
 
   /**
+   * Creates the collector.
+   *
    * @param directory the node's data directory
    */
   public KurrentMetrics(
@@ -39,7 +41,8 @@ public final class KurrentMetrics implements MultiCollector {
   }
 
   /**
-   * Returns the tracer factory through which the event store's gRPC server must report its calls.
+   * Returns a tracer factory that counts gRPC calls. Register it with the event store's gRPC
+   * server.
    */
   public ServerStreamTracer.Factory calls() {
     return calls;
@@ -100,8 +103,9 @@ public final class KurrentMetrics implements MultiCollector {
         labels);
     samples.gauge(name + "parked_messages", "Parked messages.", group.parked(), labels);
     samples.counter(name + "items_processed", "Messages delivered.", group.delivered(), labels);
-    // A group on $all reports positions, which clients see as one higher than the internal values.
-    // Other groups report stream revisions, which need no adjustment.
+    // A consumer group on $all tracks log positions. Clients count these positions from 1 and the
+    // store counts them from 0, so 1 is added. Other groups track stream revisions, which need no
+    // adjustment.
     int shift = group.key().all() ? 1 : 0;
     String suffix = group.key().all() ? "_event_commit_position" : "_event_number";
     samples.gauge(

@@ -25,7 +25,7 @@ public final class KvMetrics {
   private final String version;
 
   /**
-   * The objects that provide the values.
+   * The objects from which the metric values are read.
    *
    * @param quotaBytes the store size at which writes are rejected
    */
@@ -214,7 +214,7 @@ public final class KvMetrics {
         .register(registry);
   }
 
-  /** Exports the node's histogram of sync durations with its buckets unchanged. */
+  /** Exports the histogram of fsync durations, using the same buckets as the Raft node. */
   private MetricSnapshot syncs() {
     NodeMetrics metrics = sources.node().metrics();
     ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();

@@ -17,6 +17,8 @@ final class Samples {
   private final Map<String, CounterSnapshot.Builder> counters = new HashMap<>();
 
   /**
+   * Creates an empty set of samples.
+   *
    * @param prefix the prefix of all metric names
    */
   Samples(String prefix) {

@@ -9,9 +9,10 @@ import java.util.Map;
 /**
  * Tunes the JVM so that the heap size follows the amount of cached data. By default, the JVM keeps
  * up to 70% of its heap free, and does not return memory to the operating system while idle. The
- * unused memory can then exceed the size of the cached data. The cache creates almost no garbage
- * and stores its data in a few large arrays, so it needs little free heap, and a periodic garbage
- * collection is cheap.
+ * unused memory can then exceed the size of the cached data.
+ *
+ * <p>The cache needs little free heap, because it creates almost no garbage. Periodic garbage
+ * collection is also cheap, because the data is stored in a few large arrays.
  */
 final class CacheHeap {
 

@@ -33,16 +33,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cache role of a server: the cache node, its files and, on some cluster nodes, the Raft group
- * of the cluster table. The <em>cluster table</em> records which nodes store which virtual nodes
- * (shards), and a node that replicates this table is a <em>voter</em>. If the cache is the server's
- * only role, this class also serves the health probes.
+ * Runs the cache within a server process. This class owns the cache node and its files. If the
+ * cache is the server's only role, it also serves the health probes.
+ *
+ * <p>In a cache cluster, the <em>cluster table</em> records which nodes store which virtual nodes
+ * (shards). The table is replicated by a Raft group, whose members are called <em>voters</em>. On a
+ * voter, this class also runs that group.
  */
 public final class CacheServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CacheServer.class);
 
-  /** If the process has other roles, the cache may use {@code 2 / PARTS} of the heap. */
+  /**
+   * The number of equal parts into which the heap is divided if the process has other roles. The
+   * cache may use two of these parts.
+   */
   private static final int PARTS = 3;
 
   /** The polling interval while the node joins or leaves its cluster. */
@@ -234,10 +239,16 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when the cache has stopped. The future fails, which ends the
-   * process, in three cases: the cache is the only role and has a fatal error, the cluster rejects
-   * this node, or the cluster table's Raft group fails. After any other fatal error in the cache,
-   * the other roles keep running.
+   * Returns a future that completes when the cache has stopped. In the following cases, the future
+   * completes exceptionally and the process exits:
+   *
+   * <ul>
+   *   <li>The cache has a fatal error and is the server's only role.
+   *   <li>The cluster rejects this node.
+   *   <li>The Raft group of the cluster table fails.
+   * </ul>
+   *
+   * <p>After any other fatal error in the cache, the other roles keep running.
    */
   public CompletableFuture<Void> stopped() {
     return stopped;
@@ -252,7 +263,8 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Returns whether the node is handing over its virtual nodes. The handover has its own timeout.
+   * Returns whether this node is handing its virtual nodes over to other nodes as part of a
+   * shutdown.
    */
   public boolean isLeaving() {
     return isLeaving;
@@ -270,9 +282,10 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Waits until the handover has finished, and then closes the cluster table's Raft group. The
-   * group must stay open during the handover, which updates the table. The group is closed before
-   * the final snapshot is complete, so that this node is not the leader during a long snapshot.
+   * Waits until this node has handed over its virtual nodes, and then closes the cluster table's
+   * Raft group. The group must stay open during the handover, because the handover updates the
+   * table. This method does not wait for the cache's final snapshot, which can take a long time.
+   * Closing the group first lets another node become its leader in the meantime.
    */
   public synchronized void awaitLeft() {
     leave();

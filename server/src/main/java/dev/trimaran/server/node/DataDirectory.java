@@ -10,17 +10,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks whether a server's data directory is empty, in use, or partly restored. A restore cannot
- * prepare the data elsewhere and then rename it into place, because the data directory may be a
- * mount point or a link. Instead, the restore writes directly into the directory, and a marker file
- * prevents servers from starting until the restore is complete.
+ * Checks whether a server's data directory is empty, contains data, or holds an incomplete restore
+ * of a backup.
+ *
+ * <p>A restore cannot prepare the data elsewhere and then rename it into place, because the data
+ * directory may be a mount point or a symbolic link. Instead, the restore writes directly into the
+ * directory, and a marker file prevents servers from starting until the restore is complete.
  */
 final class DataDirectory {
 
   private static final String MARKER = "restore.unfinished";
 
   /**
-   * The entries that do not count as data, because the disk layer or the file system creates them.
+   * The names of files and directories that do not count as data. {@code FileDisk} or the file
+   * system creates them.
    */
   private static final Set<String> NO_DATA = Set.of(".lock", ".trash", "lost+found");
 
@@ -51,7 +54,9 @@ final class DataDirectory {
     }
   }
 
-  /** Rejects a directory that is neither empty nor left over from an interrupted restore. */
+  /**
+   * Throws an exception unless the directory is empty or was left behind by an interrupted restore.
+   */
   static void requireRestorable(Path directory) throws IOException {
     if (!Files.exists(directory.resolve(MARKER)) && !isEmpty(directory)) {
       throw new IOException(
@@ -63,8 +68,8 @@ final class DataDirectory {
   }
 
   /**
-   * Creates the directory if necessary, writes the marker, and removes the files of any earlier
-   * attempt.
+   * Prepares the directory for a restore. Creates the directory if necessary, writes the marker
+   * file, and removes the files of any earlier attempt.
    */
   static void beginRestore(Path directory) throws IOException {
     try (FileDisk _ = FileDisk.open(directory, "restore")) {

@@ -26,8 +26,10 @@ final class EventProbes {
   private volatile boolean draining;
 
   /**
-   * @param others readiness checks of the other roles, each returning a failure reason or an empty
-   *     string
+   * Creates the probes.
+   *
+   * @param others the readiness checks of the other systems in this process; each returns a failure
+   *     reason, or an empty string on success
    */
   EventProbes(EventNode node, Collection<Supplier<String>> others) {
     this.others = others;
@@ -60,7 +62,10 @@ final class EventProbes {
                 : HttpReply.text(FAILURE_STATUS, "cannot reach a majority of the nodes\n"));
   }
 
-  /** Same as {@link #ready}, but also requires the other roles to be ready. */
+  /**
+   * Reports whether both the event store (see {@link #ready}) and the other systems in this process
+   * are ready.
+   */
   CompletionStage<HttpReply> allReady(String query) {
     for (Supplier<String> other : others) {
       String reason = other.get();

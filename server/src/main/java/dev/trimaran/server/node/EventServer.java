@@ -55,8 +55,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event store role of a server: the event node and, as in KurrentDB, a single TCP port for gRPC
- * and HTTP/1.1.
+ * Runs the event store within a server process. As in KurrentDB, gRPC and HTTP/1.1 are served on a
+ * single TCP port.
  */
 public final class EventServer implements AutoCloseable {
 
@@ -68,7 +68,8 @@ public final class EventServer implements AutoCloseable {
 
   /**
    * The idle time before a keepalive ping, as in KurrentDB. The time is short because an
-   * unreachable subscriber keeps its memory and its place in a consumer group until it is detected.
+   * unreachable subscriber uses memory and occupies a place in its consumer group until the server
+   * notices that it is gone.
    */
   private static final Duration KEEPALIVE_TIME = Duration.ofSeconds(10);
 

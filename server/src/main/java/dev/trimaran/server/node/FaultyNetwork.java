@@ -8,7 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Drops and delays Raft frames according to the {@link LinkFaults} for each peer name. */
+/**
+ * A {@link Network} decorator that drops and delays Raft frames according to the faults injected
+ * for each peer.
+ */
 record FaultyNetwork(Network network, LinkFaults faults, Function<NodeId, String> names)
     implements Network {
 

@@ -1,21 +1,22 @@
 /**
- * Assembles each system from its libraries and connects it to real disks, sockets and clocks.
+ * Assembles the key-value store, the event store and the cache from their libraries, and connects
+ * them to real disks, sockets and clocks.
+ *
+ * <p>All Raft groups of a process share one {@code RaftHost}, which owns the data directory and the
+ * connections to peers. The key-value store and the event store each run a Raft group. In a cache
+ * cluster, some nodes (the <em>voters</em>) run a group that replicates the <em>cluster table</em>,
+ * which records which nodes store which keys.
+ *
+ * <p>The two stores start their components in this order:
  *
  * <pre>
- *   RaftHost: data directory, peer connections
- *      ├── KvServer     Raft group ── KvMachine ── KvApi ── Ports (gRPC and HTTP)
- *      ├── EventServer  Raft group ── EventNode ── services ── Ports (gRPC and HTTP)
- *      └── CacheServer  CacheNode, and on a voter the Raft group of the cluster table
+ *   KvServer:     state machine, Raft group, gRPC services, client ports
+ *   EventServer:  event node with its Raft group, gRPC services, client ports
  * </pre>
  *
- * The <em>cluster table</em> records which cache nodes store which keys, and the cache nodes that
- * replicate this table are called <em>voters</em>. All Raft groups of a process share one {@code
- * RaftHost}.
- *
- * <p>A server starts its components in the order shown, from left to right. During shutdown, the
- * server first fails its readiness check and stops accepting calls, so that clients move to other
- * nodes. It then transfers leadership and closes its files. See {@code docs/internals/storage.md}
- * for the data directory.
+ * <p>During shutdown, a server first fails its readiness check and stops accepting calls, so that
+ * clients move to other nodes. It then transfers leadership and closes its files. See {@code
+ * docs/internals/storage.md} for the layout of the data directory.
  */
 @NullMarked
 package dev.trimaran.server.node;
