@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "finale",
     description =
-        "Runs the final test of week 4: your Raft implementation leads two Trimaran nodes, in real"
-            + " processes that are killed and restarted.",
+        "Runs the final test of week 4. Your Raft implementation runs as the leader of a cluster"
+            + " with two built-in Trimaran nodes, in real processes that are killed and restarted.",
     footer = {"%nExample:", "  trimaran learn finale --dir ~/lab"})
 final class FinaleCommand extends ProjectSubcommand {
 
