@@ -31,8 +31,8 @@ final class FinaleCommand extends ProjectSubcommand {
     Path classes = project.output().resolve("finale");
     Compilation.compile(project.sources(), classes, List.of(CONSENSUS)).close();
     boolean passed = Finale.run(launcher(), CONSENSUS, classes, this::print);
-    // Reload the project, because a check may have changed its progress file while the finale was
-    // running.
+    // Reload the project, because 'trimaran learn check' may have updated the progress file while
+    // the finale was running.
     project = project();
     project.set("finale", passed ? 1 : 0);
     project.save();

@@ -96,8 +96,8 @@ public final class CacheServer implements AutoCloseable {
               + " running; check the cache's disk and restart the process: {}",
           fault.toString());
       if (table != null) {
-        // Leave the table's Raft group. If this node remained the leader without a running cache,
-        // failed nodes would never be replaced.
+        // Stop taking part in the Raft group that manages the cluster table. If this node remained
+        // its leader without a running cache, failed nodes would never be replaced.
         table.shutdown();
       }
     }

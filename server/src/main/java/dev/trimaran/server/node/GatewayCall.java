@@ -47,6 +47,8 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   private volatile boolean cancelled;
 
   /**
+   * Creates a call that writes to {@code response}.
+   *
    * @param finalStatus the status that the client gets if the service closes the call with OK
    */
   GatewayCall(
@@ -155,8 +157,8 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   }
 
   /**
-   * Returns the final line of a failed stream. The line contains the error fields that etcd 3.4
-   * uses for streams, as well as the error fields of unary calls.
+   * Returns the final line of a failed stream. etcd 3.4 uses different error fields for streams and
+   * for unary calls, and this line contains both sets of fields.
    */
   private static String streamError(Status status) {
     int http = http(status.getCode());

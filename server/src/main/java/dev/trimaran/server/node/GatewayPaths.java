@@ -8,7 +8,10 @@ final class GatewayPaths {
 
   private static final String[] PREFIXES = {"/v3/", "/v3beta/"};
 
-  /** One URL path and its gRPC method per line, as declared in etcd's protobuf files. */
+  /**
+   * A table with one line per URL path, followed by the gRPC method that serves the path. The
+   * mapping comes from etcd's protobuf files.
+   */
   private static final String PATHS =
       """
       kv/range etcdserverpb.KV/Range

@@ -15,10 +15,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The key-value store's health probes, compatible with etcd 3.6. The liveness probe does not depend
- * on the cluster, because an orchestrator would otherwise restart healthy nodes during a network
- * partition. The readiness and health probes succeed if this node can currently serve linearizable
- * reads.
+ * The key-value store's health probes, compatible with etcd 3.6. The readiness and health probes
+ * succeed if this node can currently serve linearizable reads. The liveness probe checks only the
+ * local node. If it depended on the cluster, an orchestrator would restart healthy nodes during a
+ * network partition.
  */
 final class Health {
 
@@ -30,8 +30,10 @@ final class Health {
   private volatile boolean draining;
 
   /**
-   * @param others additional readiness checks by name, each returning a failure reason or an empty
-   *     string
+   * Creates the probes.
+   *
+   * @param others additional readiness checks, keyed by name; each returns a failure reason, or an
+   *     empty string on success
    */
   Health(RaftNode node, KvReader reader, Map<String, Supplier<String>> others) {
     this.others = others;
@@ -75,8 +77,8 @@ final class Health {
   }
 
   /**
-   * Runs the checks. The parameter {@code exclude=NAME} skips a check, and {@code verbose} lists
-   * every result.
+   * Runs the checks. The query parameter {@code exclude=NAME} skips a check, and the query
+   * parameter {@code verbose} adds the result of every check to the response.
    */
   private static CompletionStage<HttpReply> runChecks(
       Map<String, Supplier<CompletionStage<String>>> checks, String query) {
@@ -111,8 +113,9 @@ final class Health {
   }
 
   /**
-   * Serves {@code /health}. The parameter {@code exclude=NOSPACE} ignores that alarm, and {@code
-   * serializable=true} checks only this node, without contacting the cluster.
+   * Serves {@code /health}. The query parameter {@code exclude=NAME} ignores an alarm, such as
+   * NOSPACE. With {@code serializable=true}, only this node is checked and the cluster is not
+   * contacted.
    */
   private CompletionStage<HttpReply> health(String query) {
     Map<String, List<String>> parameters = parameters(query);

@@ -38,10 +38,13 @@ final class JsonGateway implements HttpPostHandler {
    */
   static final int MAX_REQUESTS_PER_BODY = 10_000;
 
-  /** An HTTP header with this prefix is gRPC metadata, such as {@code hasleader}. */
+  /**
+   * Matches the names of HTTP headers that carry gRPC metadata, such as {@code
+   * grpc-metadata-hasleader}.
+   */
   private static final Pattern METADATA = Pattern.compile("grpc-metadata-([a-z0-9_.-]+)(?<!-bin)");
 
-  /** The form of {@code grpc-timeout} (gRPC over HTTP/2, "Requests"). */
+  /** Matches a value of the {@code grpc-timeout} header (gRPC over HTTP/2, "Requests"). */
   private static final Pattern TIMEOUT = Pattern.compile("([0-9]{1,8})([HMSmun])");
 
   private static final Map<String, ChronoUnit> TIMEOUT_UNITS =
@@ -135,10 +138,11 @@ final class JsonGateway implements HttpPostHandler {
   }
 
   /**
-   * The requests in a body.
+   * The result of parsing a body that may contain several requests.
    *
-   * @param trailingStatus the error in the remainder of the body after the valid requests, or OK if
-   *     the whole body is valid. The stream is closed with this error, whereas etcd would leave the
+   * @param valid the requests before the first invalid one
+   * @param trailingStatus the error for the first invalid request, or OK if all requests are valid.
+   *     The response stream is closed with this error. In the same situation, etcd leaves the
    *     client waiting.
    */
   private record Requests(List<Message> valid, Status trailingStatus) {}

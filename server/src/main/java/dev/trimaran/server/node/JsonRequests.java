@@ -152,7 +152,10 @@ final class JsonRequests implements AutoCloseable {
     throw expected(field, (unsigned ? "an unsigned" : "a") + " 64-bit integer");
   }
 
-  /** Parses an enum value. An unknown number is passed through, as it is over gRPC. */
+  /**
+   * Parses an enum value. An unknown number is accepted and passed to the service, just as it would
+   * be in a gRPC request.
+   */
   private static EnumValueDescriptor enumValue(FieldDescriptor field, JsonNode json)
       throws StatusException {
     EnumDescriptor type = field.getEnumType();

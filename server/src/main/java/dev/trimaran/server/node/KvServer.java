@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The key-value store role of a server, with its TCP ports. */
+/** Runs the key-value store within a server process, and serves its TCP ports. */
 public final class KvServer implements AutoCloseable {
 
   /** The etcd version that this server is compatible with. */
@@ -43,8 +43,8 @@ public final class KvServer implements AutoCloseable {
       "{\"etcdserver\":\"" + ETCD_VERSION + "\",\"etcdcluster\":\"3.4.0\"}";
 
   /**
-   * Keys and values may use 1/N of the heap, where N is this constant. The log entries since the
-   * last snapshot may need the same amount, and the rest of the heap is left for requests.
+   * Keys and values may use at most the heap size divided by this number. The log entries since the
+   * last snapshot may need as much again, and the rest of the heap is left for requests.
    */
   private static final int HEAP_SHARE_ALONE = 3;
 
@@ -125,8 +125,8 @@ public final class KvServer implements AutoCloseable {
 
   /**
    * Returns the effective quota, which is the smaller of the configured quota and the store's share
-   * of the heap. Without the second limit, the store could outgrow the heap. All nodes would then
-   * crash at the same time, because they store the same data.
+   * of the heap. A store that outgrew the heap would crash all nodes at the same time, because they
+   * store the same data.
    */
   private static long quotaBytes(ServerConfig config) {
     long heap = Runtime.getRuntime().maxMemory();

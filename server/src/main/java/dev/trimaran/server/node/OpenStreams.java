@@ -23,7 +23,10 @@ final class OpenStreams implements ServerInterceptor {
   private static final Status STOPPING =
       Status.UNAVAILABLE.withDescription("this server is shutting down; retry on another node");
 
-  /** Unary calls that may wait indefinitely, and are ended like streams. */
+  /**
+   * The names of the unary calls that may wait indefinitely. During shutdown, these calls are
+   * closed in the same way as streams.
+   */
   private static final Set<String> WAITING =
       Set.of(
           LockGrpc.getLockMethod().getFullMethodName(),

@@ -28,14 +28,15 @@ import org.jspecify.annotations.Nullable;
 final class Ports implements AutoCloseable {
 
   /**
-   * The shortest interval at which clients may send keepalive pings. With gRPC's default limit,
-   * clients that ping this often would be disconnected.
+   * The shortest interval at which clients may send keepalive pings, in seconds. gRPC's default
+   * minimum is much longer, and clients that ping more often than the minimum are disconnected.
    */
   private static final long PING_SECONDS = 5;
 
   /**
-   * A handshake timeout so long that it never expires. HTTP/1.1 connections never complete gRPC's
-   * handshake, and would otherwise be closed. They are subject to separate timeouts.
+   * The timeout for gRPC's handshake, chosen so that it never expires in practice. HTTP/1.1
+   * connections on the same port never complete that handshake, so a shorter timeout would close
+   * them. They have their own timeouts in {@link HttpLimits}.
    */
   private static final long HANDSHAKE_DAYS = 365;
 

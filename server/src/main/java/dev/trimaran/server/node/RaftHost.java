@@ -42,8 +42,8 @@ public final class RaftHost implements AutoCloseable {
   private static final int LINES_PER_SECOND = 200;
 
   /**
-   * The log entries since the last snapshot are kept in memory. A snapshot is taken when they use
-   * 1/N of the heap, where N is this constant.
+   * Limits the memory used by the log entries since the last snapshot. A snapshot is taken when
+   * they reach the heap size divided by this number.
    */
   private static final int HEAP_SHARE_OF_LOG = 16;
 
@@ -129,7 +129,10 @@ public final class RaftHost implements AutoCloseable {
     return open(Topology.of(config), config, instruments);
   }
 
-  /** Takes the members' identities and addresses from {@code topology} instead of the config. */
+  /**
+   * Opens the host, taking the members' IDs and addresses from {@code topology} instead of {@code
+   * config}.
+   */
   static RaftHost open(Topology topology, ServerConfig config, Instruments instruments)
       throws IOException {
     Path directory = config.member().dataDir();
@@ -164,7 +167,8 @@ public final class RaftHost implements AutoCloseable {
               topology.peers()));
     } catch (BindException e) {
       // The member ID is derived from the advertised address, which defaults to the listen address.
-      // The advice must therefore tell the user to keep the advertised address.
+      // Changing only --listen-peer would therefore change the ID, and the message warns about
+      // that.
       throw new IOException(
           e.getMessage()
               + "; is another server running there? Free the port, or choose another address with"
@@ -207,12 +211,18 @@ public final class RaftHost implements AutoCloseable {
     return groups;
   }
 
-  /** Returns the configuration for group 1, with the settings that apply to all groups. */
+  /**
+   * Returns the configuration of the key-value store's Raft group (group 1). The other groups
+   * derive their configurations from it.
+   */
   RaftNodeConfig nodeConfig() {
     return nodeConfig(raft.heartbeat(), raft.election());
   }
 
-  /** Returns the configuration for group 1, with different timing. */
+  /**
+   * Returns the same configuration as {@link #nodeConfig()}, but with the given heartbeat interval
+   * and election timeout.
+   */
   RaftNodeConfig nodeConfig(Duration heartbeat, Duration election) {
     RaftLimits defaults = RaftLimits.DEFAULT;
     Duration tick = heartbeat.dividedBy(defaults.heartbeatTicks());

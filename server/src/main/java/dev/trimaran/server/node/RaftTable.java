@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Raft group that replicates the cache's ownership table, which records which nodes store which
- * keys. The group runs only on voters, the cache nodes that are listed in {@code
+ * The Raft group that replicates the cache's cluster table ({@link OwnershipTable}), which records
+ * which nodes store which keys. The group runs only on the cache nodes that are listed in {@code
  * --initial-cluster}. This class is thread-safe.
  */
 final class RaftTable implements TableGroup, AutoCloseable {
@@ -28,9 +28,10 @@ final class RaftTable implements TableGroup, AutoCloseable {
   private static final int HEARTBEATS_IN_ELECTION = 6;
 
   /**
-   * The configuration of the table's log. This log is small, so it keeps accepting writes on a
-   * nearly full disk, even after the stores have started to reject writes. Otherwise a failed cache
-   * node could not be replaced.
+   * The configuration of this group's write-ahead log. The log is small and needs little free disk
+   * space. It therefore keeps accepting writes on a nearly full disk, after the key-value store and
+   * the event store have started to reject them. Without these writes, a failed cache node could
+   * not be replaced.
    */
   private static final WalConfig LOG = new WalConfig(4 << 20, 1 << 20, 0, 16L << 20);
 
@@ -61,8 +62,8 @@ final class RaftTable implements TableGroup, AutoCloseable {
   }
 
   /**
-   * Returns the heartbeat interval. The interval is 50 ms by default. It grows in proportion to a
-   * longer failure timeout, which suggests a slow network.
+   * Returns the heartbeat interval of this group, which is 50 ms by default. A longer failure
+   * timeout suggests a slow network, so the interval grows in proportion to that timeout.
    */
   static Duration heartbeat(RingRules rules) {
     long timeoutMs = Math.max(rules.timeoutMs(), RingRules.USUAL.timeoutMs());

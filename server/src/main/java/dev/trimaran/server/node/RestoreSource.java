@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The log that a restore reads, either from a backup or from an application's embedded event store.
+ * The source of the log entries for restoring an event store. The source is either a backup or the
+ * directory of an embedded event store.
  */
 final class RestoreSource implements EntrySource, Closeable {
 
@@ -29,7 +30,10 @@ final class RestoreSource implements EntrySource, Closeable {
   private static final int PAGE_ENTRIES = 4096;
   private static final long UNKNOWN = -1;
 
-  /** A subdirectory that exists in a store's directory, but never in a backup. */
+  /**
+   * The name of a subdirectory that exists in an event store's data directory, but never in a
+   * backup.
+   */
   private static final String INDEX = "events";
 
   private final EntrySource entries;

@@ -71,7 +71,7 @@ public final class StartupProbes implements AutoCloseable {
   private void listenOn(
       HostPort address, ServerConfig.@Nullable Tls tls, StartupPort.Responder responder) {
     if (address.port() == 0) {
-      return; // Port 0 selects a random port later, so no probe can be addressed to it yet.
+      return; // Port 0 stands for a free port that is chosen later, so probes cannot target it.
     }
     try {
       PemFile.Identity identity =
@@ -110,9 +110,9 @@ public final class StartupProbes implements AutoCloseable {
   }
 
   /**
-   * Answers a dashboard request. The response makes other dashboards show this node as starting.
-   * Fault injection requests get no response, so {@code trimaran fault} treats the node as not
-   * running.
+   * Answers a dashboard request. A GET request receives status 503, which makes other dashboards
+   * show this node as starting. Fault injection requests get no response, so {@code trimaran fault}
+   * treats the node as not running.
    */
   private static @Nullable HttpReply asDashboard(String method, String uri) {
     return method.equals("GET") ? HttpReply.text(503, STARTING + "\n") : null;

@@ -9,19 +9,24 @@ import java.io.InputStream;
 import java.util.function.Consumer;
 
 /**
- * The state machine for the cache's ownership table, which records which nodes store which keys. A
- * snapshot consists of the encoded table.
+ * The state machine for the cache's cluster table ({@link OwnershipTable}), which records which
+ * nodes store which keys. A snapshot consists of the encoded table.
  */
 final class TableMachine implements StateMachine {
 
-  /** Commands return no result, because a proposer sees the outcome in the table. */
+  /**
+   * The empty result of every command. The node that proposed a command learns the outcome by
+   * looking at the updated table.
+   */
   private static final Result NOTHING = () -> new byte[0];
 
   private final Consumer<OwnershipTable> published;
   private OwnershipTable table = OwnershipTable.EMPTY;
 
   /**
-   * @param published receives the table after each batch of commands
+   * Creates a state machine with an empty table.
+   *
+   * @param published a callback that receives the table after each batch of commands
    */
   TableMachine(Consumer<OwnershipTable> published) {
     this.published = published;
