@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Runs the grader from the JUnit tests in a learner's project, so that it works in Maven and in an
- * IDE.
+ * The entry point through which the JUnit tests in a learner's project call the grader. It lets
+ * learners run the grader from Maven or from an IDE.
  */
 public final class Lab {
 

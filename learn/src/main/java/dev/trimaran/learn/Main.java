@@ -43,7 +43,8 @@ public final class Main {
   public static void main(String[] args) {
     var out = new PrintWriter(System.out, true, UTF_8);
     var err = new PrintWriter(System.err, true, UTF_8);
-    // A thread that is stuck in the learner's code could otherwise keep printing.
+    // Discard System.out and System.err, because a thread that is stuck in the learner's code could
+    // keep printing after the verdict.
     System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
     System.setErr(System.out);
     System.exit(run(out, err, args));

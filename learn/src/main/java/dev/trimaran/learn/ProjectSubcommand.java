@@ -19,7 +19,7 @@ abstract class ProjectSubcommand extends Subcommand {
     return Project.find(directory);
   }
 
-  /** Returns the suggested next command after all steps of a week pass. */
+  /** Returns the command that the learner should run after all steps of a week have passed. */
   static String next(Project project, int week) {
     if (week == 4 && project.number("finale") == 0) {
       return command("finale", project);

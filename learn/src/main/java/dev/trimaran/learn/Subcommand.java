@@ -44,7 +44,9 @@ abstract class Subcommand implements Callable<Integer> {
     }
   }
 
-  /** Returns the launcher's name as the user typed it. */
+  /**
+   * Returns the name of the {@code trimaran} command as the user typed it, quoted for the shell.
+   */
   static String trimaran() {
     return quoted(System.getProperty("trimaran.command", "trimaran"));
   }
@@ -74,7 +76,10 @@ abstract class Subcommand implements Callable<Integer> {
     return trimaran() + " learn " + subcommand + (root.equals(".") ? "" : " --dir " + root);
   }
 
-  /** Writes a story's trace, and returns the command that shows it in the viewer. */
+  /**
+   * Writes the trace of a simulated run to {@code file}, and returns the command that opens the
+   * file in the trace viewer.
+   */
   static String viewer(Story story, Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     Files.write(file, story.trace());

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /**
- * Runs each check in a separate process, so that an endless loop in the learner's code is stopped
- * when that process exits.
+ * The {@code watch} subcommand. It runs each check in a new process, because a thread that is stuck
+ * in the learner's code can be stopped only by exiting its process.
  */
 @Command(
     name = "watch",

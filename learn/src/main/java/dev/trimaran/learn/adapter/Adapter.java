@@ -26,9 +26,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts a learner's Raft to the {@link Consensus} interface. Each input goes either to the
- * learner's class, or to a helper that implements a feature that the course omits, such as
- * snapshots.
+ * Adapts a learner's Raft to the {@link Consensus} interface. Each {@link Input} (such as a message
+ * or a timer tick) goes either to the learner's class or to a helper class. The helpers implement
+ * features that the course omits, such as snapshots.
  */
 final class Adapter implements Consensus {
 
@@ -86,16 +86,16 @@ final class Adapter implements Consensus {
       case Input.SnapshotChunkWritten i -> install.written(i);
       case Input.SnapshotInstalled i -> install.installed(i.meta());
       case Input.EntriesRead _, Input.EntriesUnreadable _, Input.Unreachable _ -> {
-        // Ignored. Entries are read from disk only if the log is never compacted, which this
-        // adapter does not support. Unreachable is only a hint.
+        // The first two inputs occur only with a log that is never compacted, and this adapter does
+        // not support such logs. Unreachable is an optional hint that can be ignored.
       }
     }
   }
 
   /**
-   * Returns the reason why a leadership transfer fails, or null if this node is already the target
-   * and the leader. A learner's node can receive leadership, but cannot transfer it to another
-   * node.
+   * Returns the reason why a leadership transfer to {@code target} fails, or null if it succeeds. A
+   * learner's Raft cannot transfer leadership to another node, so the only successful case is a
+   * leader that transfers to itself.
    */
   private @Nullable Refusal transferFailure(NodeId target) {
     if (!leads()) {
@@ -129,8 +129,8 @@ final class Adapter implements Consensus {
     reads.tick();
     node.catchUp.tick();
     if (guards.tick(status) && guarded) {
-      // This leader has lost its majority. Figure 2 has no rule for stepping down in this case, so
-      // simulate a restart.
+      // This leader has lost contact with a majority and must step down. Figure 2 of the Raft paper
+      // has no rule for that, so replace the learner's instance with a new one, as in a restart.
       raft = factory.apply(node);
       return;
     }
@@ -178,7 +178,7 @@ final class Adapter implements Consensus {
         }
       }
       case Message.RejoinResponse _ -> {
-        // The node that runs this adapter handles this message.
+        // The enclosing server handles this message before it reaches the adapter.
       }
     }
   }
@@ -229,8 +229,8 @@ final class Adapter implements Consensus {
   }
 
   /**
-   * Removes the entries that the snapshot covers from a request. These entries are committed, so
-   * they are known to match the leader's log.
+   * Returns the request without the entries that this node's snapshot already covers. Those entries
+   * are committed, so they are known to match the leader's log.
    */
   private AppendEntries trimmed(Message.AppendRequest request) {
     long base = node.stored.snapshotIndex();

@@ -13,16 +13,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings followers up to date in two cases that figure 2 of the Raft paper, and therefore the
- * learner's leader, does not cover.
+ * Brings followers up to date in two cases that the learner's code does not handle, because figure
+ * 2 of the Raft paper does not cover them.
  *
  * <p>If a follower needs entries that have been compacted, this class sends the snapshot (section
  * 7).
  *
- * <p>If a follower has lost its disk, this class sends the log again. The learner's code cannot do
- * so, because its matchIndex never decreases. This class also appends a <em>barrier</em>: a new
- * entry that the follower must store before it counts toward a majority again. Until the barrier is
- * stored and committed, the follower's replies are hidden from the learner's code. See {@link
+ * <p>If a follower has lost its data, this class sends the log again. The learner's code cannot do
+ * so, because its matchIndex never decreases. This class also appends a new log entry, called a
+ * <em>barrier</em>. Until the barrier is committed and the follower has stored it, the follower's
+ * replies are hidden from the learner's code and do not count toward a majority. See {@link
  * dev.trimaran.raft.core.replication.Rejoin}.
  */
 final class CatchUp {
@@ -78,7 +78,10 @@ final class CatchUp {
             node.rounds.context()));
   }
 
-  /** Sends an empty request that matches every log. */
+  /**
+   * Sends an empty AppendEntries request. Its previous index is 0, so it passes the consistency
+   * check on every follower.
+   */
   void heartbeat(NodeId to, long term) {
     node.sendDurable(
         to, new Message.AppendRequest(term, 0, 0, List.of(), 0, node.rounds.context()));
@@ -91,8 +94,8 @@ final class CatchUp {
   }
 
   /**
-   * Handles a reply from the leader's current term, and returns whether to pass it on to the
-   * learner.
+   * Handles a follower's reply that carries the leader's current term, and returns whether to pass
+   * the reply on to the learner's code.
    */
   boolean shouldDeliver(NodeId from, AppendReply reply) {
     if (transfers.containsKey(from)) {
@@ -118,7 +121,8 @@ final class CatchUp {
   }
 
   /**
-   * Handles a voter that has lost its disk. Returns whether a barrier entry was appended for it.
+   * Handles a rejoin request from a follower that has lost its data. Returns whether a new barrier
+   * entry was appended.
    */
   boolean rejoin(NodeId from, long term) {
     Rejoining voter = rejoining.computeIfAbsent(from, _ -> new Rejoining());

@@ -9,8 +9,9 @@ import java.util.Set;
 
 /**
  * Adds pre-vote (Raft dissertation, section 9.6) and check-quorum (section 6.2) to a learner's
- * Raft. With pre-vote, the learner's election timeout fires only if a majority would vote for this
- * node. With check-quorum, a leader steps down if it stops hearing from a majority.
+ * Raft. With pre-vote, the learner's {@code onElectionTimeout} is called only if a majority would
+ * vote for this node. With check-quorum, a leader steps down if it stops receiving replies from a
+ * majority.
  */
 final class ElectionGuards {
 
@@ -32,7 +33,10 @@ final class ElectionGuards {
     heard.add(follower);
   }
 
-  /** Counts a tick, and returns whether this node is a leader that has lost its majority. */
+  /**
+   * Advances the timers by one tick, and returns whether this node is a leader that has lost
+   * contact with a majority.
+   */
   boolean tick(Status status) {
     sinceLeader = Math.min(sinceLeader + 1, node.electionTicks());
     leadingTicks = status.role() == Role.LEADER ? leadingTicks + 1 : 0;
@@ -62,7 +66,7 @@ final class ElectionGuards {
     preVotes.clear();
   }
 
-  /** Counts a pre-vote; returns whether it completes the majority. */
+  /** Records a granted pre-vote, and returns whether this node has just reached a majority. */
   boolean countPreVote(NodeId from) {
     if (preVotes.isEmpty() || !preVotes.add(from) || preVotes.size() < node.majority()) {
       return false;

@@ -14,15 +14,17 @@ import dev.trimaran.raft.node.ConsensusFactory;
 import java.util.function.Function;
 
 /**
- * Runs a learner's Raft as a server's consensus implementation. A subclass supplies the learner's
- * constructor.
+ * A factory that lets a server use a learner's Raft as its consensus implementation. A subclass
+ * passes the constructor of the learner's class to {@link #LabConsensus(Function)}.
  */
 public class LabConsensus implements ConsensusFactory {
 
   private final Function<Node, Raft> raft;
   private final boolean guarded;
 
-  /** Creates a factory that adds everything that a real cluster needs. */
+  /**
+   * Creates a factory that extends the learner's Raft with all features needed in a real cluster.
+   */
   public LabConsensus(Function<Node, Raft> raft) {
     this(raft, true);
   }

@@ -7,9 +7,10 @@ import dev.trimaran.raft.core.model.RaftLimits;
 import java.util.List;
 
 /**
- * The learner's view of the production log. This view hides compaction: an entry before {@link
- * #base} appears to have the same term as the entry at {@link #base}. That term may be wrong, so
- * {@link CatchUp} replaces any request that refers to such an entry.
+ * Presents Trimaran's {@link RaftLog} to the learner's code as a log that is never compacted. The
+ * term of a compacted entry is no longer known, so this class reports the term of the entry at
+ * {@link #base} instead. That term may be wrong, so {@link CatchUp} intercepts any AppendEntries
+ * request that refers to a compacted entry and sends a snapshot.
  */
 final class LabLog implements Log {
 

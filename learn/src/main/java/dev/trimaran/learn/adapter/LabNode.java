@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class LabNode implements Node {
 
   /**
-   * The maximum number of messages that may be sent in response to one input. Exceeding it
-   * indicates an endless loop.
+   * The maximum number of messages that the learner's code may send while handling one event.
+   * Exceeding it indicates an endless loop.
    */
   private static final int MAX_EFFECTS = 100_000;
 
@@ -146,12 +146,12 @@ final class LabNode implements Node {
     timerWasReset = true;
   }
 
-  /** Counts a tick, and returns whether the election timer has just expired. */
+  /** Advances the election timer by one tick, and returns whether the timer has just expired. */
   boolean tickTimer() {
     return timer > 0 && --timer == 0;
   }
 
-  /** Whether the timer was set since the last call. */
+  /** Returns whether the election timer has been reset since the last call to this method. */
   boolean takeTimerReset() {
     boolean wasReset = timerWasReset;
     timerWasReset = false;
@@ -189,7 +189,7 @@ final class LabNode implements Node {
     }
   }
 
-  /** Writes what has changed since the last write. */
+  /** Requests a disk write if the term, the vote or the log has changed since the last write. */
   void write() {
     if (unwritten || stored.hasUnissued()) {
       issued++;

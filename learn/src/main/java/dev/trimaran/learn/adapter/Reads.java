@@ -52,7 +52,10 @@ final class Reads {
     }
   }
 
-  /** Records that a follower has replied in the leader's term. */
+  /**
+   * Records that a follower has acknowledged a heartbeat. {@code echo} identifies the round of
+   * heartbeats that it acknowledged.
+   */
   void echoed(NodeId from, long echo) {
     if (node.rounds.echo(from, echo)) {
       confirm();
@@ -80,8 +83,8 @@ final class Reads {
   }
 
   /**
-   * On the leader, starts the next round of heartbeats that confirms pending reads. On a follower,
-   * forwards the next batch of reads to the leader.
+   * Starts processing the queued reads. A leader sends a round of heartbeats to confirm that it is
+   * still the leader. A follower forwards the reads to the leader.
    */
   void flush(Status status) {
     NodeId leader = status.leader();

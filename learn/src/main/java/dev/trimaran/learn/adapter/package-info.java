@@ -3,15 +3,18 @@
  * implementation. The result can run wherever Trimaran's own Raft implementation runs, and the two
  * implementations can form one cluster.
  *
+ * <p>{@code Adapter} receives each event, such as a message or a timer tick. It passes the event to
+ * the learner's code, or to one of these classes, which add the features that the course omits:
+ *
  * <pre>
- *   Input -> Adapter -+-> the learner's Raft -> LabNode -> Effects
- *                     +-> ElectionGuards   pre-vote, check-quorum
- *                     +-> Reads            read index
- *                     +-> CatchUp          sends snapshots; helps voters that lost their disk
- *                     +-> SnapshotInstall  receives snapshots
+ *   ElectionGuards    pre-vote and check-quorum
+ *   Reads             linearizable reads
+ *   CatchUp           sending snapshots, and recovering followers that lost their data
+ *   SnapshotInstall   receiving snapshots
  * </pre>
  *
- * See {@code docs/internals/consensus.md} for the features that the adapter adds.
+ * <p>The learner's code sends messages and saves state through {@code LabNode}. See {@code
+ * docs/internals/consensus.md} for a description of these features.
  */
 @NullMarked
 package dev.trimaran.learn.adapter;

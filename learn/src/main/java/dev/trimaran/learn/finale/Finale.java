@@ -36,8 +36,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Starts three servers on free loopback ports, with the learner's consensus on n1. Clients write
- * while nodes are killed and restarted. At the end, every node must have every acknowledged key.
+ * The final test of week 4. It starts three servers, n1 to n3, on free loopback ports, and n1 runs
+ * the learner's Raft. Clients write keys while nodes are killed and restarted. At the end, every
+ * node must have every key whose write was acknowledged.
  */
 public final class Finale {
 
@@ -155,8 +156,8 @@ public final class Finale {
   }
 
   /**
-   * Makes n1 the leader and runs one stage of writes. The stage is repeated if n1 loses its
-   * leadership during the stage.
+   * Makes n1 the leader and waits for a batch of writes to be acknowledged. Starts over if n1 loses
+   * its leadership in the meantime.
    */
   private void lead(Writers writers, String stage) throws InterruptedException {
     for (int tries = 0; tries < 5; tries++) {

@@ -1,5 +1,6 @@
 /**
- * The last part of week 4, in which a learner's Raft leads two production nodes in real processes.
+ * The final test of week 4, called the finale. A learner's Raft runs in a real server process, in a
+ * cluster with two nodes that use Trimaran's own Raft.
  */
 @NullMarked
 package dev.trimaran.learn.finale;

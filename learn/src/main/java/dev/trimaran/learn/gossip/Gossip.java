@@ -8,15 +8,18 @@ package dev.trimaran.learn.gossip;
 public interface Gossip {
 
   /**
-   * Returns this member's current belief about the given member. The argument may also be this
-   * member's own name. This method must not change any state.
+   * Returns what this member currently believes about the health of {@code member}, which may be
+   * this member itself. This method must not change any state.
    */
   Rumour about(String member);
 
   /** Called when one protocol period ends and the next begins. */
   void onPeriod();
 
-  /** Called in the middle of a period, when the ack for a direct ping should have arrived. */
+  /**
+   * Called in the middle of a period. By this time, a live member should have acknowledged the ping
+   * that was sent to it at the start of the period.
+   */
   void onAckTimeout();
 
   /** Called when a message arrives. The message may be from an earlier period. */

@@ -1,11 +1,11 @@
 package dev.trimaran.learn.gossip;
 
 /**
- * A belief about a member's health. When two rumours conflict, the rumour with the higher
- * incarnation wins. If the incarnations are equal, the rumour with the worse health wins.
+ * A belief about a member's health. Of two conflicting rumors, the one with the higher incarnation
+ * wins. If the incarnations are equal, the one with the worse health wins.
  *
- * @param incarnation a counter that only the member itself may increase, which it does to refute a
- *     rumour that it has failed
+ * @param incarnation a version number for beliefs about the member. Only that member may increase
+ *     it, and does so to refute a rumor that it has failed.
  */
 public record Rumour(String member, long incarnation, Health health) {
 

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * One run of one graded step. An attempt creates instances of the learner's class and collects the
- * step's output in a {@link Story}.
+ * One execution of a test step. An attempt creates instances of the learner's class and collects a
+ * readable trace of the execution in a {@link Story}.
  */
 public final class Attempt {
 
@@ -30,7 +30,8 @@ public final class Attempt {
   }
 
   /**
-   * Returns a factory that calls the learner's constructor with one parameter of the given type.
+   * Returns a function that creates an instance of the learner's class. The class must implement
+   * {@code type} and have a public constructor with a single parameter of type {@code parameter}.
    */
   public <P, T> Function<P, T> factory(Class<T> type, Class<P> parameter) {
     Constructor<?> constructor = constructor(type, parameter);
@@ -87,7 +88,7 @@ public final class Attempt {
     return onlySeed;
   }
 
-  /** Returns whether the current run is being recorded in the story. */
+  /** Returns whether the events of the current run are being added to the {@link Story}. */
   boolean isRecording() {
     return recording;
   }

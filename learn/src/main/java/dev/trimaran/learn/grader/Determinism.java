@@ -27,7 +27,10 @@ import java.util.Set;
  */
 final class Determinism {
 
-  /** The forbidden prefixes of {@code owner.method}. */
+  /**
+   * The methods that the learner's code must not call. Each entry is a prefix of a name in the form
+   * {@code package/Class.method}.
+   */
   private static final List<String> FORBIDDEN =
       List.of(
           "java/lang/System.nanoTime",

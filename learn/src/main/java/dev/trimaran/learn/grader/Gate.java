@@ -1,6 +1,6 @@
 package dev.trimaran.learn.grader;
 
-/** The kinds of steps, in the order in which they appear in a week. */
+/** The kinds of test steps, in the order in which they are run in each week. */
 public enum Gate {
   /** A test of one node or object in one situation, usually taken from a paper. */
   EXAMPLES,

@@ -13,21 +13,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs a step on its own thread, under a watchdog that detects endless loops. A thread in an
- * endless loop cannot be stopped. The thread is therefore a daemon, and the process should exit
- * soon after the watchdog has reported a loop.
+ * Runs a test step on its own thread, under a watchdog that detects endless loops. Java cannot stop
+ * a thread that is in an endless loop. The step's thread is therefore a daemon thread, and the
+ * process should exit soon after the watchdog has reported a loop.
  */
 public final class Grader {
 
   /**
-   * The CPU time limit for one seed or scripted scenario, which normally takes milliseconds. The
-   * limit applies to CPU time so that a busy machine cannot cause a timeout.
+   * The CPU time limit for one random run or scripted scenario, each of which normally takes
+   * milliseconds. CPU time is used instead of elapsed time so that a busy machine cannot cause a
+   * timeout.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   /**
-   * The number of consecutive polls in which the learner's thread may be blocked. After that, the
-   * thread is considered to be blocked forever.
+   * The number of consecutive times that the watchdog may find the learner's thread blocked. After
+   * that, the thread is considered to be blocked forever.
    */
   private static final int MAX_WAITING = 20;
 

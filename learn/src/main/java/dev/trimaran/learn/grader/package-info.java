@@ -1,14 +1,12 @@
 /**
- * The grader that all weeks share. A week is a sequence of steps. Each step runs the learner's
- * class in virtual time. A step that fails reports the violated rule, together with a
- * <em>story</em>: a readable trace of the events that led to the violation.
+ * The grader, which tests a learner's solution for any week of the course.
  *
- * <pre>
- *   Step ──► Grader ──► Attempt ──► the learner's class
- *               └──► Verdict: Passed, or Failed with a Rule and a Story
- * </pre>
+ * <p>A week consists of a sequence of tests, each of which is a {@code Step}. {@code Grader} runs a
+ * step against the learner's class in simulated time and returns a {@code Verdict}. The verdict for
+ * a failed step names the {@code Rule} that was violated. It also contains a {@code Story}, which
+ * is a readable trace of the events that led to the violation.
  *
- * Verdicts do not depend on a real clock. The only exception is the watchdog for endless loops,
+ * <p>Verdicts do not depend on a real clock. The only exception is the watchdog for endless loops,
  * which measures CPU time. See {@code docs/learn/README.md}.
  */
 @NullMarked
