@@ -11,8 +11,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Rejects properties whose library is not on the class path. Without this check, an application
- * could silently run with a different cache than the one it configured.
+ * Fails application startup if a {@code trimaran.*} property is set but the library that implements
+ * it is not on the class path. Without this check, an application could silently run with a
+ * different cache than the one it configured.
  */
 @AutoConfiguration
 class MissingLibraryAutoConfiguration {
@@ -38,7 +39,10 @@ class MissingLibraryAutoConfiguration {
       this.artifact = artifact;
     }
 
-    /** Throws if the property belongs to this library, which is known to be missing. */
+    /**
+     * Throws an exception if the property configures this library. The caller has already found
+     * that the library is missing.
+     */
     void reject(String name, String value) {
       if (name.startsWith(property)) {
         throw new InvalidConfigurationPropertyValueException(

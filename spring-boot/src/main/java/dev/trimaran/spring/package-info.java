@@ -1,13 +1,17 @@
 /**
- * Spring Boot auto-configuration for Trimaran. Beans are created from these properties:
+ * Spring Boot auto-configuration for Trimaran. Two groups of properties control which beans are
+ * created:
  *
- * <pre>
- *   trimaran.events.* -> events  EventLog, EventStore, Projector, runners, health, metrics
- *   trimaran.cache.*  -> cache   the CacheManager behind {@code @Cacheable}, metrics
- * </pre>
+ * <ul>
+ *   <li>{@code trimaran.events.*} configures the event store: {@code EventLog}, {@code EventStore},
+ *       {@code Projector}, the beans that run projections and process managers, a health indicator,
+ *       and metrics.
+ *   <li>{@code trimaran.cache.*} configures the {@code CacheManager} that {@code @Cacheable} uses,
+ *       and its metrics.
+ * </ul>
  *
- * <p>Each bean is created only if its library is on the class path and the application does not
- * define its own bean of that type.
+ * <p>Each bean is created only if the library that it needs is on the class path and the
+ * application does not define its own bean of that type.
  */
 @NullMarked
 package dev.trimaran.spring;

@@ -18,7 +18,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Publishes metrics for embedded caches and their Spring caches if Micrometer is on the class path.
+ * Publishes cache metrics if Micrometer is on the class path. There are metrics for each embedded
+ * Trimaran cache as a whole, and for each named Spring cache that is stored in it.
  */
 @AutoConfiguration(after = CacheManagerAutoConfiguration.class)
 @ConditionalOnClass({Cache.class, MeterRegistry.class})
@@ -71,7 +72,8 @@ class CacheMetricsAutoConfiguration {
     }
 
     /**
-     * Returns null, because evictions are counted only across all caches; see {@link CacheMeters}.
+     * Returns null, because the embedded cache does not count evictions for each Spring cache.
+     * {@link CacheMeters} publishes the total.
      */
     @Override
     protected @Nullable Long evictionCount() {

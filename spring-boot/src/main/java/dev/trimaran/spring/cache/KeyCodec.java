@@ -21,25 +21,23 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Encodes cache keys as bytes. Two keys have the same encoding only if they are equal, because a
- * collision would make a method return a result that was cached for different arguments. {@code
- * toString} is not sufficient: {@code ("a, b", "c")} and {@code ("a", "b, c")} produce the same
- * string.
+ * Encodes cache keys as bytes. Two keys must have the same encoding only if they are equal.
+ * Otherwise a {@code @Cacheable} method could return a result that was cached for different
+ * arguments. {@code toString} is not sufficient: {@code ("a, b", "c")} and {@code ("a", "b, c")}
+ * produce the same string.
  *
- * <p>Simple values are encoded with their type and length. An object of any other class is looked
- * up in a map with {@code equals}, and is encoded as the number that the map has assigned to it.
- *
- * <pre>
- *   method call         encoded key
- *   find("eu", 42)      (2 String2:eu Integer2:42
- *   find(PageRequest)   #7
- * </pre>
+ * <p>A simple value, such as a string or a number, is encoded as its type, length and text: 42
+ * becomes {@code Integer2:42}. Argument lists, records, lists and arrays are encoded as the number
+ * of elements followed by each element. Any other object is assigned a sequence number, and is
+ * encoded as that number, such as {@code #7}. A map remembers the assignments, so equal objects get
+ * the same number.
  */
 final class KeyCodec implements Codec<Object> {
 
   /**
-   * The maximum number of keys that are mapped to numbers. Beyond that, the least recently used
-   * mapping is evicted, and its cached value becomes unreachable.
+   * The maximum number of objects whose sequence numbers are remembered. Beyond this limit, the
+   * least recently used object is forgotten, and values that were cached under its number can no
+   * longer be found.
    */
   static final int MAX_NUMBERED = 10_000;
 
@@ -92,8 +90,8 @@ final class KeyCodec implements Codec<Object> {
   }
 
   /**
-   * Returns the encoded key as a string, because the original key cannot be recovered. Only change
-   * listeners call this method.
+   * Returns the encoded key as a string, because the original key cannot be recovered. The cache
+   * decodes keys only to pass them to change listeners.
    */
   @Override
   public Object decode(byte[] bytes) {

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 
 /**
- * A Spring cache backed by one database of the embedded cache. It can store {@code null} values. If
- * several threads request the same missing key with a loader, as {@code @Cacheable(sync = true)}
- * does, only one of them runs the loader.
+ * A Spring cache that stores its entries in one numbered database of an embedded Trimaran cache. It
+ * can store {@code null} values. If several threads request the same missing key with a loader, as
+ * {@code @Cacheable(sync = true)} does, only one of them runs the loader.
  */
 public final class TrimaranCache extends AbstractValueAdaptingCache {
 
@@ -74,7 +74,10 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
     return found.orElse(null);
   }
 
-  /** Carries a loader's exception through the embedded cache. */
+  /**
+   * Wraps a loader's exception, which may be checked, so that it can propagate through the embedded
+   * cache's API.
+   */
   private static final class LoadFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -171,7 +174,7 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
         return null;
       }
       ValueWrapper existing = toValueWrapper(cache.get(key).orElse(null));
-      if (existing != null) { // otherwise the entry was just removed, so try again
+      if (existing != null) { // Null means that the entry was just removed, so try again.
         return existing;
       }
     }

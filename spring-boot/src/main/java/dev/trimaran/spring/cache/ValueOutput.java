@@ -69,7 +69,8 @@ final class ValueOutput extends ObjectOutputStream {
   }
 
   /**
-   * Copies the views returned by {@code subList}, {@code keySet}, {@code values} and {@code entry}.
+   * Copies a collection view into a serializable collection. Such views are returned by methods
+   * like {@code subList}, {@code keySet}, {@code values} and {@code Map.entry}.
    */
   private static Object copyOfView(Object view) {
     return switch (view) {

@@ -7,8 +7,9 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Reports an event log as up if an up-to-date read of its last position succeeds. In a cluster,
- * this requires a majority of the nodes.
+ * Reports an event log as healthy if its last position can be read with an up-to-date
+ * (linearizable) read. In a cluster, such a read succeeds only if a majority of the nodes is
+ * available.
  */
 final class EventLogHealthIndicator extends AbstractHealthIndicator {
 

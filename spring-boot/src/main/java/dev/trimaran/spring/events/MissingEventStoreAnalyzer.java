@@ -17,16 +17,17 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.annotation.Order;
 
 /**
- * Explains how to fix a missing event store bean. Spring Boot's default advice is to define the
- * bean, although the usual cause is a missing property.
+ * Explains how to fix a startup failure that is caused by a missing event store bean. Spring Boot's
+ * default advice is to define the bean, which is misleading here: the usual cause is a missing
+ * configuration property.
  */
 @Order(0)
 final class MissingEventStoreAnalyzer
     extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
   /**
-   * The bean types that this analyzer handles. They are given as names because the toolkit may not
-   * be on the class path.
+   * The bean types that this analyzer handles. They are given as names because the event sourcing
+   * library may not be on the class path.
    */
   private static final Set<String> TYPES =
       Set.of(

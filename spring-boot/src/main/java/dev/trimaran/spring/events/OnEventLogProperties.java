@@ -9,7 +9,10 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Matches if the properties specify an event store. */
+/**
+ * A Spring condition that matches if the {@code trimaran.events.*} properties configure an event
+ * store.
+ */
 final class OnEventLogProperties extends SpringBootCondition {
 
   private static final ConditionMessage.Builder MESSAGE =

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The meters for projections or process managers. Only one application instance at a time runs each
- * projection or process manager. On the other instances, the gauges {@code behind} and {@code
- * stuck} are {@code NaN}, so that they do not trigger alerts.
+ * The Micrometer meters that report the progress of projections or process managers. Only one
+ * application instance at a time runs each projection or process manager. On the other instances,
+ * the gauges {@code behind} and {@code stuck} are {@code NaN}, so that they do not trigger alerts.
  */
 final class ProgressMeters {
 

@@ -8,13 +8,14 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.StringUtils;
 
 /**
- * Makes every {@link Projector} bean depend on Flyway, Liquibase and {@code schema.sql}. Flyway
- * rejects a database that has tables but no migration history, so projections must not create their
- * tables before the migrations have run.
+ * Delays the creation of every {@link Projector} bean until Flyway, Liquibase and {@code
+ * schema.sql} have initialized the database. Flyway rejects a database that has tables but no
+ * migration history, so projections must not create their tables before the migrations have run.
  *
  * <p>This class has the same effect as {@code @DependsOnDatabaseInitialization}, but also covers
- * projectors that the application defines. It does not implement {@code Ordered}, so it runs after
- * Spring Boot has marked the beans that initialize the database.
+ * projectors that the application defines. It relies on Spring Boot having already marked the beans
+ * that initialize the database. To run after that step, it deliberately does not implement {@code
+ * Ordered}.
  */
 final class ProjectorsAfterMigrations implements BeanFactoryPostProcessor {
 

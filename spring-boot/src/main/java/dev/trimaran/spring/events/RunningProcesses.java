@@ -9,8 +9,9 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs a worker for every {@link ProcessDefinition} bean for the lifetime of the application. A
- * definition is skipped if the application has its own {@link ProcessWorker} bean for it. Inject
- * this bean to inspect or retry processes that have failed ({@link ProcessWorker#stuck}).
+ * definition is skipped if the application declares its own {@link ProcessWorker} bean for that
+ * definition. To inspect or retry {@linkplain ProcessWorker#stuck failed processes}, inject {@code
+ * RunningProcesses} and call {@link #get}.
  */
 public final class RunningProcesses implements SmartLifecycle {
 

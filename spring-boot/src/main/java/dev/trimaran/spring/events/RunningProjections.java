@@ -11,8 +11,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs every {@link Projection} bean with {@link Projector#async} for the lifetime of the
- * application, unless the application has already started that projection itself. Inject this bean
- * to wait for a read model:
+ * application, unless the application has already started that projection itself. To wait until a
+ * read model reflects a command, inject {@code RunningProjections}:
  *
  * <pre>{@code
  * projections.get("balances").await(decision.position(), Duration.ofSeconds(2));

@@ -2,16 +2,19 @@
  * A cache node, which serves the Redis protocol over sockets, persists its data to files, and can
  * be embedded in a Java application.
  *
- * <pre>
- *   Cache        the typed Java API for an embedded node
- *   CacheNode -> listener     sockets, requests, replies
- *             -> execution    runs the core's engine on the event loop
- *             -> persistence  append-only log and snapshots
- * </pre>
+ * <p>{@code CacheNode} assembles a node from the subpackages below, and {@code Cache} is the typed
+ * Java API for an embedded node.
+ *
+ * <ul>
+ *   <li>{@code listener} reads requests from sockets and writes the replies.
+ *   <li>{@code execution} executes the commands.
+ *   <li>{@code persistence} writes the append-only log and snapshots.
+ * </ul>
  *
  * <p>One thread, the event loop, owns all data. It reads requests from the sockets, executes them
- * and writes the replies, so the data needs no locks. Calls to the embedded API are passed to the
- * same thread as Redis commands, so Java callers and Redis clients see the same data.
+ * and writes the replies, so the data needs no locks. Calls to the embedded API are converted to
+ * Redis commands and executed on the same thread, so Java callers and Redis clients see the same
+ * data.
  *
  * <p>See {@code docs/internals/cache.md} for the design.
  */

@@ -1,6 +1,6 @@
 package dev.trimaran.events.examples.bank;
 
-/** The commands of an account. Amounts are in cents. */
+/** The commands that can be sent to a bank account. Amounts are in cents. */
 public sealed interface AccountCommand {
 
   record Open(String owner) implements AccountCommand {}

@@ -1,6 +1,6 @@
 package dev.trimaran.events.examples.bank;
 
-/** The events of an account. Amounts are in cents. */
+/** The events that record changes to a bank account. Amounts are in cents. */
 public sealed interface AccountEvent {
 
   record Opened(String owner) implements AccountEvent {}

@@ -24,8 +24,8 @@ import java.util.List;
 public final class Transfers {
 
   /**
-   * The business rules for transfers. They need no state, because each event carries all required
-   * data.
+   * The business rules for transfers. The rules need no state, because each event carries all the
+   * data that they use.
    */
   public static final Decider<Input<AccountEvent>, Transfers, Action> DECIDER =
       Decider.of(new Transfers(), (input, _) -> react(input), (state, _) -> state);

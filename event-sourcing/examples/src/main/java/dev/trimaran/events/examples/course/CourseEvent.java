@@ -3,7 +3,7 @@ package dev.trimaran.events.examples.course;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import java.util.List;
 
-/** The events of courses. */
+/** The events that record new courses and enrollments. */
 public sealed interface CourseEvent {
 
   record Announced(String course, int seats) implements CourseEvent {}

@@ -11,8 +11,8 @@ import java.util.List;
 /**
  * A command that enrolls a student in a course. Two rules must both hold: the course has a free
  * seat, and the student takes at most {@link #MAX_COURSES} courses. No single stream contains all
- * relevant events, so the decision is based on a query and is retried if a matching event is
- * written concurrently.
+ * the events that these rules depend on. The command therefore queries the events of both the
+ * course and the student, and is retried if another such event is written concurrently.
  */
 public record Enrolment(String course, String student) {
 

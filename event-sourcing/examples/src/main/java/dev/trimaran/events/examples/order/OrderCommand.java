@@ -1,6 +1,6 @@
 package dev.trimaran.events.examples.order;
 
-/** The commands of an order. */
+/** The commands that can be sent to an order. */
 public sealed interface OrderCommand {
 
   record Place(String order, long cents) implements OrderCommand {}

@@ -1,6 +1,6 @@
 package dev.trimaran.events.examples.order;
 
-/** The events of an order. */
+/** The events that record changes to an order. */
 public sealed interface OrderEvent {
 
   String order();

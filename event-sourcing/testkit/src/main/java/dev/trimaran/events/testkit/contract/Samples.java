@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 
-/** Events and common operations for the tests. */
+/** Sample events and helper methods for the event log contract tests. */
 final class Samples {
 
   private Samples() {}
@@ -68,14 +68,17 @@ final class Samples {
     return new EventQuery(List.of(new EventQuery.Item(List.of(), List.of(tags))));
   }
 
-  /** Appends and asserts that the append succeeded. */
+  /** Executes an append, asserts that it succeeded, and returns the result. */
   static AppendResult.Written written(EventLog log, Append append) {
     AppendResult result = log.append(append);
     assertThat(result).isInstanceOf(AppendResult.Written.class);
     return (AppendResult.Written) result;
   }
 
-  /** Appends and asserts that an expected revision did not match. */
+  /**
+   * Executes an append, asserts that it was rejected because of a wrong expected revision, and
+   * returns the mismatches.
+   */
   static List<AppendResult.Violation> violations(EventLog log, Append append) {
     AppendResult result = log.append(append);
     assertThat(result).isInstanceOf(AppendResult.Refused.class);
