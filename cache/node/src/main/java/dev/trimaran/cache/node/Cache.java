@@ -184,7 +184,7 @@ public final class Cache<K, V> implements AutoCloseable {
   public V getOrRefresh(
       K key, Duration softTtl, Duration ttl, Function<? super K, ? extends V> loader) {
     Checks.argument(
-        softTtl.compareTo(ttl) < 0, "fresh must be shorter than ttl, but is " + softTtl);
+        softTtl.compareTo(ttl) < 0, "softTtl must be shorter than ttl, but is " + softTtl);
     return singleFlight.getOrRefresh(
         keys.encode(key), Lifetime.of(softTtl, ttl), () -> loader.apply(key));
   }
