@@ -25,8 +25,9 @@ import java.util.function.UnaryOperator;
 
 /**
  * An embedded cache: a complete cache node with a typed Java API. It can optionally listen on a TCP
- * port for Redis clients, which share the data in database 0. This class is thread-safe. Each call
- * blocks until the node's event loop has executed it.
+ * port, so that Redis clients can access the same data. As in Redis, the data is divided into
+ * numbered databases, and the object returned by {@link #start} uses database 0. This class is
+ * thread-safe. Each call blocks until the node's event loop has executed it.
  *
  * <pre>{@code
  * try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings())) {
@@ -101,7 +102,8 @@ public final class Cache<K, V> implements AutoCloseable {
   /**
    * Starts a cache.
    *
-   * @throws IOException if the TCP port cannot be opened or the files cannot be used
+   * @throws IOException if the configured TCP port cannot be opened or the persistence files cannot
+   *     be used
    */
   public static <K, V> Cache<K, V> start(CacheSettings<K, V> settings) throws IOException {
     CacheNode node =
@@ -153,11 +155,11 @@ public final class Cache<K, V> implements AutoCloseable {
    * Returns the value of a key, calling {@code loader} if the key does not exist. The loader must
    * not return null, and its result is stored without a TTL.
    *
-   * <p>If several callers miss the same key concurrently, only one of them loads it and the others
-   * wait. This includes Redis clients that use {@code GETLEASE}. If the loader throws an exception,
-   * all waiting threads in this process receive the exception and nothing is stored. The loaded
-   * value is returned but not stored if the key was changed or removed during the load, or if the
-   * cache has no room for the value.
+   * <p>If several callers request the same missing key concurrently, only one of them loads it and
+   * the others wait. Redis clients take part in this coordination if they use Trimaran's {@code
+   * GETLEASE} command. If the loader throws an exception, all waiting threads in this process
+   * receive the exception and nothing is stored. The loaded value is returned but not stored if the
+   * key was changed or removed during the load, or if the cache has no room for the value.
    *
    * @throws IllegalStateException if the load would deadlock because the loader requests its own
    *     key, directly or through other loaders
@@ -356,7 +358,7 @@ public final class Cache<K, V> implements AutoCloseable {
   public Subscription listen(Consumer<CacheEvent<K, V>> listener) {
     node.listen((changed, change, key, value) ->
         deliveries.forEach(each -> each.changed(changed, change, key, value)));
-    size(); // A round trip, which ensures that the event loop has installed the listener.
+    size(); // Wait for any command to complete, so that the listener is known to be installed.
     return delivery.add(listener);
   }
 

@@ -42,7 +42,9 @@ public final class CacheNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CacheNode.class);
   private static final long STOP_SECONDS = 20;
 
-  /** The node's environment. If the disk is null, nothing is persisted. */
+  /**
+   * The external services that a node depends on. If {@code disk} is null, nothing is persisted.
+   */
   public record Outside(Clock clock, Randomness randomness, @Nullable Disk disk) {}
 
   private final SocketLoop loop;
@@ -129,8 +131,9 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * Starts a node of a cache cluster. {@link #ring} reports when the node has joined. If the
-   * cluster rejects the node, {@link #stopped} fails with a {@link RefusedByClusterException}.
+   * Starts a node of a cache cluster. Use {@link #ring} to find out whether the node has joined the
+   * cluster. If the cluster rejects the node, the future returned by {@link #stopped} fails with a
+   * {@link RefusedByClusterException}.
    *
    * @throws IOException if the files or addresses cannot be used
    */
@@ -179,8 +182,8 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * Waits until a new append-only log has its base snapshot, which holds the data that existed
-   * before the log was started. No client is served until that snapshot is written.
+   * If the append-only log has just been enabled, waits for its base snapshot. That snapshot holds
+   * the data that existed before the log was started, and no client is served until it is written.
    */
   private void awaitBaseSnapshot() throws IOException {
     AtomicBoolean isStarting = new AtomicBoolean(true);
@@ -285,10 +288,10 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * Stops the node and blocks until it has stopped. In a cluster, the node first hands its virtual
-   * nodes (shards) over to other nodes. The node then closes all connections and makes all changes
-   * durable. If the append-only log is enabled, the log is synced to disk. Otherwise, if periodic
-   * snapshots (save points) are configured, a final snapshot is written.
+   * Stops the node and blocks until it has stopped. In a cluster, the node first hands its shards
+   * over to other nodes. The node then closes all connections and makes all changes durable. If the
+   * append-only log is enabled, the log is synced to disk. Otherwise, if periodic snapshots are
+   * configured, a final snapshot is written.
    */
   @Override
   public void close() {

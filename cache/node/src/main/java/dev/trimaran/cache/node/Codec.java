@@ -14,8 +14,9 @@ public interface Codec<T> {
   byte[] encode(T value);
 
   /**
-   * Decodes a key or value. Redis clients can store arbitrary bytes. Any exception that this method
-   * throws is propagated to the caller of the cache.
+   * Decodes a key or value. The bytes may be invalid, because Redis clients can store arbitrary
+   * data. Any exception that this method throws is propagated to the code that called the {@link
+   * Cache} method.
    */
   T decode(byte[] bytes);
 

@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers changes to listeners, in order, on a dedicated thread. A bounded queue connects the
- * event loop to that thread, so the event loop never waits for a listener. While the queue is full,
- * changes are dropped and counted. Once there is room again, the listeners receive the count as a
- * {@link CacheEvent.Lost} event.
+ * Delivers cache changes to listeners, in order, on a dedicated thread. The cache's event loop
+ * passes the changes to that thread through a bounded queue, so the event loop never waits for a
+ * listener. While the queue is full, changes are dropped and counted. Once there is room again, the
+ * listeners receive the count as a {@link CacheEvent.Lost} event.
  */
 final class EventDelivery<K, V> implements KeyListener {
 

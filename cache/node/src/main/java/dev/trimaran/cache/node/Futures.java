@@ -3,7 +3,7 @@ package dev.trimaran.cache.node;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Waits for the results of other threads. */
+/** A helper for waiting on a {@link CompletableFuture}. */
 final class Futures {
 
   private Futures() {}

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The expiry settings for a loaded value.
+ * The expiry settings for a value that a cache loader has produced.
  *
  * @param ttl the time until the value expires, if any
- * @param softTtl the soft TTL, if any. Once it has elapsed, reads still return the value, but one
- *     read starts a reload
+ * @param softTtl the time until the value becomes stale, if any. Reads still return a stale value,
+ *     but the first such read starts a reload
  */
 record Lifetime(Optional<Duration> ttl, Optional<Duration> softTtl) {
 
-  /** Rejects a bad duration before the loader runs. */
+  /** Validates the durations, so that an invalid one is rejected before the loader runs. */
   Lifetime {
     ttl.ifPresent(TtlArgument::check);
     softTtl.ifPresent(TtlArgument::check);

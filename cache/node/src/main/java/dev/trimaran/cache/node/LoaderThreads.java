@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Detects deadlocks between loaders by tracking which thread loads which key and which thread waits
- * for which key. A loader that requests its own key, directly or through other loaders, would wait
- * forever and block every thread that needs the keys involved. Such a loader gets an exception
- * instead.
+ * Detects deadlocks between cache loaders, the functions that compute missing values. This class
+ * tracks which thread loads which key and which thread waits for which key. A loader that requests
+ * its own key, directly or through other loaders, would wait forever and block every thread that
+ * needs the keys involved. Such a loader gets an exception instead.
  */
 final class LoaderThreads {
 

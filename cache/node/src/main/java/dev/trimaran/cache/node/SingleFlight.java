@@ -19,13 +19,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Coalesces concurrent loads of a missing key: one thread runs the loader, and the others wait for
- * its result. The loading thread obtains the key's <em>lease</em>, a time-limited exclusive right
- * to load the key, with the {@code GETLEASE} command. Redis clients that use {@code GETLEASE}
- * therefore wait too.
+ * its result. The loading thread first obtains a <em>lease</em> with the {@code GETLEASE} command.
+ * A lease is a time-limited exclusive right to load the key. While it is held, Redis clients that
+ * use {@code GETLEASE} cannot load the key either.
  *
  * <p>If the key is changed or removed during the load, the value is not stored. The loading thread
- * still returns the value, because its call started before the change. The waiting threads may have
- * started after the change, so they retry.
+ * still returns the value, because its call started before the change. A waiting thread's call may
+ * have started after the change and must not return the outdated value, so the waiting threads
+ * retry.
  */
 final class SingleFlight<V> {
 
@@ -85,7 +86,10 @@ final class SingleFlight<V> {
     }
   }
 
-  /** Works like {@link #load}, but returns a stale value and reloads it in the background. */
+  /**
+   * Works like {@link #load}, except when the cached value is past its soft TTL. That stale value
+   * is returned immediately and reloaded in the background.
+   */
   V getOrRefresh(byte[] key, Lifetime lifetime, Supplier<V> loader) {
     LeaseReply ticket = ticket(Arguments.of(GETLEASE, key, leaseMs), shared);
     byte[] token = ticket.token();
@@ -120,15 +124,15 @@ final class SingleFlight<V> {
       Arguments command = Arguments.of(GETLEASE, key, leaseMs, WAIT, NO_TIMEOUT);
       LeaseReply ticket = loading.await(key, () -> ticket(command, client));
       if (ticket.token() == null) {
-        // Another client has stored a value. The value may have changed before the waiting threads
-        // started, so they look it up again.
+        // Another client has stored a value. Do not pass it to the waiting threads: it may have
+        // been replaced before their calls started. They read the key again instead.
         V value = codec.decode(Objects.requireNonNull(ticket.value()));
         endFlight(key, flight);
         flight.complete(Optional.empty());
         return value;
       }
-      // Unregister the shared load before storing the value, so that a thread that misses after a
-      // later change requests a new lease.
+      // Remove this load from inFlight before storing the value. If the key is removed right after
+      // it is stored, a new caller must start its own load instead of joining this one.
       Loaded<V> loaded =
           loadUnderLease(key, ticket.token(), lifetime, loader, () -> endFlight(key, flight));
       flight.complete(loaded.stored() ? Optional.of(loaded.value()) : Optional.empty());
@@ -149,7 +153,10 @@ final class SingleFlight<V> {
     return new LeaseReply(reply.get(1).orElse(null), reply.get(2).orElse(null));
   }
 
-  /** Loads under a lease, and releases the lease if the load fails. */
+  /**
+   * Runs the loader and stores its value using the lease token. Releases the lease if loading or
+   * storing fails.
+   */
   private Loaded<V> loadUnderLease(
       byte[] key, byte[] token, Lifetime lifetime, Supplier<V> loader, Runnable onLoaded) {
     boolean leaseReleased = false;

@@ -15,11 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the event loop responsive while a script is <em>busy</em>, that is, has exceeded its time
- * limit. The script is still on the event loop's stack and may have applied only some of its
- * writes, so nothing else may use the engine or the append-only log. The event loop only replies to
- * clients, mostly with a {@code BUSY} error. All other work goes through this executor, which
- * defers the work until the script ends.
+ * Keeps the node responsive while a Lua script is <em>busy</em>, that is, still running after its
+ * time limit. The script occupies the event loop's thread, so it periodically calls {@link
+ * #serveOthers} to reply to other clients, mostly with a {@code BUSY} error.
+ *
+ * <p>The script may have applied only some of its writes, so nothing else may use the cache's data
+ * or the append-only log in the meantime. Such work is submitted to this executor, which defers it
+ * until the script ends.
  */
 final class BusyScript implements Executor {
 

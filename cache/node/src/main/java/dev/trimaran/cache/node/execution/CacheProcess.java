@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link HostProcess} of a node: its {@code INFO} fields, its files, and its shutdown. */
+/**
+ * Gives the cache engine access to the process that it runs in. This {@link HostProcess} supplies
+ * {@code INFO} fields, reads and writes files, and handles shutdown requests.
+ */
 final class CacheProcess implements HostProcess {
 
   private final Saves saves;

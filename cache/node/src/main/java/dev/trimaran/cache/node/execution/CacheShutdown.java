@@ -9,11 +9,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shuts down the cache after {@code SHUTDOWN} or a signal. If there are changes that are in neither
- * the last snapshot nor the append-only log, a new snapshot is written. {@code SHUTDOWN} writes
- * that snapshot while clients are still being served, so that the command can report a disk
- * failure. If clients make further changes while it is being written, a final snapshot is written
- * after all connections are closed.
+ * Shuts down the cache after a {@code SHUTDOWN} command or a signal, saving any unsaved changes. A
+ * change is unsaved if it is in neither the last snapshot nor the append-only log. Up to two
+ * snapshots are written:
+ *
+ * <ol>
+ *   <li>{@code SHUTDOWN} writes a snapshot while the connections are still open, so that it can
+ *       report a disk failure to the client.
+ *   <li>If unsaved changes remain after all connections have been closed, a final snapshot is
+ *       written.
+ * </ol>
  */
 final class CacheShutdown {
 
@@ -78,7 +83,7 @@ final class CacheShutdown {
     }
   }
 
-  /** Continues the shutdown once no snapshot is running. */
+  /** Performs the next step of a pending shutdown, unless it has to wait for a running snapshot. */
   void settle(@Nullable Persistence persistence) {
     boolean waits = !requested || shutdownOptions.save() != Shutdown.Save.NEVER;
     if (persistence != null && persistence.isSaving() && waits) {

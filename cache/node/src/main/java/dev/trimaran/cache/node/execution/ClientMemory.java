@@ -88,8 +88,9 @@ final class ClientMemory {
   }
 
   /**
-   * Returns the limit in bytes. The default is twice the part of the heap that a client may use.
-   * The factor leaves room for the memory of closed clients, which may not have been freed yet.
+   * Returns the limit in bytes. By default, the limit is twice the amount of heap memory that a
+   * single client may use. The factor of two leaves room for the memory of closed clients, which
+   * may not have been freed yet.
    */
   private long limit() {
     String text = settings.text("maxmemory-clients");

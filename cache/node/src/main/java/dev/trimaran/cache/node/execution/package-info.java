@@ -3,15 +3,14 @@
  * event loop also owns the sockets. No other thread accesses the engine, so this package needs no
  * locks.
  *
- * <pre>{@code
- * connections --request--> EngineLoop --> CacheEngine --changes--> PersistenceJournal
- * Inside      --request-->     |                                          |
- * Alarm ------time------->     |                                     Persistence
- *                              |                                          |
- * replies <--- sent now, or once durable: DurabilityQueue <----------- durable
- * }</pre>
+ * <p>{@code EngineLoop} receives requests from network connections and in-process clients. A
+ * request that changes data takes this path:
  *
- * <p>In the diagram, {@code Inside} is an in-process client and {@code Alarm} is a timer.
+ * <pre>{@code
+ * request --> EngineLoop --> CacheEngine --> reply --> client
+ *                                |
+ *                                +--> changes --> PersistenceJournal --> append-only log
+ * }</pre>
  *
  * <p>The event loop works in <em>bursts</em>. In one burst, it executes all requests from one
  * socket read, writes their changes to the append-only log, and then sends the replies. With {@code
