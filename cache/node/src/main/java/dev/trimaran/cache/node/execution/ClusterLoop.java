@@ -44,10 +44,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link ClusterNode}, the state machine for cluster membership and replication, on the
- * cache's event loop, and provides it with I/O. Incoming frames (messages from other nodes) are
- * queued. A single <em>flush</em> task passes the queued frames to the node, lets the node produce
- * its output, and sends the resulting frames.
+ * Runs a {@link ClusterNode} on the cache's event loop and performs its I/O. The {@code
+ * ClusterNode} is the state machine for cluster membership and replication. Nodes exchange messages
+ * called <em>frames</em>, and incoming frames are queued. A single <em>flush</em> task passes the
+ * queued frames to the {@code ClusterNode} and sends the frames that it produces.
  */
 public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
@@ -115,14 +115,14 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * Starts accepting connections from other nodes. Blocks, so it must not be called on the event
-   * loop.
+   * Starts accepting connections from other nodes. This method blocks, so it must not be called on
+   * the event loop.
    */
   public void listen() throws IOException {
     bus.listen(setup.busListen());
   }
 
-  /** Starts joining the cluster, before the data is loaded. */
+  /** Starts joining the cluster. Called before the stored data is loaded. */
   void start(@Nullable Disk disk) throws IOException {
     TextFiles texts = disk == null ? null : new TextFiles(disk);
     files = texts;
@@ -147,8 +147,9 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * Returns a replayer for stored requests. It periodically lets the event loop run other tasks, so
-   * that the node can join the cluster while its data is still loading.
+   * Returns a replayer that executes the requests stored on disk at startup. The replayer
+   * periodically calls {@code turn}, which lets the event loop run other tasks. The node can
+   * therefore join the cluster while its data is still loading.
    */
   Replayer replayer(Runnable check, Runnable turn) {
     long[] turnedMs = {monotonicMs()};
@@ -185,8 +186,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   boolean request(Client client, Arguments request) {
     if (client != lastClient && !context.script().isBusy()) {
       lastClient = client;
-      // Refresh the node's clock, so that the request does not run with a time from before it
-      // arrived.
+      // Update the node's cached time. Otherwise the request could run with a timestamp that is
+      // earlier than its arrival.
       node.wake();
     }
     flushSoon();
@@ -206,7 +207,10 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     act(() -> node.router().close(routed(client)));
   }
 
-  /** Passes an input other than a frame to the node. */
+  /**
+   * Runs an action on the {@link ClusterNode} and schedules a flush. Used for everything except
+   * incoming frames.
+   */
   private void act(Runnable input) {
     if (!closed) {
       node.wake();
@@ -274,8 +278,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * Hands this node's virtual nodes (shards) over to other nodes, and waits until the handover is
-   * complete or times out. Must not be called on the event loop.
+   * Hands this node's shards over to other nodes, and waits until the handover is complete or times
+   * out. This method must not be called on the event loop.
    */
   public void leave() {
     actLater(node::leave);
@@ -292,8 +296,9 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * Queues a frame. Frames are dropped while a script is over its time limit. The sender resends
-   * them later, unless the cluster has replaced this node by then.
+   * Queues a frame from another node. While a Lua script is running past its time limit, frames are
+   * dropped instead. The sender resends them later, unless the cluster has replaced this node by
+   * then.
    */
   @Override
   public void received(String from, byte[] frame) {

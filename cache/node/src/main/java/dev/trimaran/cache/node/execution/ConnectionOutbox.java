@@ -8,10 +8,11 @@ import java.net.SocketAddress;
 import java.util.function.Predicate;
 
 /**
- * The outbox through which the engine sends replies to a client that has a network connection.
+ * Passes the replies that the cache engine produces for a client to that client's network
+ * connection.
  *
- * @param isWaiting tests whether a connection is waiting for something outside the engine, such as
- *     {@code SAVE}
+ * @param isWaiting tests whether a connection must stay paused even after the engine has unblocked
+ *     it, for example because its {@code SAVE} command has not finished
  */
 record ConnectionOutbox(Connection connection, Predicate<Connection> isWaiting) implements Outbox {
 

@@ -3,8 +3,8 @@ package dev.trimaran.cache.node.execution;
 import java.util.ArrayDeque;
 
 /**
- * A FIFO queue of replies that wait until the append-only log is as durable as the sync policy
- * requires.
+ * A FIFO queue of tasks that wait for the append-only log to be written or synced, as required by
+ * the {@code appendfsync} policy. A typical task sends the reply to a write command.
  */
 final class DurabilityQueue {
 
@@ -18,8 +18,9 @@ final class DurabilityQueue {
   }
 
   /**
-   * Runs the tasks that were waiting for the first {@code durableCount} logged requests, or fewer,
-   * to become durable.
+   * Runs every queued task whose requests have become durable.
+   *
+   * @param durableCount the number of logged requests that are now durable
    */
   void release(long durableCount) {
     while (!waiting.isEmpty() && waiting.getFirst().until() <= durableCount) {

@@ -51,9 +51,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the {@link CacheEngine}, which holds the data and executes commands, on the event loop.
- * The inputs are requests from connections and in-process clients, requests replayed from disk at
- * startup, and timers. A script is called <em>busy</em> once it has exceeded its time limit.
+ * Runs the {@link CacheEngine} on the event loop. The engine holds the data and executes commands.
+ * This class passes it client requests, timer ticks and, at startup, the requests stored on disk. A
+ * Lua script is called <em>busy</em> once it has exceeded its time limit.
  */
 public final class EngineLoop implements RequestHandler {
 
@@ -242,8 +242,8 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /**
-   * Returns whether a new append-only log is still waiting for its base snapshot, which holds the
-   * data from before the log was started. The log cannot be replayed without that snapshot.
+   * Returns whether a newly enabled append-only log is still waiting for a snapshot of the data
+   * that existed before the log. The log cannot be replayed without that snapshot.
    *
    * @throws IOException if the snapshot failed
    */
@@ -305,9 +305,9 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /**
-   * Returns whether a connection must be suspended while a script is busy. The script's own
-   * connection is suspended. So is any connection whose replies wait for the append-only log,
-   * because writing the log now would record only part of the script's changes.
+   * Returns whether a connection must be suspended while a script is busy. This applies to the
+   * script's own connection, and to any connection whose replies wait for the append-only log. The
+   * log cannot be written now, because it would get only part of the script's changes.
    */
   private boolean mustFreeze(Connection connection) {
     return connection == requester()
@@ -442,7 +442,7 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /**
-   * Called after the cluster node has processed its input, which may have produced replies or added
+   * Called after the cluster node has processed messages, which may have produced replies or added
    * keys with a TTL.
    */
   private void flushed() {
@@ -487,7 +487,7 @@ public final class EngineLoop implements RequestHandler {
     });
   }
 
-  /** Writes pending changes that no reply waits for, such as key expirations. */
+  /** Logs changes that have no reply, such as key expirations, and sends any pending output. */
   private void settle() {
     if (persistence != null) {
       persistence.settle();

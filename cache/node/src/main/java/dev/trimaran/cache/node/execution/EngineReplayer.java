@@ -11,7 +11,10 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.node.persistence.Replayer;
 import java.util.Locale;
 
-/** Runs stored requests on an engine, each at its original time. */
+/**
+ * Replays requests from a snapshot or the append-only log on a cache engine. Each request runs with
+ * the engine's clock set to the time of its original execution.
+ */
 final class EngineReplayer implements Replayer {
 
   private final CacheEngine engine;
@@ -35,7 +38,7 @@ final class EngineReplayer implements Replayer {
   @Override
   public void replay(long timeMs, int database, Arguments request) {
     WireReader record = StoredRecords.of(request);
-    if (record != null) { // The file is a backup of a cluster.
+    if (record != null) { // This record comes from a file that a cluster node wrote.
       StoredRecords.entry(record, (each, entryDatabase) -> replay(timeMs, entryDatabase, each));
       return;
     }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the memory of the cache's entries to their {@link HeapShare share of the heap}, and logs a
- * warning when they reach that limit.
+ * Limits the memory used by the cache's entries to the part of the JVM heap that {@link HeapShare}
+ * reserves for them, and logs a warning when the entries reach that limit.
  */
 final class EntryMemory {
 
@@ -65,7 +65,10 @@ final class EntryMemory {
     }
   }
 
-  /** Logs a warning when the share is nearly exhausted. Must be called once per second. */
+  /**
+   * Logs a warning when the entries have nearly reached their memory limit. Must be called once per
+   * second.
+   */
   void watch() {
     long max = databases.memory();
     boolean nearlyFull = databases.usedBytes() > max / 100 * 98;

@@ -11,7 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** An in-process client of the node. Its public methods may be called from any thread. */
+/**
+ * An in-process client of a cache node, which sends Redis commands without using a socket. Its
+ * public methods may be called from any thread.
+ */
 public final class Inside implements AutoCloseable {
 
   /**
@@ -43,8 +46,9 @@ public final class Inside implements AutoCloseable {
     }
 
     /**
-     * Returns the reply to the last request. If that reply is an error, returns the first error of
-     * this exchange instead, because the first error explains why {@code EXEC} aborted.
+     * Returns the reply to the last request. If that reply is an error and an earlier request also
+     * failed, returns the earliest error instead. For an aborted transaction, the earliest error
+     * gives the cause, while the error from {@code EXEC} does not.
      */
     byte[] result(Reply reply) {
       if (reply.hasOverflowed()) {
@@ -72,7 +76,7 @@ public final class Inside implements AutoCloseable {
   /** The queued calls. The first is running or blocked, and the others wait for it. */
   private final ArrayDeque<Exchange> exchanges = new ArrayDeque<>(1);
 
-  /** Opened on the event loop by the first request. */
+  /** The engine's state for this client. It is created on the event loop by the first request. */
   @Nullable Client client;
 
   Inside(EngineLoop execution, int database) {

@@ -7,8 +7,8 @@ import dev.trimaran.cache.core.session.Identity;
 import dev.trimaran.cache.core.session.Outbox;
 
 /**
- * The outbox (reply destination) of an in-process client, which has no connection. It retains the
- * last reply.
+ * Receives the engine's replies for an in-process client, which has no network connection. The last
+ * reply is retained for the caller to read.
  */
 final class LocalOutbox implements Outbox {
 

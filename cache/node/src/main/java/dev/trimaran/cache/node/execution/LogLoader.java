@@ -19,9 +19,10 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Implements {@code DEBUG LOADAOF} by replaying the snapshot and append-only log of a running cache
- * on a separate engine. A separate engine can run at the log's timestamps and has no blocked or
- * subscribed clients to notify. It also keeps a corrupt file from affecting the running cache.
+ * Implements {@code DEBUG LOADAOF}, which reloads a running cache from its snapshot and append-only
+ * log. The files are replayed on a separate engine for three reasons: its clock can be set to the
+ * timestamps in the log, it has no blocked or subscribed clients to notify, and a corrupt file
+ * cannot affect the running cache.
  */
 final class LogLoader {
 
@@ -63,7 +64,7 @@ final class LogLoader {
     }
   }
 
-  /** Loads the files into new databases. Blocks. */
+  /** Loads the files into new databases. This method blocks while it reads the files. */
   Databases read() {
     if (persistence.isSwitching()) {
       throw SWITCHING;

@@ -3,8 +3,9 @@ package dev.trimaran.cache.node.execution;
 import dev.trimaran.base.port.Clock;
 
 /**
- * Derives wall-clock time in microseconds from a millisecond clock, using the monotonic nanosecond
- * clock for the fraction. The result is always consistent with the millisecond clock.
+ * Provides wall-clock time with microsecond resolution. The wall clock only has millisecond
+ * resolution, so the fraction is taken from the monotonic nanosecond clock. The result stays
+ * consistent with the wall clock's milliseconds.
  */
 final class Microseconds {
 

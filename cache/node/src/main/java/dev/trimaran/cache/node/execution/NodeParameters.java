@@ -18,7 +18,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Keeps the {@code CONFIG} parameters and the node's socket and persistence settings in sync. */
+/**
+ * Connects the parameters of {@code CONFIG GET} and {@code CONFIG SET} to the node's actual socket
+ * and persistence settings.
+ */
 final class NodeParameters {
 
   private static final String OUTPUT = "client-output-buffer-limit";
@@ -77,7 +80,8 @@ final class NodeParameters {
   }
 
   /**
-   * Binds the persistence parameters, so that reading or setting them goes to {@code persistence}.
+   * Makes {@code CONFIG GET} and {@code CONFIG SET} read and change the settings of {@code
+   * persistence}.
    */
   void bind(Persistence persistence, Consumer<Boolean> appendOnly) {
     settings.live(

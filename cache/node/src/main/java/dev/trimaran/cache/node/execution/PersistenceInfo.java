@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code INFO} fields for snapshots and the append-only log. */
+/** Supplies the {@code INFO} fields that describe snapshots and the append-only log. */
 final class PersistenceInfo {
 
   private final Persistence persistence;
@@ -20,7 +20,7 @@ final class PersistenceInfo {
   private final long expired;
 
   /**
-   * Creates the source of these fields.
+   * Creates the supplier.
    *
    * @param changes supplies the number of changes since startup
    * @param isScheduled reports whether another snapshot is scheduled after the running one

@@ -9,9 +9,9 @@ import dev.trimaran.cache.node.persistence.Persistence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards the engine's changes to {@link Persistence}. Changes are ignored until a {@code
- * Persistence} is attached. That happens only after the stored requests have been replayed at
- * startup, because replayed requests are already in the log.
+ * Forwards the cache engine's changes to {@link Persistence}, which writes them to the append-only
+ * log. Changes are ignored until {@link #attach} is called. At startup, the stored requests are
+ * replayed before that call, so that they are not logged a second time.
  */
 final class PersistenceJournal implements Journal {
 
@@ -61,9 +61,9 @@ final class PersistenceJournal implements Journal {
   }
 
   /**
-   * Lets a running snapshot save the entries that a command is about to change. Every argument is
-   * treated as a possible key. For MOVE and COPY, the keys are looked up in all databases, because
-   * these commands can change any database.
+   * Lets a running snapshot save the old values of the entries that a command is about to change.
+   * Every argument is treated as a possible key. For MOVE and COPY, the keys are looked up in all
+   * databases, because these commands can change any database.
    */
   @Override
   public void beforeChange(CommandSpec spec, int database, Arguments request) {

@@ -15,9 +15,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code INFO} fields that describe the process. Some of them require Linux's {@code /proc}.
- * This class must be called on the event loop, because the {@code main_thread} fields report the
- * CPU time of the calling thread.
+ * Supplies the {@code INFO} fields that describe the operating system process. Some of the fields
+ * require Linux's {@code /proc}. Call this class only on the event loop, because the {@code
+ * main_thread} fields report the CPU time of the calling thread.
  */
 final class ProcessInfo {
 
@@ -111,8 +111,9 @@ final class ProcessInfo {
   }
 
   /**
-   * Returns a CPU time from {@code /proc/self/stat}, in seconds. The field index is counted from
-   * the end of the program name, because the name may contain spaces.
+   * Returns a CPU time from {@code /proc/self/stat}, in seconds. The file's fields are separated by
+   * spaces, but the field with the program name may itself contain spaces. {@code fieldIndex}
+   * therefore counts only the fields after the program name.
    */
   private static @Nullable String ticks(int fieldIndex) {
     List<String> lines = lines(STAT);

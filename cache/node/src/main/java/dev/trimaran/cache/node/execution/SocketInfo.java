@@ -6,7 +6,7 @@ import dev.trimaran.cache.node.listener.Traffic;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of {@code INFO} for the sockets and their traffic. */
+/** Supplies the {@code INFO} fields that describe client connections and network traffic. */
 final class SocketInfo {
 
   /** The number of seconds over which the largest buffer sizes are tracked, as in Redis. */

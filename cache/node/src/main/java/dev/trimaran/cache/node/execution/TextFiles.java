@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Small text files in the data directory, which store users ({@code ACL SAVE}) and parameters
- * ({@code CONFIG REWRITE}). Reads and writes block briefly.
+ * Reads and writes small text files in the data directory. The files store the users saved by
+ * {@code ACL SAVE} and the parameters saved by {@code CONFIG REWRITE}. The methods block the
+ * calling thread until the I/O is complete.
  */
 final class TextFiles {
 

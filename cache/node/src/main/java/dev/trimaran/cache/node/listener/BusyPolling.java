@@ -7,18 +7,20 @@ import io.netty.util.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Busy-polls the sockets briefly before the event loop sleeps, because under load the next request
- * often arrives faster than a thread can sleep and wake up. If a poll finds nothing, the event loop
- * next sleeps without polling. The number of skipped polls roughly doubles with each further
- * unsuccessful poll, so an idle server uses no CPU.
+ * Polls the sockets in a busy loop for a short time before the event loop goes to sleep. Under
+ * load, the next request often arrives sooner than a thread can sleep and wake up.
+ *
+ * <p>If a polling period finds no request, the event loop skips polling the next time it is idle.
+ * The number of skipped periods roughly doubles after each further unsuccessful period, so an idle
+ * server uses almost no CPU.
  */
 public final class BusyPolling implements SelectStrategy {
 
   static final long POLL_NANOS = 50_000;
 
   /**
-   * The maximum count of consecutive unsuccessful polls. At this count, 127 polls are skipped
-   * between attempts.
+   * The cap on the number of consecutive unsuccessful polling periods that are counted. At this
+   * count, 127 periods are skipped between attempts.
    */
   static final int MAX_FAILED_POLLS = 7;
 

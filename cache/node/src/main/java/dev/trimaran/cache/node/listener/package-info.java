@@ -3,11 +3,13 @@
  * parses requests, executes them, and writes the replies. The requests from one socket read form a
  * <em>burst</em>, and their replies are sent in one write.
  *
- * <pre>
- *   CacheListener  ── accepts ──&gt;  Connection  ── Arguments ──&gt;  RequestHandler
- *                                     ^  Reply, written once per burst     │
- *                                     └────────────────────────────────────┘
- * </pre>
+ * <p>{@code CacheListener} accepts clients and creates a {@code Connection} for each. The
+ * connection parses requests and passes them to a {@code RequestHandler}, which executes them:
+ *
+ * <pre>{@code
+ * client --bytes--> Connection --parsed requests--> RequestHandler
+ * client <--bytes-- Connection <------replies------ RequestHandler
+ * }</pre>
  *
  * <p>The package also protects the process from its clients. It limits the memory of request and
  * reply buffers, stops reading from clients that do not read their replies (backpressure), and
