@@ -9,8 +9,8 @@ import dev.trimaran.events.node.model.EventReader.StreamPage;
 import java.io.IOException;
 
 /**
- * A read of one stream, page by page. Call {@link #read} to read each page and {@link #send} to
- * send it.
+ * The progress of a client's read of one stream. The events are fetched in batches, called pages.
+ * For each page, call {@link #read} and then {@link #send}.
  */
 final class StreamRead {
 
@@ -40,7 +40,7 @@ final class StreamRead {
     return page.end() || page.events().size() >= remaining;
   }
 
-  /** Sends the page that was read last. */
+  /** Sends the page that the most recent call to {@link #read} returned. */
   void send(StreamPage page) throws IOException, InterruptedException {
     if (first && !exists(page.state())) {
       return;

@@ -22,14 +22,14 @@ import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
 
-/** KurrentDB's Streams service, which appends to, reads, subscribes to and deletes streams. */
+/** KurrentDB's Streams service, through which clients append, read, subscribe and delete. */
 final class StreamsService extends StreamsGrpc.StreamsImplBase {
 
   private final EventServices services;
   private final Deletes deletes;
   private final ReadThreads reads;
 
-  /** The memory budget for pages that readers have not consumed yet. */
+  /** The memory budget for events that clients have not received yet. */
   private final MemoryBudget pages;
 
   private final MemoryBudget appends;
@@ -83,8 +83,8 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
   }
 
   /**
-   * Returns the service definition. Its {@code Read} method is replaced by a version that sends
-   * {@link PackedMessages}.
+   * Returns the service definition. The generated {@code Read} method is replaced by a version that
+   * can pass many responses to gRPC at once (see {@link PackedMessages}).
    */
   ServerServiceDefinition definition() {
     ServerServiceDefinition generated = bindService();
@@ -122,7 +122,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
     boolean linearizable = CallHeaders.isLeaderRequired();
     try {
       ReadOptions options = ReadOptions.of(request, services.limits());
-      // The wrapped task sees the headers and permissions in the call's context.
+      // The read runs in the call's gRPC context, so it sees the call's headers and permissions.
       var call = new ReadCall(services, options, out, linearizable);
       if (options.subscription()) {
         reads.subscribe(call);

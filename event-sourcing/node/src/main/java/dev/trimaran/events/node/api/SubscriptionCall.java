@@ -19,8 +19,9 @@ import java.util.List;
 
 /**
  * Serves a catch-up subscription: a confirmation message followed by an unbounded sequence of
- * events. The subscription ends when the client disconnects or the stream is tombstoned. If the
- * client required the leader, the subscription also ends when this node loses leadership.
+ * events. The subscription ends when the client disconnects or the stream is permanently deleted.
+ * If the client asked to be served by the leader, the subscription also ends when this node loses
+ * leadership.
  */
 final class SubscriptionCall implements SubscriptionSink {
 
@@ -47,8 +48,8 @@ final class SubscriptionCall implements SubscriptionSink {
   }
 
   void run() throws IOException, InterruptedException {
-    // Determine the start before sending the confirmation. Otherwise, a subscription from the end
-    // could miss an event that the client appends right after the confirmation.
+    // Determine the start before sending the confirmation. Otherwise, a subscription that starts at
+    // the current end could miss an event that the client appends right after the confirmation.
     long after = after();
     send(
         ReadResp.newBuilder()

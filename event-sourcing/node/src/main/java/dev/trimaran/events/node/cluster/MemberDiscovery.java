@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the other nodes once per second, over the Raft connections, for the addresses at which they
- * serve clients. A node's configuration therefore does not have to list those addresses. A node
+ * Discovers the client-facing addresses of the other nodes by polling them once per second over the
+ * Raft connections. A node's configuration therefore does not have to list those addresses. A node
  * that responds is considered alive.
  */
 public final class MemberDiscovery implements ClusterView, AutoCloseable {

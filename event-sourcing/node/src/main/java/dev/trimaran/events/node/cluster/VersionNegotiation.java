@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Determines the {@link CommandVersion} that this node writes: the highest version that every
- * member (voter or learner) can read. A member that has not responded recently is assumed to read
- * only the first version. A cluster can therefore be upgraded one node at a time, and can be
- * downgraded until the first command of the new version is written.
+ * Determines the format version ({@link CommandVersion}) in which this node writes commands. This
+ * is the highest version that every member (voter or learner) can read. A member that has not
+ * responded recently is assumed to read only the first version. A cluster can therefore be upgraded
+ * one node at a time, and can be downgraded until the first command of the new version is written.
  *
  * <p>The node polls the members until the log contains a command of the latest version. Polling
  * then stops, because from that point on every member must be able to read that version.
@@ -38,8 +38,9 @@ public final class VersionNegotiation implements Poller {
   private static final byte[] REQUEST = {2};
 
   /**
-   * The first byte of a version response. The byte distinguishes a version response from a {@link
-   * NodeAddress}, which the first release sends in response to every request.
+   * The first byte of a version response. A node that runs the first release does not know version
+   * requests and replies with its {@link NodeAddress} instead. This byte distinguishes the two
+   * replies.
    */
   private static final byte RESPONSE = 'v';
 
@@ -80,7 +81,9 @@ public final class VersionNegotiation implements Poller {
             : others.answer(from, request);
   }
 
-  /** Returns the version in which commands should currently be written. Thread-safe. */
+  /**
+   * Returns the version in which commands should currently be written. This method is thread-safe.
+   */
   public int version() {
     int version = logVersion.getAsInt();
     return version == CommandVersion.LATEST ? version : Math.max(version, highestCommonVersion());

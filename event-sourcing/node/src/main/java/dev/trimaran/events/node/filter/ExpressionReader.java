@@ -45,7 +45,7 @@ final class ExpressionReader {
     this.text = text;
   }
 
-  /** The translated expression so far. */
+  /** The part of the expression that has been translated so far. */
   private static final class Output {
     final StringBuilder text = new StringBuilder();
     final List<Condition> conditions = new ArrayList<>();
@@ -59,7 +59,10 @@ final class ExpressionReader {
 
   /** The state of the reader within one group. */
   private static final class GroupState {
-    /** Whether the current point in the expression can match only at the start of the input. */
+    /**
+     * Whether a match that reaches the current point in the expression must still be at the start
+     * of the input.
+     */
     boolean anchored;
 
     /** The flags in effect, in RE2 syntax. */
@@ -68,8 +71,8 @@ final class ExpressionReader {
     boolean multiline;
 
     /**
-     * The value that {@link #anchored} had before the most recent item. A quantifier applies to
-     * that item.
+     * The value that {@link #anchored} had before the most recent item. It is needed if a
+     * quantifier follows that item.
      */
     boolean anchoredBefore;
 
@@ -115,8 +118,8 @@ final class ExpressionReader {
   }
 
   /**
-   * Reads to the end of a group. Returns whether, after every alternative, the match is still
-   * anchored at the start of the input.
+   * Translates the alternatives up to the end of the current group. Returns true if every
+   * alternative leaves the match at the start of the input.
    */
   private boolean alternatives(Output out, GroupState state) {
     boolean begin = state.anchored;

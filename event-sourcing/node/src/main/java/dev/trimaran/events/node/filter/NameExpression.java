@@ -11,16 +11,21 @@ import java.util.function.Predicate;
  *
  * <p>Matching uses RE2, which runs in linear time and therefore does not support look-around.
  * However, a look-ahead at the start of the input, as in {@code ^(?!\$)}, is simply a condition on
- * the whole input, and so is a look-behind at the end. These conditions are evaluated first, one by
- * one. In the expression, a condition that holds is then replaced by the empty pattern, and a
- * condition that does not hold is replaced by a pattern that never matches. Finally, RE2 runs the
- * resulting expression.
+ * the whole input, and so is a look-behind at the end. This class supports those two cases as
+ * follows:
+ *
+ * <ol>
+ *   <li>It evaluates each condition separately against the input.
+ *   <li>It replaces each true condition with the empty pattern, and each false condition with a
+ *       pattern that never matches.
+ *   <li>It runs the resulting expression with RE2.
+ * </ol>
  */
 public final class NameExpression implements Predicate<String> {
 
   /**
-   * The maximum number of conditions in an expression. Each condition doubles the number of
-   * compiled variants, which are created on demand.
+   * The maximum number of conditions in an expression. Each combination of condition results needs
+   * its own compiled pattern, so each condition doubles the number of possible patterns.
    */
   static final int MAX_CONDITIONS = 8;
 
@@ -31,11 +36,12 @@ public final class NameExpression implements Predicate<String> {
   private final List<Condition> conditions;
 
   /**
-   * The compiled variants. The index is a bit mask with one bit for the result of each condition.
+   * The patterns, compiled on demand. The array index is a bit mask with one bit for the result of
+   * each condition.
    */
   private final AtomicReferenceArray<Pattern> compiled;
 
-  /** What a condition checks. */
+  /** The test that a condition applies to the input. */
   enum Kind {
     /** Whether the input starts with a match. */
     BEGINS,

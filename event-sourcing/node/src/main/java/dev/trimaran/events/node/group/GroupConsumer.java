@@ -3,8 +3,8 @@ package dev.trimaran.events.node.group;
 import dev.trimaran.events.core.group.GroupEvent;
 
 /**
- * The callbacks through which a group talks to a consumer. They are called by one thread at a time
- * and must not block.
+ * The callbacks through which a consumer group sends events and notifications to a consumer. They
+ * are called by one thread at a time and must not block.
  */
 public interface GroupConsumer {
 

@@ -34,8 +34,8 @@ public record GroupContext(
     Consumer<Throwable> stop) {
 
   /**
-   * Returns the stream's current revision as an expected revision, so that a write fails instead of
-   * overwriting another node's write.
+   * Returns an expected revision that matches the stream's current revision. A write that uses it
+   * fails if another node writes to the stream first.
    */
   ExpectedRevision expected(String stream) {
     long revision = reader.state(stream).revision();

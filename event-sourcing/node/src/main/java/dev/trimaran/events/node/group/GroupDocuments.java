@@ -24,20 +24,21 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON documents that consumer groups write to their streams. The next leader may run an older
- * release and must still be able to read these documents, because all groups stop if the leader
- * rejects a single group definition. A value that an older release would reject is therefore stored
- * in an equivalent form if possible. Otherwise, {@link #minVersion} reports the version that all
- * members must support before the definition is written.
+ * Reads and writes the JSON documents that consumer groups store in their streams.
+ *
+ * <p>These documents must remain readable by older releases. The next leader may run an older
+ * release, and if it rejects a single group definition, all groups stop. A value that an older
+ * release would reject is therefore stored in an equivalent form if possible. Otherwise, {@link
+ * #minVersion} reports the version that all members must support before the definition is written.
  */
 final class GroupDocuments {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /** The length of a retries document with no entries. */
+  /** The length of the JSON that {@link #retries} produces when there are no retry counts. */
   private static final int DOCUMENT_OVERHEAD = 14;
 
-  /** The maximum length of an entry apart from its key: the quotes, colon, comma and count. */
+  /** The maximum length of one retry count in JSON, including punctuation but excluding its key. */
   private static final int ENTRY_OVERHEAD = 14;
 
   private GroupDocuments() {}
@@ -167,8 +168,9 @@ final class GroupDocuments {
   }
 
   /**
-   * Serializes the retry counts of the messages beyond a checkpoint. If the counts do not all fit,
-   * the highest are kept, because a high count identifies a message that no consumer can handle.
+   * Serializes the retry counts of the messages that follow a checkpoint. If the counts do not all
+   * fit, the highest are kept, because a high count identifies a message that no consumer can
+   * handle.
    *
    * @param maxBytes the maximum size of the document in bytes
    */
@@ -226,8 +228,9 @@ final class GroupDocuments {
   }
 
   /**
-   * Returns the metadata for a group's checkpoint stream. The metadata keeps only the latest
-   * checkpoints visible, and hides the checkpoints of any deleted group with the same name.
+   * Returns the metadata for a group's checkpoint stream. The metadata keeps only the latest {@code
+   * count} checkpoints visible. It also hides the revisions before {@code truncateBefore}, which
+   * belong to a deleted group with the same name.
    */
   static byte[] latest(int count, long truncateBefore) {
     return bytes(JSON.createObjectNode().put("$maxCount", count).put("$tb", truncateBefore));

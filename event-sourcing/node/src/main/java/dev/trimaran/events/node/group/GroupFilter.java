@@ -6,7 +6,7 @@ import dev.trimaran.events.node.filter.NameExpression;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The filter of a group on {@code $all}, in the form in which it is stored. */
+/** The event filter of a consumer group that reads {@code $all}, in a form that can be stored. */
 public sealed interface GroupFilter {
 
   /** Accepts every event. */
@@ -50,7 +50,7 @@ public sealed interface GroupFilter {
       try {
         return NameExpression.of(expression);
       } catch (IllegalArgumentException e) {
-        // Fall back to RE2 syntax, which an older release may have stored.
+        // An older release may have stored an expression in RE2 syntax, so try that syntax.
         Pattern pattern = Pattern.compile(expression);
         return text -> pattern.matcher(text).find();
       }

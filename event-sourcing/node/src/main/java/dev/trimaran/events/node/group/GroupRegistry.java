@@ -69,8 +69,7 @@ final class GroupRegistry {
   }
 
   /**
-   * Returns whether the outcome of the last write is unknown, in which case the registry must be
-   * reloaded.
+   * Returns whether the outcome of the last write is unknown. If so, the registry must be reloaded.
    */
   boolean isInDoubt() {
     return inDoubt;

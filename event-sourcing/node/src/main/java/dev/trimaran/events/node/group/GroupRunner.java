@@ -22,17 +22,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one consumer group on two threads. The <em>stepping thread</em> passes inputs to {@link
- * Group#step} and carries out the effects that it returns. The <em>reading thread</em> reads events
- * from the source stream and waits at the end for new events. If a read or write fails, both
- * threads stop and the consumers' calls are closed. The group can then be restarted from its
- * durable state.
+ * Runs one consumer group on two threads. The <em>stepping thread</em> drives the group's state
+ * machine: it calls {@link Group#step} and carries out the actions that the call returns. The
+ * <em>reading thread</em> reads events from the source stream and waits at the end for new events.
+ * If a read or write fails, both threads stop and the consumers are disconnected. The group can
+ * then be restarted from its durable state.
  */
 final class GroupRunner {
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupRunner.class);
 
-  /** The maximum interval between ticks. */
+  /** The maximum interval between ticks, which notify the state machine that time has passed. */
   private static final long TICK_MS = 250;
 
   private static final long RETRY_MS = 1_000;
@@ -73,8 +73,8 @@ final class GroupRunner {
   /** The metrics as of the last tick, or null before the first tick. */
   private volatile @Nullable GroupMetrics metrics;
 
-  // The cached end of the source stream, and the length of the log when that end was determined.
-  // Accessed only by the stepping thread.
+  // The last revision or position in the source stream, and the length of the log when that value
+  // was read. Only the stepping thread accesses these fields.
   private long last = -1;
   private long logEndAtLastCheck = -1;
   private long delivered;
@@ -163,9 +163,9 @@ final class GroupRunner {
   }
 
   /**
-   * Queues an input for the group.
+   * Queues a request or notification for the group's state machine.
    *
-   * @param onProcessed runs when the group has processed the input
+   * @param onProcessed runs when the state machine has processed {@code input}
    */
   void submit(GroupInput input, Runnable onProcessed) {
     inbox.add(() -> {
