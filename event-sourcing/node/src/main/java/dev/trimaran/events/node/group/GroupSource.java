@@ -19,11 +19,16 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events for a consumer group from a stream, a link stream such as {@code
- * $ce-<category>}, or {@code $all}. A group on {@code $all} does not receive the events that groups
- * themselves write, because each checkpoint would then trigger another checkpoint. Nor does such a
- * group receive events that contain user passwords, because its consumers are not necessarily
- * administrators.
+ * Reads the events for a consumer group from its source: an ordinary stream, a link stream such as
+ * {@code $ce-<category>}, or {@code $all}.
+ *
+ * <p>A group that reads {@code $all} does not receive two kinds of events:
+ *
+ * <ul>
+ *   <li>Events that consumer groups write to save their own state. Otherwise, each saved checkpoint
+ *       would be a new event that triggers another checkpoint.
+ *   <li>Events that contain user passwords, because consumers are not necessarily administrators.
+ * </ul>
  */
 final class GroupSource {
 
@@ -116,8 +121,8 @@ final class GroupSource {
         links.readLinks(definition.key().stream(), from, Direction.FORWARDS, max, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>(page.links().size());
     for (LinkReader.Link link : page.links()) {
-      // Resolve the target by stream and revision, like any other link, so that deleted and expired
-      // events are not delivered.
+      // Look up the linked event by stream and revision, as for any other link, so that deleted and
+      // expired events are not delivered.
       events.add(resolved(link.record(), link.revision()));
     }
     return new GroupInput.Page(events, Math.max(from, page.next()), page.end());
@@ -137,9 +142,10 @@ final class GroupSource {
   }
 
   /**
-   * Reads parked messages together with the events that they link to.
+   * Reads messages from the group's dead-letter stream. Each of these parked messages is a link, so
+   * the original events are read too.
    *
-   * @param from the start revision in the stream of parked messages
+   * @param from the start revision in the dead-letter stream
    */
   GroupInput.ParkedPage parked(long from, int max) throws IOException {
     EventReader.StreamPage page =

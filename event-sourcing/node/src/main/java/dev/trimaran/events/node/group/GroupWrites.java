@@ -50,8 +50,8 @@ final class GroupWrites {
       CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
 
   /**
-   * Distinguishes this group from deleted groups with the same name, so that their parked messages
-   * have different ids.
+   * A number that distinguishes this group from deleted groups with the same name. It is mixed into
+   * the ids of parked messages, so that those ids differ between such groups.
    */
   private final long incarnation;
 
@@ -100,14 +100,14 @@ final class GroupWrites {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      // Safe to ignore. If the write succeeds later, the restarted group detects the conflict,
-      // because each checkpoint write expects the last known revision.
+      // The failure is safe to ignore. If the write succeeds later, the restarted group notices:
+      // its own checkpoint write fails, because that write expects an older revision.
     }
   }
 
   /**
-   * Parks a message. The future yields the message's revision in the stream of parked messages, or
-   * an empty result if parking failed.
+   * Appends a message to the group's dead-letter stream. The future yields the message's revision
+   * in that stream, or an empty result if the write was rejected.
    */
   CompletableFuture<Optional<Long>> park(GroupEvent message, String reason) {
     RecordedEvent targetEvent = message.event() == null ? message.link() : message.event();
@@ -131,7 +131,7 @@ final class GroupWrites {
     return write(new StreamAppend(key.parkedStream(), ExpectedRevision.ANY, List.of(link)));
   }
 
-  /** Removes parked messages. */
+  /** Removes the parked messages whose revision is less than {@code before}. */
   CompletableFuture<Boolean> truncateParked(long before) {
     ProposedEvent event =
         context.json(

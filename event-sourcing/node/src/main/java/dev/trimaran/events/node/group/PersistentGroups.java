@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the consumer groups on this node. The leader runs all groups, and followers run none. The
- * groups are reloaded from the log in every new Raft term in which this node is the leader. This is
- * necessary because another node may have been the leader between the two terms without this node
- * noticing. Methods are thread-safe and may block.
+ * Manages the consumer groups on this node. The leader runs all groups, and followers run none.
+ * Whenever this node leads in a new Raft term, it reloads the groups from the log. It does so even
+ * if it did not notice losing leadership, because another node may have led, and changed the
+ * groups, in between. The methods of this class are thread-safe and may block.
  */
 public final class PersistentGroups implements AutoCloseable {
 
@@ -55,7 +55,7 @@ public final class PersistentGroups implements AutoCloseable {
 
   private @Nullable GroupRegistry registry;
 
-  /** The term in which the registry was read and the groups were started. */
+  /** The Raft term in which the group definitions were loaded and the groups were started. */
   private long term;
 
   private boolean closed;
@@ -118,11 +118,11 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /**
-   * Loads the registry and starts all groups.
+   * Loads the group definitions and starts all groups.
    *
-   * @param leaderTerm the current Raft term. The caller must obtain the term before this method
-   *     reads the log, so that the read includes everything that other leaders wrote in earlier
-   *     terms
+   * @param leaderTerm the current Raft term. The caller must obtain the term before calling this
+   *     method, so that the definitions read here include everything that leaders of earlier terms
+   *     wrote
    */
   private void load(long leaderTerm) throws InterruptedException {
     try {
@@ -302,8 +302,9 @@ public final class PersistentGroups implements AutoCloseable {
     try {
       GroupRegistry loaded = registry(key);
       GroupDefinition previous = loaded.get(key);
-      // If the requested start is unchanged, keep the position that it was originally resolved to.
-      // Resolving "the end" again would make a group without a checkpoint skip messages.
+      // If the client requests the same start as before, keep the position that was computed
+      // originally. Recomputing a start of "the end of the stream" would make a group that has no
+      // checkpoint yet skip messages.
       GroupSettings settings =
           definition.startFrom().equals(previous.startFrom())
               ? definition.settings().withStart(previous.settings().start())
@@ -382,7 +383,7 @@ public final class PersistentGroups implements AutoCloseable {
   /**
    * Returns, for each group, the age in milliseconds of its oldest message that is not yet
    * acknowledged, skipped or parked. The age is 0 if there is no such message. The map is empty if
-   * this node is not the leader. Never blocks.
+   * this node is not the leader. This method never blocks.
    */
   public Map<GroupKey, Long> oldestMs() {
     Map<GroupKey, Long> ages = new HashMap<>();
@@ -392,17 +393,17 @@ public final class PersistentGroups implements AutoCloseable {
 
   /**
    * Returns the metrics of all groups as of their last periodic update. The list is empty if this
-   * node is not the leader. Never blocks.
+   * node is not the leader. This method never blocks.
    */
   public List<GroupMetrics> metrics() {
     return runners.values().stream().map(GroupRunner::metrics).filter(Objects::nonNull).toList();
   }
 
   /**
-   * Replays parked messages.
+   * Delivers a group's parked (dead-letter) messages again.
    *
    * @param stop the exclusive end revision in the stream of parked messages, or {@link
-   *     Long#MAX_VALUE} for all
+   *     Long#MAX_VALUE} to replay all of them
    * @return a future that completes when the replay has started; it never completes if the group
    *     stops first
    */

@@ -9,7 +9,7 @@ import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
 
-/** Converts appends and their results between messages and commands. */
+/** Converts append requests from protobuf messages to commands, and converts their results back. */
 final class AppendMessages {
 
   private AppendMessages() {}
@@ -37,7 +37,7 @@ final class AppendMessages {
         message.getEventsList().stream().map(EventMessages::proposed).toList());
   }
 
-  /** Converts a guard, which is a write that only checks its expected revision. */
+  /** Converts the part of a delete request that names the stream and its expected revision. */
   static dev.trimaran.events.core.model.StreamAppend guard(StreamAppend message) {
     Checks.argument(message.getEventsCount() == 0, "a delete request must not contain events");
     return write(message);

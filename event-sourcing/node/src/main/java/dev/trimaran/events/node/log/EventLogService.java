@@ -34,7 +34,10 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   /** The maximum time that a call may wait for events. */
   public static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
-  /** How long a read waits for this node to catch up before the client must try another node. */
+  /**
+   * How long a read waits for this node to catch up. After that, the read fails and the client must
+   * try another node.
+   */
   private static final Duration CONSISTENCY_WAIT = Duration.ofSeconds(10);
 
   private final EventLogContext context;
@@ -42,7 +45,9 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   private final Truncations truncations;
   private final ProjectionReports reports;
 
-  /** Creates the service for a node that does not expose projection reports. */
+  /**
+   * Creates the service for a node that does not display the status reports of client projections.
+   */
   public EventLogService(EventLogContext context) {
     this(context, new ProjectionReports(context.clock()));
   }

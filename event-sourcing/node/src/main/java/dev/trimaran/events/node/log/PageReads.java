@@ -13,7 +13,7 @@ import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.QueryReader;
 import java.io.IOException;
 
-/** Reads pages of streams and of query results. Methods block. */
+/** Reads the events of a stream or a query, one page at a time. Reads may block on disk I/O. */
 final class PageReads {
 
   private static final int MAX_EVENTS = 4096;
@@ -67,8 +67,8 @@ final class PageReads {
   }
 
   /**
-   * Reads a page of query results. Events that the caller may not read are omitted, but the page
-   * still advances past them.
+   * Reads a page of query results. Events that the caller may not read are omitted, and the next
+   * page starts after them.
    */
   private ReadEventsResponse.Builder matching(ReadEventsRequest request, int events)
       throws IOException {
@@ -88,7 +88,9 @@ final class PageReads {
     return response.setNext(page.next()).setEnd(page.end()).setLast(page.last());
   }
 
-  /** Encodes a stream's last revision for this protocol. */
+  /**
+   * Returns the number that represents a stream's state in responses: normally its last revision.
+   */
   static long last(StreamState state) {
     return switch (state.kind()) {
       case LIVE -> state.revision();

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /**
  * Holds the latest status report from each client-side projection that reports to this node.
  * Reports are kept only in memory and are not replicated, because storing them as events would fill
- * a log that is never compacted. Thread-safe.
+ * a log that is never compacted. This class is thread-safe.
  */
 public final class ProjectionReports {
 
@@ -31,8 +31,7 @@ public final class ProjectionReports {
    * @param state {@code running}, {@code failing} or {@code stopped}
    * @param position the next position in {@code $all} that the projection will handle, or -1 if
    *     unknown
-   * @param quarantined the number of streams that the projection has quarantined and currently
-   *     skips
+   * @param quarantined the number of streams whose events the projection currently skips
    * @param atMs the arrival time of the report, in milliseconds since 1970
    */
   public record Report(String name, String state, long position, long quarantined, long atMs) {}

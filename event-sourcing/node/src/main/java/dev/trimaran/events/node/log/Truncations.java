@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * Deletes and truncates streams. A truncation never makes previously truncated events visible
- * again. The methods of this class block.
+ * again. The methods of this class block until the change is written.
  */
 final class Truncations {
 
@@ -23,8 +23,8 @@ final class Truncations {
   }
 
   /**
-   * Soft-deletes a stream. If the stream does not exist and the expected revision allows that,
-   * succeeds without writing anything.
+   * Soft-deletes a stream. If the stream does not exist and the request does not require it to
+   * exist, this method succeeds without writing anything.
    */
   CommandResult delete(StreamAppend guard) throws IOException {
     check(guard.stream());

@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 /**
  * Adapts the event store to Raft's state machine interface. A single thread applies commands in log
  * order and passes the recorded events to the index. Other threads can read a stream's current
- * state (its <em>head</em>). They block while a batch of commands is being applied, so a head
- * always matches the events that the index has made visible.
+ * state (its <em>head</em>). These readers block while a batch of commands is being applied, so a
+ * head always matches the events that the index has made visible.
  */
 public final class EventMachine implements StateMachine, Heads {
 
@@ -44,7 +44,7 @@ public final class EventMachine implements StateMachine, Heads {
 
   private volatile Runnable onScavenge = () -> {};
 
-  /** The scavenge for which the {@link #onScavenge} listener was last called. */
+  /** The value of {@link #scavenge} when the {@link #onScavenge} listener was last called. */
   private Scavenge reported;
 
   /**
@@ -85,7 +85,7 @@ public final class EventMachine implements StateMachine, Heads {
     } finally {
       if (!applied) {
         unlockAfterBatch(); // The node will stop. Release the lock so that readers do not block
-                            // forever.
+        // forever.
       }
     }
   }
@@ -134,7 +134,10 @@ public final class EventMachine implements StateMachine, Heads {
     lock.unlockWrite(stamp);
   }
 
-  /** Releases blocked readers after the node has stopped, possibly in the middle of a batch. */
+  /**
+   * Unblocks readers after the node has stopped. The node may have stopped in the middle of a
+   * batch, with the write lock still held.
+   */
   public void stopped() {
     if (writeStamp != 0) {
       unlockAfterBatch();
@@ -178,13 +181,14 @@ public final class EventMachine implements StateMachine, Heads {
     }
   }
 
-  /** Returns the highest {@link CommandVersion} in the log. Thread-safe. */
+  /** Returns the highest {@link CommandVersion} in the log. This method is thread-safe. */
   public int commandVersion() {
     return commandVersion;
   }
 
   /**
-   * Returns the latest scavenge (cleanup of deleted and expired events) in the log. Thread-safe.
+   * Returns the latest scavenge (cleanup of deleted and expired events) in the log. This method is
+   * thread-safe.
    */
   public Scavenge scavenge() {
     long stamp = lock.readLock();
@@ -203,7 +207,7 @@ public final class EventMachine implements StateMachine, Heads {
     onScavenge = listener;
   }
 
-  // ---- checkpoint
+  // ---- snapshots
 
   @Override
   public Snapshot snapshot() {
@@ -211,9 +215,9 @@ public final class EventMachine implements StateMachine, Heads {
   }
 
   /**
-   * Restores the state and the index from a checkpoint.
+   * Restores the state and the index from a snapshot.
    *
-   * @throws dev.trimaran.raft.node.model.ReplayNeededException if files that the checkpoint depends
+   * @throws dev.trimaran.raft.node.model.ReplayNeededException if files that the snapshot depends
    *     on are missing or corrupt, in which case the state and the index are left empty
    */
   @Override

@@ -14,10 +14,11 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 
 /**
- * A checkpoint, produced as a stream of chunks. The checkpoint consists of the format version
- * (i32), the event count (i64), and a sequence of length-prefixed (i32) byte arrays, called pieces.
- * The first piece holds the part of the index that has not been written to index files. The
- * remaining pieces hold the {@link EventState}. The events themselves are stored only in the log.
+ * A snapshot of the event store, produced as a stream of chunks. The snapshot consists of the
+ * format version (i32), the event count (i64), and a sequence of byte arrays, called pieces. Each
+ * piece is prefixed with its length (i32). The first piece holds the part of the index that has not
+ * been written to index files. The remaining pieces hold the {@link EventState}. The events
+ * themselves are stored only in the log.
  */
 final class EventSnapshot implements StateMachine.Snapshot {
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * stream names and event ids that all collide, which would make appends progressively slower.
  *
  * <p>Each node has its own key, because hashes never leave the node. If the key file is lost or
- * only partly written, no data is lost. The node generates a new key, finds that its checkpoint was
+ * only partly written, no data is lost. The node generates a new key, finds that its snapshot was
  * written with a different key, and replays the log.
  */
 public final class NameKey {
@@ -32,7 +32,7 @@ public final class NameKey {
 
   /**
    * Returns the hash function for a data directory, creating the key if necessary. This method
-   * blocks.
+   * blocks while it reads the key file.
    *
    * @param generator generates a key if the directory has none
    * @param onFailure called if writing or syncing the key file fails, in which case the node must

@@ -1,4 +1,6 @@
-/** The event store as the state machine of a Raft group, and its checkpoints. */
+/**
+ * Runs the event store as the state machine of a Raft group, and saves and restores its snapshots.
+ */
 @NullMarked
 package dev.trimaran.events.node.machine;
 

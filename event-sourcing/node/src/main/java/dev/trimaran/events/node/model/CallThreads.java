@@ -13,9 +13,9 @@ public interface CallThreads {
   CallThreads ANY = () -> null;
 
   /**
-   * Returns an executor for the calling thread, or null if that thread does not accept tasks. The
-   * executor runs its tasks after the thread has delivered all pending messages. The tasks must not
-   * block.
+   * Returns an executor that runs tasks on the calling thread, or null if that thread does not
+   * accept tasks. The tasks run after the thread has delivered all pending gRPC messages. They must
+   * not block.
    */
   @Nullable Executor current();
 }

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * links. Implementations are thread-safe. Reads may block on the disk, so call them from virtual
  * threads.
  *
- * <p>There is no separate channel for live events. A subscriber reads from its position and, at the
- * end of the log, {@link #awaitBeyond waits} for more events. No event can therefore be lost or
- * duplicated when the subscriber switches from catching up to live. The most recent events are
+ * <p>Subscribers use the same methods for old and new events. A subscriber reads from its position
+ * and, at the end of the log, {@link #awaitBeyond waits} for more events. No event can therefore be
+ * lost or duplicated at the moment when the subscriber catches up. The most recent events are
  * served from memory.
  */
 public interface EventReader {
@@ -46,7 +46,7 @@ public interface EventReader {
   StreamMetadata metadata(String stream);
 
   /**
-   * Reads {@code $all}. Events whose data a scavenge has removed are omitted.
+   * Reads {@code $all}. Deleted events whose data has already been removed from disk are omitted.
    *
    * @param from the start position, inclusive in both directions; use {@code Long.MAX_VALUE} to
    *     read backwards from the end
@@ -70,10 +70,12 @@ public interface EventReader {
       throws IOException;
 
   /**
-   * Reads the latest metadata event of a stream, for permission checks. Implementations should also
-   * return the event if the stream is tombstoned, because the stream's events remain readable in
-   * {@code $all}. For a tombstoned stream, the page's state is still {@code LIVE}, and the page is
-   * empty if a scavenge has removed the metadata event.
+   * Reads the latest metadata event of a stream, for permission checks.
+   *
+   * <p>The events of a permanently deleted stream remain readable in {@code $all}, so its
+   * permissions still matter. Implementations should therefore return the metadata event for such a
+   * stream too, in a page whose state is {@code LIVE}. That page is empty if the metadata event has
+   * already been removed from disk.
    */
   default StreamPage readMetadataEvent(String stream) throws IOException {
     return readStream(
@@ -89,7 +91,8 @@ public interface EventReader {
   /**
    * A page of {@code $all}.
    *
-   * @param next the position at which the next page starts; unchanged at the end of the log
+   * @param next the position at which the next page starts. If there was nothing to read, this is
+   *     the requested position
    * @param end whether there are currently no more events in this direction
    */
   record AllPage(List<RecordedEvent> events, long next, boolean end) {
@@ -101,7 +104,8 @@ public interface EventReader {
   /**
    * A page of a stream.
    *
-   * @param state the state of the stream; the page has events only if the stream is live
+   * @param state the state of the stream; the page has events only if the stream exists and is not
+   *     deleted
    * @param next the revision at which the next page starts, or -1 if a backwards read reached the
    *     start
    * @param first the oldest visible revision, or 0 if there is none

@@ -19,9 +19,9 @@ public interface EventWriter {
   CompletableFuture<CommandResult> write(EventCommand command);
 
   /**
-   * Writes a command whose events older releases do not understand. The default implementation
-   * ignores the version, which is correct only if the cluster has no other members. A writer that
-   * wraps another writer must therefore override this method and forward the version.
+   * Writes a command that contains events that older releases do not understand. The default
+   * implementation ignores the version, which is correct only if the cluster has no other members.
+   * A writer that wraps another writer must therefore override this method and forward the version.
    *
    * @param version the {@link dev.trimaran.events.core.model.CommandVersion} of the first release
    *     that understands the events

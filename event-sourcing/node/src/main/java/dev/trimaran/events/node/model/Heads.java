@@ -16,7 +16,10 @@ public interface Heads {
   /** Returns the head of a stream. */
   Head head(String stream);
 
-  /** Returns the state of a stream's metadata stream, even if the stream itself is tombstoned. */
+  /**
+   * Returns the state of the stream that holds the metadata of {@code stream}. The result is the
+   * same whether or not {@code stream} has been permanently deleted.
+   */
   StreamState metadataStreamState(String stream);
 
   /** Returns the number of streams, including deleted streams. */

@@ -15,24 +15,25 @@ public interface IndexSink {
    * Adds the events of a command.
    *
    * @param entry the index of the command's log entry
-   * @param command the encoded command, which neither side may modify
+   * @param command the encoded command, which neither the caller nor the index may modify
    * @param events the recorded events, in command order; their data and metadata are ignored
    */
   void recorded(long entry, byte[] command, List<RecordedEvent> events);
 
-  /** Makes the events of a batch visible to readers. */
+  /** Makes all events that have been added so far visible to readers. */
   void publish();
 
   /**
-   * Returns the part of the index that a checkpoint must contain, as of the last {@link #publish}.
+   * Returns the part of the index that must be saved in a snapshot. The result reflects the last
+   * call to {@link #publish}.
    */
   byte[] capture();
 
   /**
-   * Restores the index from a checkpoint.
+   * Restores the index from a snapshot.
    *
-   * @param events the number of events in the log at the checkpoint, which is also the next
-   *     position
+   * @param events the number of events in the log when the snapshot was taken, which is also the
+   *     next position
    * @param captured the result of {@link #capture}
    * @return false if the index on disk is corrupt. The index is then empty, and the caller must
    *     replay the log from its first entry

@@ -41,8 +41,8 @@ public interface LinkReader {
 
   /**
    * Reads the visible links of a link stream. The retention limits in the stream's metadata apply
-   * as in any other stream. Except in {@code $streams}, a link is omitted if a scavenge has removed
-   * its target. The remaining links keep their revisions.
+   * as in any other stream. A link is omitted if the event that it points to has been removed from
+   * disk, but {@code $streams} keeps such links. The remaining links keep their revisions.
    *
    * @param from the start revision, inclusive in both directions; use {@code Long.MAX_VALUE} to
    *     read backwards from the end
@@ -102,10 +102,11 @@ public interface LinkReader {
     public static final String TYPE = "$>";
 
     /**
-     * Returns the link in the form of the event that KurrentDB would have written. The event's id
-     * is derived from the target's id. Readers follow only one level of links. If the target of a
-     * category link is itself a link, the returned event therefore points directly to that link's
-     * target.
+     * Returns this link as an event, in the form that KurrentDB would have written. The event's id
+     * is derived from the target's id.
+     *
+     * <p>In a {@code $ce-<category>} stream, the target may itself be a link. Because readers
+     * follow only one level of links, the returned event then points directly to the final target.
      */
     public RecordedEvent record() {
       EventId id = target.event().id();

@@ -18,7 +18,8 @@ public interface QueryReader {
    *
    * @param from the start position, inclusive in both directions; use {@code Long.MAX_VALUE} to
    *     read backwards from the end
-   * @param maxEvents the maximum number of events to read, including omitted events
+   * @param maxEvents the maximum number of events to read, including events that are left out of
+   *     the page
    * @param maxBytes the maximum total size of data and metadata; a single larger event is still
    *     returned
    */
@@ -27,8 +28,8 @@ public interface QueryReader {
       throws IOException;
 
   /**
-   * A page of matching events. A page can be empty even though later events match. The caller
-   * should then continue from {@code next}, which has still advanced.
+   * A page of matching events. A page can be empty even though later events match. Even then,
+   * {@code next} has advanced, and the caller should continue from there.
    *
    * @param next the position at which the next page starts, or -1 if a backwards read reached the
    *     start
