@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * This node's progress in the latest scavenge, which frees the disk space of deleted and expired
- * events.
+ * This node's progress in the latest scavenge. A scavenge frees the disk space of deleted and
+ * expired events by rewriting the log's segment files.
  *
  * @param id the scavenge id, or an empty string if there has been no scavenge
  * @param segments the number of log segments to process, as far as currently known
@@ -31,10 +31,10 @@ public record ScavengeStatus(
 
   /** The state of a scavenge. */
   public enum State {
-    /** No scavenge was started yet. */
+    /** No scavenge has been started yet. */
     IDLE,
     RUNNING,
-    /** All full segments have been processed. */
+    /** All log segments that were full have been processed. */
     COMPLETED,
     /** An operator stopped the scavenge before it completed. */
     STOPPED

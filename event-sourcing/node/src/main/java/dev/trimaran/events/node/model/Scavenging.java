@@ -21,7 +21,7 @@ public interface Scavenging {
    */
   boolean stop(String id);
 
-  /** Returns the progress of the latest scavenge on this node. Does not block. */
+  /** Returns the progress of the latest scavenge on this node. This method does not block. */
   ScavengeStatus status();
 
   /**

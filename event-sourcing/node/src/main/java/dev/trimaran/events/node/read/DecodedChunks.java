@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches the decoded events of large commands, in chunks of 1,024 events. A command can contain
  * 100,000 events, and decoding one of them requires skipping all the events before it. Without the
- * cache, a reader with small pages would repeat that work for every page.
+ * cache, a client that reads a few events at a time would repeat that work on every read.
  */
 final class DecodedChunks {
 
@@ -32,8 +32,8 @@ final class DecodedChunks {
   /**
    * Returns a cached chunk, or null if the chunk is not cached.
    *
-   * @param newRewrites the number of times that scavenges have rewritten commands in the log; the
-   *     cache is cleared when this number changes
+   * @param newRewrites the number of times that the log has been rewritten to remove deleted
+   *     events; the cache is cleared when this number changes
    */
   synchronized @Nullable List<StoredEvent> get(long entry, int chunk, long newRewrites) {
     if (rewrites != newRewrites) {

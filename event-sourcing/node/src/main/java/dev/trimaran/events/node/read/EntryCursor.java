@@ -8,9 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Fetches the log commands that are needed to read one page of events. A command comes from the
- * in-memory cache if possible. Otherwise, it is read from the log together with the following
- * entries.
+ * Fetches the log entries that one read needs. An entry's command comes from the in-memory cache if
+ * possible. Otherwise, the entry is read from disk, and the entries after it are read ahead.
  */
 final class EntryCursor {
 
@@ -25,7 +24,7 @@ final class EntryCursor {
   /**
    * Creates a cursor.
    *
-   * @param maxBytes the maximum total size of the events in the page
+   * @param maxBytes the maximum total size of the events that the read will return
    */
   EntryCursor(EventIndex index, LogReader log, int maxBytes) {
     this.index = index;

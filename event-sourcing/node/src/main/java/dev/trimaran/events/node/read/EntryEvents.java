@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fetches events by log entry and event number while one page is being read. */
+/** Extracts events from log entries. An instance serves a single read. */
 final class EntryEvents {
 
   private static final String REMEDY =

@@ -15,8 +15,8 @@ import java.util.List;
 final class EventFetcher {
 
   /**
-   * The largest gap, in log entries, that a single read may span. Reading a few unneeded entries
-   * costs less than a second read.
+   * The largest gap, in log entries, that a single disk read may span. Reading a few unneeded
+   * entries costs less than issuing another read.
    */
   private static final int MAX_GAP = 8;
 
@@ -113,9 +113,9 @@ final class EventFetcher {
   }
 
   /**
-   * Reads events in reverse order, starting with the last element of {@code positions}, which must
-   * be ascending. Stops before the total size exceeds {@code maxBytes}, but always reads at least
-   * one event.
+   * Reads the events at the given positions in reverse order. The positions must be in ascending
+   * order. Stops before the total size exceeds {@code maxBytes}, but always reads at least one
+   * event.
    */
   List<FetchedEvent> reversed(IndexView view, long[] positions, int maxBytes) throws IOException {
     List<FetchedEvent> found = new ArrayList<>();

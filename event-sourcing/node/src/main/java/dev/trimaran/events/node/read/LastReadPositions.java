@@ -5,8 +5,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers where each stream was last read. A stream's revisions increase with position. The next
- * read of the stream therefore needs to search only the index segments on one side of that point.
+ * Remembers the revision and log position of the event that was last read from each stream. Higher
+ * revisions always have higher positions. The next read of the stream therefore needs to search
+ * only the part of the index before that position, or only the part after it.
  */
 final class LastReadPositions {
 

@@ -48,9 +48,10 @@ final class LinkReads {
   /**
    * The limits that a link stream's metadata places on its visible links.
    *
-   * @param metadata provides {@code $maxCount} and {@code $tb}
+   * @param metadata the metadata that supplies {@code $maxCount} and {@code $tb} (truncate before)
    * @param oldest the earliest visible creation time, in milliseconds since 1970
-   * @param deletedBefore the position of a soft delete, or 0 if there is none
+   * @param deletedBefore the log position at which the link stream was soft-deleted, or 0 if it was
+   *     not
    */
   record Limits(StreamMetadata metadata, long oldest, long deletedBefore) {}
 
@@ -66,16 +67,16 @@ final class LinkReads {
       state = new StreamState(StreamState.Kind.SOFT_DELETED, last);
     }
     boolean forwards = request.direction == Direction.FORWARDS;
-    // If $tb is beyond the end, move the reader only to the end. $tb may be lowered later, which
-    // would make the links in between visible.
+    // If $tb is beyond the end of the stream, advance the reader only as far as the end. $tb may be
+    // lowered later, and the reader must not have skipped the links that then become visible.
     long from = forwards ? Math.max(request.from, Math.min(first, last + 1)) : request.from;
     FetchedRange range = range(view, request, from, last);
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < range.fetched.size(); i++) {
       FetchedEvent item = range.fetched.get(i);
       long revision = forwards ? range.first + i : range.first - i;
-      // Keep the link in $streams even if the stream's first event was scavenged, because the
-      // stream still exists.
+      // Keep a link in $streams even if the event that it points to has been removed from disk,
+      // because that event's stream still exists.
       boolean exists = !item.scavenged() || request.term.equals(IndexTerm.STREAM_START);
       if (exists && revision >= first && item.event().created() >= limits.oldest) {
         links.add(new Link(request.name, revision, item.event()));

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads events, links and queries with the index and the log of this node. */
+/** Reads events, links and query results from this node's log, using the index to locate them. */
 public final class LogEventReader implements EventReader, LinkReader, QueryReader {
 
   private final EventIndex index;
@@ -126,7 +126,8 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
     check(from, maxEvents, maxBytes);
     LinkReads.Limits limits = limits(stream);
     return links.byRevision(
-        // Take the view after the limits, so that it includes the event that set them.
+        // Obtain the index view after reading the limits, so that the view includes the metadata
+        // event that set them.
         index.view(),
         new LinkReads.LinkRequest(
             stream, requireTerm(linkTerm(stream)), from, direction, maxEvents, maxBytes),

@@ -90,7 +90,7 @@ final class QueryReads {
       Segment<IOException> segment = view.of(next);
       var matches = new Matches<>(segment, request.query, request.direction);
       long match = matches.next(next);
-      // The newest segment may have events that were added after this view.
+      // The newest segment may contain events that were added after this view was created.
       while (match != Matches.NONE && match < view.next()) {
         if (count == positions.length) {
           positions = Arrays.copyOf(positions, count * 2);

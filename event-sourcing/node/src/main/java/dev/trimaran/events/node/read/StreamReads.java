@@ -59,8 +59,8 @@ final class StreamReads {
     if (state.kind() != StreamState.Kind.LIVE) {
       return new StreamPage(state, List.of(), request.from, 0, true);
     }
-    // Take the view after reading the stream's state, so that the view includes all of the stream's
-    // events.
+    // Obtain the index view after reading the stream's state, so that the view includes all of the
+    // stream's events.
     IndexView view = index.view();
     StreamMetadata metadata = head.metadata();
     long oldest = oldest(metadata);
@@ -73,7 +73,7 @@ final class StreamReads {
     };
   }
 
-  /** Reads the last metadata event of a stream, even if the stream is tombstoned. */
+  /** Reads the last metadata event of a stream, even if the stream is permanently deleted. */
   StreamPage readMetadataEvent(String stream) throws IOException {
     StreamState state = heads.metadataStreamState(stream);
     List<RecordedEvent> events = new ArrayList<>(1);
@@ -185,9 +185,10 @@ final class StreamReads {
   }
 
   /**
-   * Returns the first revision that lies beyond the index segments in which all events have
-   * exceeded {@code $maxAge}. Revisions increase with position, so a binary search finds that
-   * revision without reading every expired event.
+   * Skips the events that are known to have exceeded {@code $maxAge}, and returns the first
+   * remaining revision. An event is known to have expired if it is in the initial run of index
+   * segments that contain only expired events. Revisions increase with position, so a binary search
+   * finds the result without reading every expired event.
    */
   private long firstUnexpired(
       IndexView view, String stream, long first, StreamState state, long oldest)
@@ -220,8 +221,9 @@ final class StreamReads {
   }
 
   /**
-   * The range of revisions in a page. The index locates the events by the hash of the stream name.
-   * Because hashes can collide, the stream name is verified when each event is read.
+   * A range of a stream's revisions that is being read. The index locates the events by the hash of
+   * the stream name. Because hashes can collide, the stream name is verified when each event is
+   * read.
    */
   private final class Page {
     private final IndexView view;

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * For each recently read index term (such as an event type or a category), caches how many events
- * with that term precede each index segment. Full segments are immutable, so the counts stay valid.
+ * A cache of cumulative event counts per index term (such as an event type or a category). For each
+ * recently read term, it stores how many events with that term precede each index segment. Full
+ * segments are immutable, so the counts stay valid.
  */
 final class TermCounts {
 

@@ -1,13 +1,17 @@
 /**
- * Reads applied events by locating them in the index and fetching them from the log.
+ * Reads applied events by locating them in the index and fetching them from the log. A read passes
+ * through these layers:
  *
- * <pre>
- *   LogEventReader -> AllReads, StreamReads, LinkReads -> EventFetcher -> EntryCursor
- *                                                                         |
- *                                         recent commands in memory, or the log on disk
- * </pre>
+ * <ol>
+ *   <li>{@code LogEventReader} is the entry point.
+ *   <li>{@code AllReads}, {@code StreamReads}, {@code LinkReads} or {@code QueryReads} determines
+ *       the positions of the requested events.
+ *   <li>{@code EventFetcher} maps those positions to log entries.
+ *   <li>{@code EntryCursor} fetches each entry, from memory if it is recent and otherwise from
+ *       disk.
+ * </ol>
  *
- * See {@code docs/internals/events.md}.
+ * <p>See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.node.read;

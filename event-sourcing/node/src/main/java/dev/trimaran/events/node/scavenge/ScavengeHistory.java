@@ -31,11 +31,11 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Records this node's scavenges (cleanups of deleted events) in the streams that KurrentDB's tools
- * read. History events go to {@code $scavenges-<id>}, and links to those events go to {@code
- * $scavenges}. This class runs on the scavenger's event loop. A history event that still cannot be
- * written after many attempts is dropped, which is safe because the store does not depend on the
- * history.
+ * Records the history of this node's scavenges (cleanups of deleted events) in the streams that
+ * KurrentDB's tools read. History events go to {@code $scavenges-<id>}, and links to those events
+ * go to {@code $scavenges}. This class runs on the scavenger's event loop. If a history event
+ * cannot be written after many attempts, it is dropped. This is safe because the store does not
+ * depend on the history.
  */
 public final class ScavengeHistory {
 
@@ -150,8 +150,9 @@ public final class ScavengeHistory {
   }
 
   /**
-   * Builds the command that writes an event and its link. The link contains the event's predicted
-   * revision, so the append must fail if another event is written first.
+   * Builds the command that writes a history event and a link to it. The link contains the revision
+   * that the event is expected to receive, so the append must fail if another event takes that
+   * revision first.
    */
   private EventCommand command(PendingEvent note) {
     String stream = HISTORY_STREAM + "-" + Scavenger.text(note.scavengeId);

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * This node's progress in the latest scavenge (cleanup of deleted events). The progress is stored
  * in a small single-block file that is overwritten in place. If the file is lost or only partly
- * written, the scavenge starts over. That only costs time, because the segments that were already
- * rewritten need no further changes.
+ * written, the scavenge starts over. That only costs time, because processing a log segment again
+ * is harmless.
  *
  * @param scavengeId the scavenge id
- * @param entry the last log entry of the last completed segment
+ * @param entry the index of the last log entry in the segments processed so far
  * @param saved the number of bytes freed
  * @param nanos the time spent working, in nanoseconds
  * @param ended whether the end of the scavenge has been recorded
@@ -45,8 +45,8 @@ record ScavengeProgress(EventId scavengeId, long entry, long saved, long nanos, 
   }
 
   /**
-   * Reads the file, or returns the initial progress if it is missing or corrupt. This method
-   * blocks.
+   * Reads the progress file, blocking until the read completes. Returns {@link #NONE} if the file
+   * is missing or corrupt.
    */
   static ScavengeProgress read(Disk disk) throws IOException {
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);

@@ -107,9 +107,9 @@ public final class ScavengeRuns implements Scavenging {
   }
 
   /**
-   * Returns the last revision of the scavenge point stream. Call this method before reading the
-   * latest scavenge point. If the point changes after that, a write that expects this revision is
-   * rejected.
+   * Returns the last revision of the stream of scavenge points. Call this method before reading the
+   * latest scavenge point, and use the result as the expected revision of the next write. That
+   * write is then rejected if another scavenge point has been written in the meantime.
    */
   private long last() {
     return heads.head(ScavengePoint.STREAM).state().revision();

@@ -4,7 +4,10 @@ import dev.trimaran.base.port.Clock;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
 
-/** Limits the read rate of a scavenge by putting its thread to sleep. */
+/**
+ * Limits the rate at which a scavenge (cleanup of deleted events) reads the log, by putting its
+ * thread to sleep.
+ */
 final class ScavengeThrottle {
 
   private static final long SECOND = 1_000_000_000;
@@ -31,7 +34,7 @@ final class ScavengeThrottle {
     this.due = clock.nanoTime();
   }
 
-  /** Cancels the scavenge at its next read. Thread-safe. */
+  /** Cancels the scavenge at its next read. This method is thread-safe. */
   void stop() {
     stopped = true;
   }

@@ -26,15 +26,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes the latest scavenge on this node. A scavenge frees the disk space of the events that
- * readers could no longer see at the <em>scavenge point</em>, the event in the log that started the
- * scavenge.
+ * Executes the latest scavenge on this node. A scavenge is started by an event in the log, called
+ * the <em>scavenge point</em>. It frees the disk space of the events that readers could no longer
+ * see at that point.
  *
  * <p>The scavenger runs on a dedicated event loop, which may block on the disk. It rewrites the
- * full log segments one at a time, leaving out the data of the removed events. A scavenge completes
- * when all full segments up to the scavenge point have been processed. A segment that was not yet
- * full is processed later, when it fills up. After a crash, the scavenger resumes from its saved
- * progress. It may then rewrite a segment a second time, which is harmless.
+ * log's segment files one at a time, leaving out the data of the removed events. Only segments that
+ * are full can be rewritten. A scavenge completes when all full segments up to the scavenge point
+ * have been processed. A segment that was not yet full is processed later, when it fills up.
+ *
+ * <p>After a crash, the scavenger resumes from its saved progress. It may then rewrite a segment a
+ * second time, which is harmless.
  */
 public final class Scavenger implements Poller {
 
@@ -70,7 +72,9 @@ public final class Scavenger implements Poller {
   /** The log entry that contains the scavenge point, once it is known. */
   private long pointEntry = UNKNOWN;
 
-  /** The last log entry in a full segment at the time when the segments were last listed. */
+  /**
+   * The index of the last entry in any full segment, as of the most recent call to {@link #list}.
+   */
   private long listed = UNKNOWN;
 
   private long notBefore = Long.MIN_VALUE;
@@ -105,13 +109,13 @@ public final class Scavenger implements Poller {
                 "event-scavenge",
                 scavenger,
                 cause -> context.failed().accept(new IOException("scavenging failed", cause)));
-    // The first poll may have finished its work, and called wake() in vain, before the loop field
-    // was set.
+    // The first poll may have called wake() before the loop field was set. Such a call has no
+    // effect, so repeat it.
     scavenger.wake();
     return scavenger;
   }
 
-  /** Makes the event loop check the log for a new scavenge. Thread-safe. */
+  /** Makes the event loop check the log for a new scavenge. This method is thread-safe. */
   public void wake() {
     Loops.Loop current = loop;
     if (current != null) {
@@ -128,12 +132,15 @@ public final class Scavenger implements Poller {
     }
   }
 
-  /** Returns the current status. Thread-safe. */
+  /** Returns the current status. This method is thread-safe. */
   public ScavengeStatus status() {
     return status;
   }
 
-  /** Returns whether the scavenge for a point has yet to end on this node. Thread-safe. */
+  /**
+   * Returns whether the scavenge that starts at the given point is still unfinished on this node.
+   * This method is thread-safe.
+   */
   boolean isRunning(ScavengePoint point) {
     return point.revision() >= 0 && !point.stopped() && !point.id().equals(ended);
   }
