@@ -6,7 +6,7 @@
   <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Trimaran</name>
-  <description>Three distributed systems on one ground: Raft, a cache, an event store</description>
+  <description>A Raft key-value store, a distributed cache and an event store on a shared foundation</description>
   <url>https://trimaran.dev</url>
   <licenses>
     <license>
@@ -47,36 +47,37 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- By default only the quick tests run: classes named *Test, without the tags slow and long.
-         The profiles integration and long select the others. -->
+    <!-- By default, only the quick tests run: classes named *Test that are not tagged "slow" or "long". The profiles
+         "integration" and "long" select the other tests. -->
     <skipTests>false</skipTests>
     <skipITs>true</skipITs>
     <excludedGroups>slow,long</excludedGroups>
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.83.0</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <!-- Generated code refuses a protobuf older than its generator, and applications bring their
-         own: this is the protobuf of Spring Boot 4.1.0, the oldest that is meant to work. -->
+    <!-- Generated code rejects a protobuf runtime that is older than protoc, and applications supply their own runtime.
+         This version matches Spring Boot 4.1.0, the oldest supported release. -->
     <protoc.version>4.34.2</protoc.version>
     <spring-boot.version>4.1.0</spring-boot.version>
     <errorprone.version>2.52.0</errorprone.version>
-    <!-- Checks that only warn take time and fail nothing. -Derrorprone.warnings= runs them too. -->
+    <!-- Warnings are disabled because they take time and never fail the build. To enable them, pass
+         -Derrorprone.warnings= with an empty value. -->
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
-    <!-- The format is checked only by the profile lint. -->
+    <!-- Formatting is checked only in the "lint" profile. -->
     <format.phase>none</format.phase>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- How many classes of tests a module runs at once, each in a JVM of its own. -->
+    <!-- The number of JVMs in which a module runs test classes concurrently. -->
     <test.jvms>1</test.jvms>
-    <!-- Quick tests end before the optimizing compiler would pay for its work, so it is off. -->
+    <!-- Disables the optimizing JIT compiler, because quick tests finish too soon to benefit from it. -->
     <test.jvm.jit>-XX:TieredStopAtLevel=1</test.jvm.jit>
-    <!-- For longer tests it compiles only code that is twenty times as hot as its usual threshold. -->
+    <!-- For longer tests, the optimizing compiler runs with twenty times its usual thresholds. -->
     <hot.code.jit>-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</hot.code.jit>
     <test.jvm.args>-Xmx1g -XX:+UseSerialGC ${test.jvm.jit} --enable-native-access=ALL-UNNAMED</test.jvm.args>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- TCP, TLS, HTTP/1.1 and HTTP/2; epoll and io_uring -->
+      <!-- TCP, TLS, HTTP/1.1 and HTTP/2, including the epoll and io_uring transports -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -84,7 +85,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- the protocols of etcd and KurrentDB; the newest whose code generator resolves -->
+      <!-- The etcd and KurrentDB protocols. This is the latest version whose code generator could be downloaded. -->
       <dependency>
         <groupId>io.grpc</groupId>
         <artifactId>grpc-bom</artifactId>
@@ -92,7 +93,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- messages of these protocols -->
+      <!-- Message encoding for the gRPC protocols -->
       <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>
@@ -100,7 +101,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- tests -->
+      <!-- Tests: the test framework -->
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -108,86 +109,86 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- @NullMarked and @Nullable -->
+      <!-- The @NullMarked and @Nullable annotations -->
       <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>1.0.1</version>
       </dependency>
-      <!-- tests -->
+      <!-- Tests: assertions -->
       <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>3.27.7</version>
       </dependency>
-      <!-- tests: Caffeine's simulator, for its traces, and its eviction policies to compare with -->
+      <!-- Tests: Caffeine's simulator provides traces, and eviction policies for comparison -->
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>simulator</artifactId>
         <version>3.2.4</version>
       </dependency>
-      <!-- tests: the policies of the simulator need it -->
+      <!-- Tests: required by the policies in Caffeine's simulator -->
       <dependency>
         <groupId>com.typesafe</groupId>
         <artifactId>config</artifactId>
         <version>1.4.7</version>
       </dependency>
-      <!-- tests: the same; the version that gRPC brings -->
+      <!-- Tests: required by Caffeine's simulator. This is the version that gRPC depends on. -->
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>33.6.0-android</version>
       </dependency>
-      <!-- tests: the same -->
+      <!-- Tests: required by Caffeine's simulator -->
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>3.20.0</version>
       </dependency>
-      <!-- tests: the same -->
+      <!-- Tests: required by Caffeine's simulator -->
       <dependency>
         <groupId>it.unimi.dsi</groupId>
         <artifactId>fastutil-core</artifactId>
         <version>8.5.18</version>
       </dependency>
-      <!-- tests: rules on class files -->
+      <!-- Tests: architecture rules that are checked on class files -->
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>1.5.0</version>
       </dependency>
-      <!-- tests: what programs compile against stays compatible -->
+      <!-- Tests: checks that the public API stays compatible with earlier releases -->
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp</artifactId>
         <version>0.27.0</version>
       </dependency>
-      <!-- scripts of the cache: the real Lua 5.1 as native libraries, without its bridge to Java -->
+      <!-- Native Lua 5.1 libraries for cache scripts. LuaJava's bridge to Java is not used. -->
       <dependency>
         <groupId>party.iroiro.luajava</groupId>
         <artifactId>lua51-platform</artifactId>
         <version>4.0.2</version>
         <classifier>natives-desktop</classifier>
       </dependency>
-      <!-- the command line -->
+      <!-- Command-line parsing -->
       <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>4.7.7</version>
       </dependency>
-      <!-- JSON; the toolkit uses only what 3.1 has, which Spring Boot 4.1 brings -->
+      <!-- JSON. The toolkit uses only features of Jackson 3.1, the version in Spring Boot 4.1. -->
       <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>3.2.4</version>
       </dependency>
-      <!-- files of settings; the newest that resolves -->
+      <!-- Configuration files. This is the latest version that could be downloaded. -->
       <dependency>
         <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-toml</artifactId>
         <version>3.2.0</version>
       </dependency>
-      <!-- /metrics -->
+      <!-- Prometheus metrics at /metrics -->
       <dependency>
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-core</artifactId>
@@ -203,42 +204,42 @@
         <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
         <version>1.8.0</version>
       </dependency>
-      <!-- latencies in benchmarks and chaos runs -->
+      <!-- Latency histograms in benchmarks and chaos tests -->
       <dependency>
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>2.2.2</version>
       </dependency>
-      <!-- regular expressions of filters, in time proportional to the text -->
+      <!-- Linear-time regular expressions for event filters -->
       <dependency>
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>1.8</version>
       </dependency>
-      <!-- read models; a rival of the event store in benchmarks; tests -->
+      <!-- Read models, tests, and the PostgreSQL baseline in the event store's benchmarks -->
       <dependency>
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>42.7.14</version>
       </dependency>
-      <!-- read models; tests -->
+      <!-- Read models and tests -->
       <dependency>
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
         <version>3.54.1.0</version>
       </dependency>
-      <!-- read models; tests -->
+      <!-- Read models and tests -->
       <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>2.5.252</version>
       </dependency>
-      <!-- a rival of the event store in benchmarks -->
+      <!-- The Kafka baseline in the event store's benchmarks -->
       <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
         <version>4.1.1</version>
-        <!-- Compression that the benchmark does not use. -->
+        <!-- The benchmark does not use compression. -->
         <exclusions>
           <exclusion>
             <groupId>com.github.luben</groupId>
@@ -258,55 +259,55 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- logs -->
+      <!-- Logging API -->
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>2.0.20</version>
       </dependency>
-      <!-- the server's logs -->
+      <!-- The server's logging backend -->
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>1.6.6</version>
       </dependency>
-      <!-- tests: etcd's client for Java -->
+      <!-- Tests: etcd's Java client -->
       <dependency>
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
         <version>0.8.7</version>
       </dependency>
-      <!-- tests: KurrentDB's client for Java; the newest that resolves -->
+      <!-- Tests: KurrentDB's Java client. This is the latest version that could be downloaded. -->
       <dependency>
         <groupId>io.kurrent</groupId>
         <artifactId>kurrentdb-client</artifactId>
         <version>1.1.0</version>
       </dependency>
-      <!-- the verbs of the cache, and its view in the dashboard; tests: a client of Redis -->
+      <!-- The Redis client for the CLI's cache subcommands, the dashboard's cache view, and tests -->
       <dependency>
         <groupId>redis.clients</groupId>
         <artifactId>jedis</artifactId>
         <version>8.0.2</version>
       </dependency>
-      <!-- tests: a client of Redis -->
+      <!-- Tests: a Redis client -->
       <dependency>
         <groupId>io.lettuce</groupId>
         <artifactId>lettuce-core</artifactId>
         <version>7.7.0.RELEASE</version>
       </dependency>
-      <!-- tests: a client of Redis -->
+      <!-- Tests: a Redis client -->
       <dependency>
         <groupId>org.redisson</groupId>
         <artifactId>redisson</artifactId>
         <version>4.7.0</version>
       </dependency>
-      <!-- tests: a client of Redis -->
+      <!-- Tests: a Redis client -->
       <dependency>
         <groupId>org.springframework.data</groupId>
         <artifactId>spring-data-redis</artifactId>
         <version>4.2.0</version>
       </dependency>
-      <!-- the starter, and its tests: the oldest Spring Boot that it runs with -->
+      <!-- The Spring Boot starter and its tests. This is the oldest supported version. -->
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-autoconfigure</artifactId>
@@ -327,25 +328,25 @@
         <artifactId>spring-boot-test</artifactId>
         <version>${spring-boot.version}</version>
       </dependency>
-      <!-- the starter: metrics, as that Spring Boot has them -->
+      <!-- The starter's metrics. The version matches the oldest supported Spring Boot. -->
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-core</artifactId>
         <version>1.17.0</version>
       </dependency>
-      <!-- tests: sessions kept in Redis -->
+      <!-- Tests: sessions stored in Redis -->
       <dependency>
         <groupId>org.springframework.session</groupId>
         <artifactId>spring-session-data-redis</artifactId>
         <version>4.1.1</version>
       </dependency>
-      <!-- tests: locks kept in Redis -->
+      <!-- Tests: locks stored in Redis -->
       <dependency>
         <groupId>org.springframework.integration</groupId>
         <artifactId>spring-integration-redis</artifactId>
         <version>7.2.0</version>
       </dependency>
-      <!-- tests: rate limits kept in Redis; the newest that resolves -->
+      <!-- Tests: rate limits stored in Redis. This is the latest version that could be downloaded. -->
       <dependency>
         <groupId>com.bucket4j</groupId>
         <artifactId>bucket4j_jdk17-lettuce</artifactId>
@@ -391,7 +392,7 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
         </plugin>
-        <!-- code from .proto files; needs no other plugin to find the platform -->
+        <!-- Generates code from .proto files, and detects the platform without another plugin -->
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
@@ -399,7 +400,7 @@
           <configuration>
             <protocVersion>${protoc.version}</protocVersion>
             <binaryMavenPlugins>
-              <!-- the stubs of services -->
+              <!-- Generates the gRPC service stubs -->
               <binaryMavenPlugin>
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
@@ -489,7 +490,7 @@
   </build>
 
   <profiles>
-    <!-- Sources and Javadoc beside each jar: ./build libraries -->
+    <!-- Builds source and Javadoc jars. Used by "./build libraries". -->
     <profile>
       <id>libraries</id>
       <activation>
@@ -517,7 +518,8 @@
             <version>3.12.0</version>
             <configuration>
               <doclint>all,-missing</doclint>
-              <!-- For javadoc, the package of a module needs a class; without modules it needs none. -->
+              <!-- In module mode, javadoc rejects a module's root package if it has no classes. Legacy mode accepts
+                   it. -->
               <legacyMode>true</legacyMode>
               <bottom>Apache License 2.0</bottom>
             </configuration>
@@ -532,7 +534,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Maven itself runs on a JDK older than 25: find a JDK 25 and fork its javac. -->
+    <!-- If Maven runs on a JDK older than 25, finds a JDK 25 and forks its javac. -->
     <profile>
       <id>maven-on-older-jdk</id>
       <activation>
@@ -577,10 +579,10 @@
         </plugins>
       </build>
     </profile>
-    <!-- Error Prone with NullAway, and Javadoc that its tool refuses, as errors: ./build lint.
-         It has its own build directory, so it can run at the same time as tests. The disabled checks
-         are a matter of taste (MissingSummary) or flag what is intended here: ordinals on the wire,
-         bytes as arrays, and chains of futures that end in a completion handed to an inbox. -->
+    <!-- Used by "./build lint". Reports Error Prone and NullAway findings and invalid Javadoc as errors. The profile
+         has its own build directory, so it can run concurrently with tests. The disabled checks are either matters of
+         style (MissingSummary) or flag intentional patterns: enum ordinals in wire formats, byte arrays as values, and
+         future chains whose last stage posts the result to an inbox. -->
     <profile>
       <id>lint</id>
       <activation>
@@ -606,13 +608,13 @@
                 <arg>-Xplugin:ErrorProne ${errorprone.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:MissingSummary:OFF -Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.children="append">
-                <!-- bugs as compile errors -->
+                <!-- Reports common bugs as compile errors -->
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
                   <version>${errorprone.version}</version>
                 </path>
-                <!-- null as a compile error -->
+                <!-- Reports possible null dereferences as compile errors -->
                 <path>
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
@@ -624,7 +626,8 @@
         </plugins>
       </build>
     </profile>
-    <!-- The formatter needs a JDK 25 Maven. ./build lint checks the format, spotless:apply corrects it. -->
+    <!-- The formatter requires Maven to run on JDK 25. "./build lint" checks the formatting, and spotless:apply fixes
+         it. -->
     <profile>
       <id>format</id>
       <activation>
@@ -632,7 +635,7 @@
       </activation>
       <build>
         <plugins>
-          <!-- one format, that of google-java-format -->
+          <!-- Enforces google-java-format -->
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
@@ -657,7 +660,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- The tests that the default leaves out, except those tagged long: the tag slow, and classes named *IT. -->
+    <!-- Runs classes named *IT and tests tagged "slow", but not tests tagged "long". -->
     <profile>
       <id>integration</id>
       <activation>
@@ -682,7 +685,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- A class named by -Dtest, whether *Test or *IT, also runs its slow tests. -->
+    <!-- If -Dtest names a class (*Test or *IT), its slow tests also run. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -695,7 +698,7 @@
         <test.jvm.jit>${hot.code.jit}</test.jvm.jit>
       </properties>
     </profile>
-    <!-- No tag is excluded. -->
+    <!-- Runs tests regardless of their tags. -->
     <profile>
       <id>long</id>
       <activation>

@@ -56,7 +56,7 @@ def until(what, condition):
 
 @dataclass
 class Spec:
-    """One container of a file. A probe is a command to run in it, or a port and a path."""
+    """A container defined in a manifest. A probe is either a command to run in it, or a port and a path."""
 
     hosts: list
     environment: dict

@@ -1,4 +1,4 @@
-# Sourced by the checks: say what is checked, compare, find free ports, and install packages.
+# Shared functions for the check scripts: captions, assertions, free ports and package installation.
 
 fail() {
   echo "FAILED: $*" >&2
@@ -29,9 +29,9 @@ has() {
   esac
 }
 
-# A port base with this many free ports in steps of ten behind it, the port after each, the
-# cache's three, the dashboard's and the event store's. All are below those that Linux gives to connections.
-# They end in 0 to 4, or with PORT_DIGIT=5 in 5 to 9: so two checks at once never take the same.
+# free_base NODES: prints a port base at which all ports of NODES nodes are free: the client and peer ports, the cache's
+# three ports, and the dashboard and event store ports. All are below Linux's ephemeral range. The ports end in 0 to 4,
+# or in 5 to 9 with PORT_DIGIT=5, so that two concurrent checks never collide.
 free_base() {
   local nodes=$1 base i taken
   while :; do
@@ -52,7 +52,7 @@ as_root() {
   if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
 }
 
-# Debian's servers start themselves when they are installed; a policy-rc.d that answers 101 forbids it.
+# Debian starts a server when its package is installed. A policy-rc.d that exits with 101 prevents that.
 install_packages() {
   local policy=/usr/sbin/policy-rc.d made=
   if [ ! -e "$policy" ]; then

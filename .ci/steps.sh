@@ -29,14 +29,14 @@ select_steps() {
   [ $# = 0 ] || step_names=("$@")
 }
 
-# One of the two workers: runs each step that the other has not taken.
+# Runs one of the two workers, which executes each step that the other worker has not claimed.
 run_free_steps() {
   local name began status result running=
   trap 'kill $running 2>/dev/null; wait; exit 143' TERM
   for name in "${step_names[@]}"; do
     mkdir "$step_results/$name" 2>/dev/null || continue
     began=$SECONDS status=0
-    # timeout signals the step's whole process group, and leaves it 30 s to stop its servers.
+    # timeout signals the step's whole process group, and gives the step 30 s to stop its servers.
     timeout -k 30 "${step_minutes[$name]}m" bash -euo pipefail -c "${step_command[$name]}" \
       >"$step_logs/$name.log" 2>&1 </dev/null &
     running=$!
@@ -50,7 +50,7 @@ run_free_steps() {
   done
 }
 
-# Runs all steps, also after one has failed, and ends with a summary. Fails if any step did.
+# Runs all steps, even after a failure, and prints a summary. Fails if any step failed.
 run_steps() {
   local name digit failed=0 workers=()
   mkdir -p "$step_logs"

@@ -8,7 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-base</artifactId>
-  <description>Values, codecs and ports that the libraries of Trimaran share</description>
+  <description>Value types, codecs and I/O interfaces shared by Trimaran's libraries</description>
 
   <properties>
     <module.name>dev.trimaran.base</module.name>

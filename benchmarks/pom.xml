@@ -8,7 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-benchmarks</artifactId>
-  <description>Load generators, beside the peers</description>
+  <description>Benchmarks that compare Trimaran with other systems</description>
 
   <properties>
     <module.name>dev.trimaran.benchmarks</module.name>

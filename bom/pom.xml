@@ -1,13 +1,14 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- It has no parent: whoever imports it would get the versions of all libraries that the parent manages. -->
+  <!-- The BOM has no parent, because projects that import it would otherwise also import the versions of all
+       third-party libraries that the parent manages. -->
   <groupId>dev.trimaran</groupId>
   <artifactId>trimaran-bom</artifactId>
   <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Trimaran BOM</name>
-  <description>The libraries of Trimaran in versions that fit each other</description>
+  <description>Bill of materials with compatible versions of Trimaran's libraries</description>
   <url>https://trimaran.dev</url>
   <licenses>
     <license>

@@ -8,7 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-build-rules</artifactId>
-  <description>The house rules as tests</description>
+  <description>Tests that enforce the project's architecture and coding rules</description>
 
   <properties>
     <module.name>dev.trimaran.rules</module.name>
@@ -157,7 +157,7 @@
       <artifactId>japicmp</artifactId>
       <scope>test</scope>
       <exclusions>
-        <!-- It reads and writes reports in XML. -->
+        <!-- Only needed for japicmp's XML reports. -->
         <exclusion>
           <groupId>org.glassfish.jaxb</groupId>
           <artifactId>jaxb-runtime</artifactId>

@@ -8,11 +8,11 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-chaos</artifactId>
-  <description>Histories, checkers, faults on real processes</description>
+  <description>Fault injection for real processes, and checkers for the recorded histories</description>
 
   <properties>
     <module.name>dev.trimaran.chaos</module.name>
-    <!-- Tests of libraries use it; it is none. -->
+    <!-- No Javadoc or source jars: the libraries' tests use this module, but it is not a library. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>

@@ -8,11 +8,11 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-cli</artifactId>
-  <description>The trimaran command</description>
+  <description>The trimaran command-line interface</description>
 
   <properties>
     <module.name>dev.trimaran.cli</module.name>
-    <!-- Its tests wait for servers most of the time. -->
+    <!-- Two test JVMs, because the tests spend most of their time waiting for servers. -->
     <test.jvms>2</test.jvms>
   </properties>
 
@@ -96,7 +96,7 @@
   </build>
 
   <profiles>
-    <!-- What ./trimaran asks for: the class path of the whole program, in a file. -->
+    <!-- Writes the application's class path to a file for the ./trimaran launcher. -->
     <profile>
       <id>launcher</id>
       <activation>

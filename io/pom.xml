@@ -8,7 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-io</artifactId>
-  <description>Files, TCP, clock and threads for the libraries of Trimaran</description>
+  <description>File, TCP, clock and thread implementations for Trimaran's libraries</description>
 
   <properties>
     <module.name>dev.trimaran.io</module.name>

@@ -8,11 +8,11 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-learn</artifactId>
-  <description>The learning path: exercises, their grader, bug hunts</description>
+  <description>The course: exercises, a grader and bug hunts</description>
 
   <properties>
     <module.name>dev.trimaran.learn</module.name>
-    <!-- It is no library. -->
+    <!-- No Javadoc or source jars, because this module is not a library. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>

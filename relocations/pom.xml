@@ -1,10 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Release 0.2.0 added the prefix "trimaran-" to every artifact. Each module here keeps a name of
-       release 0.1.0 and redirects Maven to the current artifact of the same version:
-       https://maven.apache.org/guides/mini/guide-relocation.html
-       "./build libraries" installs them. They are not part of the ordinary build. -->
+  <!-- Release 0.2.0 added the prefix "trimaran-" to every artifact. Each module here has an artifact name from release
+       0.1.0, and redirects Maven to the renamed artifact of the same version:
+       https://maven.apache.org/guides/mini/guide-relocation.html "./build libraries" installs these modules. They are
+       not part of the main build. -->
   <groupId>dev.trimaran</groupId>
   <artifactId>trimaran-relocations</artifactId>
   <version>0.3.0</version>

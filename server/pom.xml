@@ -8,11 +8,11 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-server</artifactId>
-  <description>The one composition root</description>
+  <description>The server, which combines the key-value store, the cache and the event store in one process</description>
 
   <properties>
     <module.name>dev.trimaran.server</module.name>
-    <!-- Its tests wait for servers most of the time. -->
+    <!-- Two test JVMs, because the tests spend most of their time waiting for servers. -->
     <test.jvms>2</test.jvms>
   </properties>
 

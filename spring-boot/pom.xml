@@ -8,13 +8,13 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-spring-boot-starter</artifactId>
-  <description>The event store and the cache as beans of Spring Boot, by properties</description>
+  <description>Spring Boot auto-configuration for the event store and the cache</description>
 
   <properties>
     <module.name>dev.trimaran.spring</module.name>
   </properties>
 
-  <!-- An application brings Spring Boot, and those of the libraries that it uses. -->
+  <!-- The application supplies Spring Boot and the Trimaran libraries that it uses. -->
   <dependencies>
     <dependency>
       <groupId>dev.trimaran</groupId>
@@ -73,7 +73,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
-            <!-- descriptions of the properties, for IDEs -->
+            <!-- Generates descriptions of the configuration properties for IDEs -->
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>

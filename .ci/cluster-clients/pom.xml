@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The class path of Clients.java, in the versions that the tests use. -->
+  <!-- Provides the class path for Clients.java, with the same client versions as the tests. -->
   <parent>
     <groupId>dev.trimaran</groupId>
     <artifactId>trimaran</artifactId>

@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- A program that takes the BOM, and one library or two, which must bring all that they need. -->
+  <!-- A program that imports the BOM and depends on one or two libraries. It checks that each library declares all its
+       dependencies. -->
   <groupId>org.example</groupId>
   <artifactId>program</artifactId>
   <version>1</version>

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-cache-core</artifactId>
-  <description>Keys, data types, expiry, eviction and commands of the cache, without IO</description>
+  <description>The cache's keys, data types, expiry, eviction and commands, without I/O</description>
 
   <properties>
     <module.name>dev.trimaran.cache.core</module.name>

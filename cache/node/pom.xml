@@ -8,11 +8,11 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-cache-node</artifactId>
-  <description>A cache inside a process, for Redis clients too</description>
+  <description>An embeddable cache that can also serve Redis clients</description>
 
   <properties>
     <module.name>dev.trimaran.cache.node</module.name>
-    <!-- Its tests wait for servers most of the time. -->
+    <!-- Two test JVMs, because the tests spend most of their time waiting for servers. -->
     <test.jvms>2</test.jvms>
   </properties>
 

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-client</artifactId>
-  <description>The protocols of KurrentDB and of Trimaran's event store as Java stubs</description>
+  <description>Java stubs for KurrentDB's protocol and Trimaran's event log API</description>
 
   <properties>
     <module.name>dev.trimaran.events.client</module.name>

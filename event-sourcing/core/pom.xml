@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-core</artifactId>
-  <description>The decisions of the event store, without IO</description>
+  <description>The event store's core logic, without I/O</description>
 
   <properties>
     <module.name>dev.trimaran.events.core</module.name>

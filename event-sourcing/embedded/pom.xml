@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-embedded</artifactId>
-  <description>The event store inside an application's process</description>
+  <description>An event store that runs inside an application's process</description>
 
   <properties>
     <module.name>dev.trimaran.events.embedded</module.name>

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-toolkit-base</artifactId>
-  <description>Deciders, read models, processes and snapshots for event-sourced applications</description>
+  <description>Deciders, read models, process managers and snapshots for event-sourced applications</description>
 
   <properties>
     <module.name>dev.trimaran.events.toolkit</module.name>

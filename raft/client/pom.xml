@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-raft-client</artifactId>
-  <description>The etcd v3 protocol as Java stubs, and a small client</description>
+  <description>Java stubs and a small client for the etcd v3 protocol</description>
 
   <properties>
     <module.name>dev.trimaran.raft.client</module.name>

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-raft-core</artifactId>
-  <description>Raft consensus as a pure function</description>
+  <description>The Raft consensus algorithm as a deterministic state machine, without I/O</description>
 
   <properties>
     <module.name>dev.trimaran.raft.core</module.name>

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-raft-kv</artifactId>
-  <description>The replicated key-value machine and its etcd v3 API</description>
+  <description>The replicated key-value state machine and its etcd v3 API</description>
 
   <properties>
     <module.name>dev.trimaran.raft.kv</module.name>
