@@ -1,6 +1,6 @@
 /**
- * Starts and stops the key-value clusters under comparison. Each node runs on loopback with its own
- * process and directory.
+ * Starts and stops the key-value clusters under comparison. Each node is a separate process with
+ * its own directory, and listens on the loopback interface.
  */
 @NullMarked
 package dev.trimaran.benchmarks.cluster;

@@ -14,8 +14,8 @@ final class BatchAppends extends Appends {
   private static final int SUCCESS = Protobuf.tag(3);
 
   /**
-   * The correlation ID. It can be constant, because each append completes before the next one
-   * starts.
+   * The correlation ID, which matches a response to its request. It can be constant, because each
+   * append completes before the next one starts.
    */
   private final ByteBuf correlation = Unpooled.buffer();
 

@@ -1,10 +1,12 @@
 /**
- * Compares the event store with PostgreSQL and Kafka. Each system has its own driver:
+ * Compares the event store with PostgreSQL and Kafka. {@code EventsBenchmark} drives each system
+ * through an implementation of {@code EventSystem}, and {@code EventsReport} formats the results.
+ * The diagram shows how each implementation sends its requests.
  *
  * <pre>
- *   EventsBenchmark ── EventSystem ┬─ TrimaranSystem  hand-encoded gRPC on one event loop
+ *   EventsBenchmark ── EventSystem ┬─ TrimaranSystem  a minimal gRPC client on one event loop
  *         │                        ├─ PostgresSystem  one connection and thread per writer
- *    EventsReport                  └─ KafkaSystem     one broker, with Kafka's own client
+ *    EventsReport                  └─ KafkaSystem     Kafka's own client
  * </pre>
  */
 @NullMarked

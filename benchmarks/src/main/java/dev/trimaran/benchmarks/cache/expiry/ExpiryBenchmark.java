@@ -16,9 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Measures the time from a key's expiry time to its {@code expired} notification. The keys that are
- * timed are called probe keys. They are never read, so the server must expire them in the
- * background. Each measurement uses a fresh server, and no other server runs at the same time.
+ * Measures how long after a key's expiry time the server sends the {@code expired} notification.
+ * The keys that are timed are called probe keys. They are never read, because a read would itself
+ * expire them, so the server must expire them in the background. Each measurement uses a fresh
+ * server, and no other server runs at the same time.
  */
 public final class ExpiryBenchmark {
 
@@ -71,8 +72,8 @@ public final class ExpiryBenchmark {
   }
 
   /**
-   * Enables notifications and verifies the setting, because a server that ignored it would appear
-   * infinitely slow.
+   * Enables expiry notifications and verifies that the setting took effect. A server that ignored
+   * the setting would send no notifications and so appear infinitely slow.
    */
   private static void enableNotifications(RespClient client) throws IOException {
     client.call("CONFIG", "SET", EVENTS, "Ex");
@@ -87,7 +88,10 @@ public final class ExpiryBenchmark {
     }
   }
 
-  /** Identifies a measurement by its number of background keys and its round. */
+  /**
+   * Identifies a measurement by its round and by the number of other keys with a TTL that the
+   * server holds.
+   */
   private record Place(long others, int round) {}
 
   private ExpiryCell time(

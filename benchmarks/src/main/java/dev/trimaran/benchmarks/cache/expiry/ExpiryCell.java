@@ -1,10 +1,10 @@
 package dev.trimaran.benchmarks.cache.expiry;
 
 /**
- * One measurement of how promptly a server expires keys. If too few notifications arrived to
+ * One measurement of how promptly a server expires keys. If too few expiry notifications arrived to
  * determine a percentile, the value of that percentile is a lower bound.
  *
- * @param others the number of background keys with a TTL
+ * @param others the number of other keys with a TTL that the server held during the measurement
  * @param server the server's name
  * @param round the number of the repetition, starting at 1
  * @param probes the number of keys whose expiry was timed

@@ -3,12 +3,13 @@ package dev.trimaran.benchmarks.cache.expiry;
 import java.util.List;
 
 /**
- * The settings of the expiry benchmark.
+ * The settings of the expiry benchmark. The benchmark times the expiry of a set of probe keys while
+ * the server also holds many background keys, which have a TTL of one hour.
  *
  * @param rounds the number of rounds. Each round measures every server once for each count in
  *     {@code others}
- * @param others the background key counts to measure. Background keys have a TTL of one hour
- * @param probes the number of probe keys, which are the keys whose expiry is timed
+ * @param others the numbers of background keys to test with
+ * @param probes the number of probe keys
  * @param spreadSeconds the period over which the expiry times of the probe keys are evenly
  *     distributed
  * @param windowSeconds how long to wait for notifications after the last expiry time

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Formats the results of the expiry benchmark. For each number of background keys, the report shows
- * the median over all rounds and the ratios between the servers. A lag is the delay between a key's
- * expiry time and its notification.
+ * Formats the results of the expiry benchmark. The benchmark measures the lag between a key's
+ * expiry time and its notification while the server holds many other keys. For each number of other
+ * keys, the report shows the median over all rounds and the ratios between the servers.
  */
 public final class ExpiryReport {
 
@@ -85,7 +85,10 @@ public final class ExpiryReport {
             spread(row, ExpiryCell::foreignPercent).median()));
   }
 
-  /** Formats a lag, with a {@code >} prefix if missing notifications make it only a lower bound. */
+  /**
+   * Formats a lag. If too many notifications are missing, the lag is only a lower bound and is
+   * prefixed with {@code >}.
+   */
   private static String lag(double millis, int arrived, int probes, double share) {
     String shown = String.format(Locale.ROOT, "%,.1f", millis);
     return arrived < share * probes ? ">" + shown : shown;

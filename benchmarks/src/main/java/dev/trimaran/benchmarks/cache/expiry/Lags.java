@@ -3,8 +3,9 @@ package dev.trimaran.benchmarks.cache.expiry;
 import java.util.Arrays;
 
 /**
- * The delays between the expiry times of the timed keys (probes) and their notifications, in
- * milliseconds. For a missing notification, the time spent waiting is used as a lower bound.
+ * The delays between the expiry times of a set of keys and their expiry notifications, in
+ * milliseconds. If a notification never arrived, the time spent waiting for it is used as a lower
+ * bound on its delay.
  */
 final class Lags {
 
@@ -19,7 +20,7 @@ final class Lags {
   /**
    * Computes the delays. All times are in microseconds since the epoch.
    *
-   * @param deadlines the expiry time of each probe
+   * @param deadlines the expiry time of each key
    * @param events the arrival time of each notification, or 0 if it is missing
    * @param end the time at which waiting stopped
    */

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 
 /**
  * Fills each server with entries and reads its resident memory before and after. Each measurement
- * uses a fresh server, and no other server runs at the same time. Each round starts with a
- * different server.
+ * uses a fresh server, and no other server runs at the same time. The order of the servers rotates
+ * from round to round.
  */
 public final class MemoryBenchmark {
 

@@ -6,11 +6,12 @@ import java.util.List;
  * The settings of the memory benchmark.
  *
  * @param rounds the number of rounds. Each round measures every server once for each combination of
- *     entry count and TTL variant
+ *     {@code entries} and {@code timeToLive}
  * @param entries the entry counts to measure
- * @param timeToLive the variants to measure: without a TTL (false), with a TTL (true), or both
+ * @param timeToLive whether to measure entries without a TTL (false), entries with a TTL (true), or
+ *     both
  * @param valueBytes the size of each value; keys have 10 bytes
- * @param restSeconds the idle time after loading before the memory is read again
+ * @param restSeconds how long the server stays idle after loading, before its memory is measured
  */
 public record MemoryPlan(
     int rounds, List<Long> entries, List<Boolean> timeToLive, int valueBytes, int restSeconds) {

@@ -6,8 +6,9 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Formats the results of the memory benchmark. For each combination of entry count and TTL variant,
- * the report shows the median over all rounds and the ratios of the first server to the others.
+ * Formats the results of the memory benchmark. Each entry count is reported both with and without a
+ * TTL. The report shows the median over all rounds and the ratios of the first server to the
+ * others.
  */
 public final class MemoryReport {
 

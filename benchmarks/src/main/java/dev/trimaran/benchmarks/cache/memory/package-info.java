@@ -1,6 +1,6 @@
 /**
- * Measures the memory per entry by comparing the resident memory of a process before and after
- * loading.
+ * Measures the memory used per cache entry, by comparing a server's resident memory before and
+ * after the entries are loaded.
  */
 @NullMarked
 package dev.trimaran.benchmarks.cache.memory;

@@ -46,8 +46,8 @@ public final class SetRequests {
   }
 
   /**
-   * Returns the request for key number 0. {@link Template#number} overwrites the digits in a copy
-   * of it to produce the other requests.
+   * Returns the encoded request for key number 0. To produce the request for another key, copy this
+   * request and overwrite its digits with {@link Template#number}.
    */
   Template template() {
     String key = String.format(Locale.ROOT, format, 0);

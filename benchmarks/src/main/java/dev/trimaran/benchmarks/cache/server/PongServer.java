@@ -23,8 +23,8 @@ public final class PongServer {
   private static final int READ_BYTES = 1 << 16;
 
   /**
-   * The first byte of every request. Benchmark keys and values never contain this byte, so counting
-   * it gives the number of requests.
+   * The byte that starts every request in the Redis protocol. Benchmark keys and values never
+   * contain this byte, so the number of occurrences is the number of requests.
    */
   private static final byte ARRAY = '*';
 

@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A standalone cache server on loopback in a temporary directory. Closing it stops the server and
- * deletes the directory.
+ * A standalone cache server that listens on the loopback interface and keeps its files in a
+ * temporary directory. Closing it stops the server and deletes the directory.
  */
 public final class RunningCache implements AutoCloseable {
 
