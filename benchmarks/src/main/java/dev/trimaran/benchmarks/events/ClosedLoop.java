@@ -26,7 +26,10 @@ final class ClosedLoop {
   private volatile boolean recording;
   private volatile boolean ended;
 
-  /** Runs the load for {@code ramp} without measuring, and then measures it for {@code window}. */
+  /**
+   * Runs the load for the duration {@code ramp} as a warm-up, and then measures it for the duration
+   * {@code window}.
+   */
   LoadResult run(List<Call> calls, Duration ramp, Duration window, LoadGenerator.Probe probe)
       throws InterruptedException {
     List<Client> clients = new ArrayList<>();

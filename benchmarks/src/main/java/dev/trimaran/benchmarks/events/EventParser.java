@@ -7,9 +7,9 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * Incrementally decodes the events in a read response. The benchmark decodes them to keep the
- * comparison with PostgreSQL fair: the JDBC driver also decodes its rows, and a real reader needs
- * the decoded events.
+ * Incrementally decodes the events in a gRPC read response. The benchmark decodes the events to
+ * keep the comparison fair, because PostgreSQL's JDBC driver also decodes its rows. A real
+ * application would need the decoded events too.
  */
 final class EventParser {
 
@@ -114,7 +114,10 @@ final class EventParser {
     return new Event(id, type, revision, data);
   }
 
-  /** Parses a {@code UUID} in the structured form that the request asked for. */
+  /**
+   * Parses a {@code UUID} message that holds two 64-bit numbers. The benchmark's read requests ask
+   * for this form rather than a string.
+   */
   private UUID id() {
     number();
     number();
@@ -125,8 +128,8 @@ final class EventParser {
   }
 
   /**
-   * Parses a metadata entry. If the entry's key is {@code type}, returns the entry's value.
-   * Otherwise, returns {@code known}.
+   * Parses one entry of an event's metadata map. Returns the entry's value if its key is "type",
+   * and returns {@code known} unchanged otherwise.
    */
   private String typeOr(String known) {
     number();

@@ -3,12 +3,12 @@ package dev.trimaran.benchmarks.events;
 import java.util.Locale;
 
 /**
- * A workload of the event store benchmark, which is one row of the result table.
+ * A workload of the event store benchmark. Each workload is one row of the result table.
  *
  * @param kind the operation
  * @param clients the number of clients, each with one call in progress at a time
- * @param events the number of events appended or read per call; for {@link Kind#CATCH_UP}, the size
- *     of the prefilled log
+ * @param events the number of events appended or read per call; for {@link Kind#CATCH_UP}, the
+ *     number of events written to the log before the benchmark starts
  */
 public record EventRow(Kind kind, int clients, int events) {
 

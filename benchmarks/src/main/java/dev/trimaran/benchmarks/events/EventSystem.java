@@ -8,15 +8,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A running system under test, on loopback in a temporary directory. Closing it stops the system
- * and deletes the directory.
+ * A running system under test. It listens on the loopback interface and keeps its files in a
+ * temporary directory. Closing it stops the system and deletes the directory.
  */
 interface EventSystem extends AutoCloseable {
 
   /** Returns whether the system supports the workload. */
   boolean supports(EventRow row);
 
-  /** Writes the streams for the read workloads, if the system supports reads. */
+  /**
+   * Writes the streams that the read workloads will read. A system that does not support reads
+   * writes nothing.
+   */
   void fill(EventsPlan plan) throws IOException, InterruptedException;
 
   /**

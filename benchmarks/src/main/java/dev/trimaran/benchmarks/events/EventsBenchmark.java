@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 
 /**
  * Runs the event store benchmark. It starts every system in a fresh directory, fills the system's
- * log and warms it up. Each workload then runs on all systems in immediate succession, because the
- * speed of a machine varies from minute to minute. Even-numbered rounds reverse the order of the
- * systems.
+ * log and warms the system up. Each workload then runs on all systems in immediate succession, so
+ * that they are compared under similar conditions even though the machine's speed varies from
+ * minute to minute. Even-numbered rounds reverse the order of the systems.
  */
 public final class EventsBenchmark {
 
@@ -78,8 +78,8 @@ public final class EventsBenchmark {
   }
 
   /**
-   * Fills and warms up a system. Performance during warm-up is not measured, because real servers
-   * run for a long time.
+   * Writes the initial data to a system and warms it up. The warm-up is not measured, because the
+   * benchmark is meant to show the performance of a long-running server.
    */
   private void prepare(Running running) throws IOException, InterruptedException {
     EventSystem system = running.system();
@@ -117,7 +117,7 @@ public final class EventsBenchmark {
     return Duration.ofMillis((long) (seconds * 1_000));
   }
 
-  /** Measures the CPU use of the server processes that exist when the measurement window opens. */
+  /** Measures the CPU use of the server processes that exist when the measurement starts. */
   private static final class CpuProbe implements LoadGenerator.Probe {
 
     private final EventSystem system;

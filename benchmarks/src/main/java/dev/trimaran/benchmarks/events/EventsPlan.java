@@ -61,7 +61,10 @@ public record EventsPlan(
     }
   }
 
-  /** Returns a placeholder plan for a system that has not been filled yet. */
+  /**
+   * Returns a placeholder plan. A system uses it until {@link EventSystem#fill} supplies the real
+   * plan.
+   */
   static EventsPlan none() {
     return new EventsPlan(1, 1, 0, 0, Set.of(), List.of(), 1, STREAM_EVENTS);
   }
@@ -84,8 +87,8 @@ public record EventsPlan(
   }
 
   /**
-   * Returns the number of streams in the prefilled log. Each stream has {@link #STREAM_EVENTS}
-   * events.
+   * Returns the number of streams that are written before reads are measured. Each stream has
+   * {@link #STREAM_EVENTS} events.
    */
   int filledStreams() {
     return logEvents / STREAM_EVENTS;

@@ -3,7 +3,10 @@ package dev.trimaran.benchmarks.events;
 import dev.trimaran.benchmarks.load.Workload;
 import io.netty.buffer.ByteBuf;
 
-/** A workload that fills each stream with a single append. */
+/**
+ * A workload that creates the streams for the read benchmarks. Each stream is written with a single
+ * append.
+ */
 final class Fill implements Workload {
 
   private final Appends appends;

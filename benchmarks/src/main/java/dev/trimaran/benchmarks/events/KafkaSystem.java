@@ -22,9 +22,9 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 
 /**
  * A single Kafka broker that is also the controller. It has one topic with one partition, and syncs
- * each message to disk before acknowledging it ({@code flush.messages=1}). Kafka cannot check an
- * expected revision, so its appends do less work than those of the other systems. All writers share
- * one producer, which batches their messages.
+ * each message to disk before acknowledging it ({@code flush.messages=1}). The other systems check
+ * a stream's expected revision on each append. Kafka cannot do so, and therefore does less work.
+ * All writers share one producer, which batches their messages.
  */
 final class KafkaSystem implements EventSystem {
 
@@ -42,9 +42,9 @@ final class KafkaSystem implements EventSystem {
   }
 
   /**
-   * Returns the Kafka installation in a directory of jars.
+   * Returns a program that runs Kafka from the jars in a directory.
    *
-   * @param jars the directory, as populated by {@code benchmarks/kafka/pom.xml}
+   * @param jars the directory into which {@code benchmarks/kafka/pom.xml} has downloaded the jars
    */
   static EventProgram program(String jars) throws IOException {
     Path directory = Path.of(jars);

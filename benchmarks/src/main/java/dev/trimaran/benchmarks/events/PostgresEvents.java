@@ -28,7 +28,10 @@ final class PostgresEvents {
 
   private PostgresEvents() {}
 
-  /** Appends events over one connection. The unique key rejects a version that already exists. */
+  /**
+   * Appends events over one connection. The table's unique constraint on stream and version rejects
+   * an event whose version already exists.
+   */
   static final class Appends {
 
     private final Connection connection;
@@ -46,7 +49,7 @@ final class PostgresEvents {
       random.nextBytes(data);
     }
 
-    /** Appends in one transaction. */
+    /** Appends the events in a single transaction. */
     void append(String stream, long version, int events) throws SQLException {
       if (events == 1) {
         bind(stream, version);
@@ -94,7 +97,7 @@ final class PostgresEvents {
     }
   }
 
-  /** Reads the table in order of position with a cursor. */
+  /** Reads the events table in position order, using a database cursor. */
   static final class LogReads {
 
     private final PreparedStatement select;

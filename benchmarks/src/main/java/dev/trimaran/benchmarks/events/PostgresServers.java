@@ -151,7 +151,10 @@ final class PostgresServers {
         .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()));
   }
 
-  /** Stops the standbys first, because the primary waits for connected standbys during shutdown. */
+  /**
+   * Stops the servers. The standbys are stopped first, because a primary that is shutting down
+   * waits for its connected standbys.
+   */
   void stop() {
     processes.reversed().forEach(ServerProcess::stop);
   }

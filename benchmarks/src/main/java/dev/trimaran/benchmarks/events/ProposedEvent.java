@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
 final class ProposedEvent {
 
   /**
-   * The size of a negative number encoded as a varint. Both halves of each ID are negative, so that
-   * the ID always has the same size.
+   * The number of bytes in a negative number encoded as a protobuf varint. Both 64-bit halves of
+   * each event ID are made negative, so that every encoded ID has the same size.
    */
   private static final int NEGATIVE_BYTES = 10;
 

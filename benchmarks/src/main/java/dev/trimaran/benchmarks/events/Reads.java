@@ -7,7 +7,10 @@ import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** A workload that reads whole prefilled streams, or the log from its start. */
+/**
+ * A workload that reads previously written events. Each read covers either one whole stream or the
+ * log from its start.
+ */
 final class Reads implements Workload {
 
   private final int streams;

@@ -8,7 +8,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
-/** Encodes the fields that the requests of the Streams service have in common. */
+/**
+ * Encodes the protobuf fields that are common to the requests of KurrentDB's Streams gRPC service.
+ */
 final class RequestFields {
 
   static final String SERVICE = "/event_store.client.streams.Streams/";
@@ -19,7 +21,10 @@ final class RequestFields {
     return prefix + "-" + number;
   }
 
-  /** Encodes a StreamIdentifier as field 1. The stream name is field 3 within it. */
+  /**
+   * Encodes a {@code StreamIdentifier} message as field 1 of a request. Within that message, the
+   * stream name is field 3.
+   */
   static byte[] identifier(String stream) {
     ByteBuf identifier = Unpooled.buffer();
     Protobuf.bytes(identifier, 3, stream.getBytes(UTF_8));

@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One or three Trimaran nodes, with all requests sent to the leader over KurrentDB's protocol. A
- * writer uses either one {@code BatchAppend} call for all appends or one {@code Append} call per
- * append.
+ * A Trimaran event store with one or three nodes. All requests are sent to the leader over
+ * KurrentDB's protocol. A writer uses either one {@code BatchAppend} call for all appends or one
+ * {@code Append} call per append.
  */
 final class TrimaranSystem implements EventSystem {
 
@@ -161,9 +161,9 @@ final class TrimaranSystem implements EventSystem {
   }
 
   /**
-   * Returns the distribution of clients over connections. Each client gets its own connection, up
-   * to 16 connections, because the batches in flight on one connection must fit into the server's
-   * flow-control window.
+   * Decides how many connections the clients use. Each client gets its own connection, up to a
+   * maximum of 16 connections. Sharing is minimized because all appends in flight on one connection
+   * must fit into the server's HTTP/2 flow-control window.
    */
   private LoadShape shape(int clients) {
     return new LoadShape(List.of(leader), Math.min(clients, FILLERS), clients);

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs the key-value benchmark. The systems take turns (A B A B A B), and each turn uses a fresh
- * cluster in a fresh directory. A turn puts all keys once, then warms up and measures reads, and
- * then warms up and measures puts. Reads are measured first because etcd 3.4 reads more slowly
- * after a burst of puts, and etcd should be measured at its best.
+ * Runs the key-value benchmark. The systems take turns, and each turn uses a fresh cluster in a
+ * fresh directory. Each turn first writes every key once. It then measures reads and finally puts,
+ * with a warm-up before each. Reads are measured first because etcd 3.4 reads more slowly after a
+ * burst of puts, and etcd should be measured at its best.
  */
 public final class KvBenchmark {
 

@@ -7,8 +7,9 @@ import java.util.List;
  *
  * @param rounds the number of rounds, each of which runs every system once
  * @param seconds the duration of each measurement
- * @param warmUpSeconds the warm-up before the reads and again before the puts
- * @param clients the numbers of concurrent requests
+ * @param warmUpSeconds the duration of the warm-up that precedes the reads, and of the warm-up that
+ *     precedes the puts
+ * @param clients the client counts to measure; each client has one request in flight at a time
  * @param nodes the number of nodes in each cluster
  * @param keys the number of distinct keys
  * @param valueBytes the size of each value

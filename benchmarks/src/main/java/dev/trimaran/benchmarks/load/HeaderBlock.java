@@ -6,17 +6,19 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * The HPACK-encoded headers of a gRPC request (see RFC 7541; appendix A has the static table). Four
- * header fields are not in the static table. The first request on a connection adds these fields to
- * the server's dynamic table, so that each later request needs only six bytes of table references.
+ * The headers of a gRPC request, encoded with HPACK, the header compression of HTTP/2 (RFC 7541).
+ * HPACK can replace a header with an index into a predefined static table (appendix A) or a
+ * per-connection dynamic table. Four of the request's headers are not in the static table. The
+ * first request on a connection adds them to the dynamic table, so that each later request needs
+ * only six bytes of indexes.
  */
 final class HeaderBlock {
 
   private static final byte[] METHOD_POST_SCHEME_HTTP = {(byte) 0x83, (byte) 0x86};
 
   /**
-   * The header block for all later requests. It refers to path, authority, te and content-type as
-   * dynamic table entries 65 to 62.
+   * The header block for every request on a connection except the first. It refers to the headers
+   * path, authority, te and content-type as dynamic table entries 65, 64, 63 and 62.
    */
   static final byte[] LATER = {
     (byte) 0x83, (byte) 0x86, (byte) 0xC1, (byte) 0xC0, (byte) 0xBF, (byte) 0xBE
@@ -31,7 +33,7 @@ final class HeaderBlock {
     string(block, path);
     block.writeByte(0x41); // :authority
     string(block, authority);
-    block.writeByte(0x40); // a new name
+    block.writeByte(0x40); // The header name follows as a literal.
     string(block, "te");
     string(block, "trailers");
     block.writeByte(0x5F); // content-type
