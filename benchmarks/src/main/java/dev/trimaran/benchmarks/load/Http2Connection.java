@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One HTTP/2 connection with a fixed number of requests in flight. Each response triggers the next
- * request, which is sent either as a new gRPC call or on a long-lived streaming call. The requests
- * that are triggered by one batch of socket reads are sent in a single write.
+ * request, which is sent either as a new gRPC call or on a long-lived streaming call. New requests
+ * are buffered while responses are being read, and are then sent together in a single write.
  */
 final class Http2Connection extends ByteToMessageDecoder {
 
@@ -57,7 +57,7 @@ final class Http2Connection extends ByteToMessageDecoder {
   }
 
   /**
-   * The clients of one connection.
+   * The range of simulated clients that share one connection.
    *
    * @param first the number of the first client
    */
@@ -75,8 +75,8 @@ final class Http2Connection extends ByteToMessageDecoder {
     ByteBuf out = pending(ctx);
     out.writeBytes(PREFACE);
     header(out, 12, Http2FrameTypes.SETTINGS, 0, 0);
-    out.writeShort(2).writeInt(0); // no push
-    out.writeShort(4).writeInt(WINDOW); // Per-stream window; one call can read a whole log.
+    out.writeShort(2).writeInt(0); // Disable server push.
+    out.writeShort(4).writeInt(WINDOW); // Set a per-stream window large enough for big reads.
     header(out, 4, Http2FrameTypes.WINDOW_UPDATE, 0, 0);
     out.writeInt(WINDOW);
     for (int i = 0; i < clients.count(); i++) {
@@ -140,7 +140,9 @@ final class Http2Connection extends ByteToMessageDecoder {
     }
   }
 
-  /** Writes the body in frames no larger than the default maximum frame size. */
+  /**
+   * Writes the request body as DATA frames, none larger than HTTP/2's default maximum frame size.
+   */
   private void data(ByteBuf out, int stream) {
     while (body.isReadable()) {
       int size = Math.min(FRAME, body.readableBytes());

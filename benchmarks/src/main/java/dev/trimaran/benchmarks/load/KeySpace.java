@@ -3,7 +3,7 @@ package dev.trimaran.benchmarks.load;
 import io.netty.buffer.ByteBuf;
 
 /**
- * A set of equal-length keys, numbered from {@code k0000000000}.
+ * A set of equal-length keys: {@code k0000000000}, {@code k0000000001} and so on.
  *
  * @param size the number of keys
  */
@@ -17,7 +17,7 @@ public record KeySpace(long size) {
     }
   }
 
-  /** Appends the key as field 1 of a message. */
+  /** Writes the key with the given number as field 1 of a protobuf message. */
   void writeField(ByteBuf out, long key) {
     out.writeByte(Protobuf.tag(1));
     out.writeByte(KEY_BYTES);

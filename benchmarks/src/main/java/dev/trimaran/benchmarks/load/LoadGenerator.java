@@ -32,7 +32,7 @@ public final class LoadGenerator implements AutoCloseable {
           1, Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   private final EventLoop loop = group.next();
 
-  /** A listener that is notified when the measurement window opens and closes. */
+  /** A listener that is notified when the measurement starts and ends. */
   public interface Probe {
     void opened();
 
@@ -40,7 +40,8 @@ public final class LoadGenerator implements AutoCloseable {
   }
 
   /**
-   * Runs the load for {@code ramp} without measuring, and then measures it for {@code window}.
+   * Runs the load for the duration {@code ramp} as a warm-up, and then measures it for the duration
+   * {@code window}.
    *
    * @throws IllegalStateException if a connection fails or calls do not complete
    */
@@ -63,8 +64,8 @@ public final class LoadGenerator implements AutoCloseable {
   /** Makes a fixed number of calls and measures the total time, including connection setup. */
   public LoadResult runCalls(Workload workload, LoadShape shape, long calls, Duration limit)
       throws InterruptedException {
-    // Each client starts its first call unconditionally, and the limit is checked only when a call
-    // completes. Subtract those first calls from the limit.
+    // Every client starts its first call without checking how many calls remain. Subtract those
+    // first calls, so that the total does not exceed the requested number.
     LoadRun run = new LoadRun(shape.connections(), Math.max(1, calls - shape.clients() + 1));
     run.record(true);
     long from = System.nanoTime();

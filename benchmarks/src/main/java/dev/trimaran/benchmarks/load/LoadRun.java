@@ -35,7 +35,7 @@ final class LoadRun {
     recording = on;
   }
 
-  /** Stops starting new calls. The run ends when the calls in flight have completed. */
+  /** Prevents new calls from starting. The run ends when the calls in flight have completed. */
   void stop() {
     remaining = 0;
   }

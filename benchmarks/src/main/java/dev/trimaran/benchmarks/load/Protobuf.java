@@ -2,7 +2,9 @@ package dev.trimaran.benchmarks.load;
 
 import io.netty.buffer.ByteBuf;
 
-/** The subset of the protobuf encoding that the requests need. */
+/**
+ * Writes protobuf fields. Only the field types that the benchmark's requests need are supported.
+ */
 public final class Protobuf {
 
   private Protobuf() {}

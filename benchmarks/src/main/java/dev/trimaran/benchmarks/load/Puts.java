@@ -3,7 +3,9 @@ package dev.trimaran.benchmarks.load;
 import io.netty.buffer.ByteBuf;
 import java.util.SplittableRandom;
 
-/** A workload that puts random keys, or all keys in order. The values are random bytes. */
+/**
+ * A workload that writes keys, either in random or in ascending order. The values are random bytes.
+ */
 public final class Puts implements Workload {
 
   private final KeySpace keys;

@@ -3,7 +3,10 @@ package dev.trimaran.benchmarks.load;
 import io.netty.buffer.ByteBuf;
 import java.util.SplittableRandom;
 
-/** A workload of linearizable reads, each of one existing key chosen uniformly at random. */
+/**
+ * A workload of linearizable reads. Each request reads one existing key, chosen uniformly at
+ * random.
+ */
 public final class Ranges implements Workload {
 
   private final KeySpace keys;

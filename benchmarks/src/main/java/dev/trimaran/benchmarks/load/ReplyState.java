@@ -2,7 +2,10 @@ package dev.trimaran.benchmarks.load;
 
 import io.netty.buffer.ByteBuf;
 
-/** Tracks the bytes received for one response. The object is reused for the next response. */
+/**
+ * Tracks the bytes received for one gRPC response, which consists of one or more messages. The
+ * object is reused for the next response.
+ */
 final class ReplyState {
 
   private final int checkedByte;
@@ -16,9 +19,9 @@ final class ReplyState {
   private long size;
 
   /**
-   * Creates the state.
+   * Creates a tracker that saves one byte of the response, so that the workload can check it later.
    *
-   * @param checkedByte the offset of the byte to capture from the first message
+   * @param checkedByte the offset of that byte in the response's first message
    */
   ReplyState(int checkedByte) {
     this.checkedByte = GrpcMessage.PREFIX + checkedByte;

@@ -28,8 +28,9 @@ public interface Workload {
   }
 
   /**
-   * Returns the offset of one byte in the first response message. That byte is captured and passed
-   * to {@link #isCorrect}.
+   * Returns the offset of the byte that {@link #isCorrect} needs in order to check a response. The
+   * load generator does not decode responses. It only saves this byte of the first response
+   * message.
    */
   default int checkedByte() {
     return 0;

@@ -18,9 +18,7 @@ import java.util.List;
  */
 public final class CpuMeter {
 
-  /**
-   * The clock ticks per second used by /proc, which is 100 on all Linux systems that we know of.
-   */
+  /** The number of clock ticks per second in /proc. It is 100 on all known Linux systems. */
   private static final double TICKS = 100;
 
   private final List<Long> servers;

@@ -23,7 +23,7 @@ public final class ProgramVersion {
   }
 
   /**
-   * Returns the verified path of Trimaran's launcher.
+   * Returns the path of the {@code trimaran} launcher script, after checking that it is executable.
    *
    * @param launcher the path, or empty for the launcher that started this process
    */
@@ -39,7 +39,7 @@ public final class ProgramVersion {
   }
 
   /**
-   * Returns the verified path of an earlier release's launcher.
+   * Returns the path of an earlier release's launcher script, after checking that it is executable.
    *
    * @throws IOException if the path is empty or not executable
    */

@@ -48,8 +48,8 @@ final class Balances {
   }
 
   /**
-   * Returns the nanoseconds that a projection with the given number of workers takes to process
-   * {@code events} events.
+   * Runs the projection with the given number of workers, and returns how many nanoseconds it took
+   * to process {@code events} events.
    */
   long project(long events, int workers, int batch) throws IOException, InterruptedException {
     Projector.reset(database, "balances");
@@ -65,8 +65,8 @@ final class Balances {
   }
 
   /**
-   * Rebuilds the existing read model and returns the nanoseconds until the new tables are swapped
-   * in.
+   * Rebuilds the existing read model. Returns how many nanoseconds it took until the rebuilt tables
+   * replaced the old tables.
    */
   long rebuild(int workers) throws InterruptedException {
     long began = System.nanoTime();
@@ -75,8 +75,8 @@ final class Balances {
   }
 
   /**
-   * Runs the naive baseline, which applies each event, updates the checkpoint and commits. Returns
-   * the elapsed nanoseconds.
+   * Runs the baseline and returns the elapsed nanoseconds. For each event, the baseline updates the
+   * table, saves its position in the log and commits.
    */
   long loop(long events) throws SQLException {
     try (Connection db = database.getConnection();

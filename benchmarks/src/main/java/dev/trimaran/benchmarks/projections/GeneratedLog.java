@@ -20,8 +20,9 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * An event log that generates its events on demand, so that reading costs almost nothing. The first
- * events open the accounts, and the rest are deposits scattered across the accounts.
+ * An event log for a simulated bank. It generates its events on demand, so that reading costs
+ * almost nothing. The first events open a number of accounts, and the remaining events are deposits
+ * scattered across those accounts.
  */
 final class GeneratedLog implements EventLog {
 

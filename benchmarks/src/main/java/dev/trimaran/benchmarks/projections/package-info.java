@@ -1,6 +1,6 @@
 /**
- * Measures the throughput of the event sourcing toolkit's projections, compared with a loop that
- * commits each event separately.
+ * Measures the throughput of projections, which build SQL tables from events. The baseline for
+ * comparison is a simple loop that commits each event separately.
  */
 @NullMarked
 package dev.trimaran.benchmarks.projections;
