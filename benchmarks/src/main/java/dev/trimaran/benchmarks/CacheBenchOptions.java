@@ -12,6 +12,7 @@ final class CacheBenchOptions {
 
   @Option(
       names = "--rivals",
+      paramLabel = "NAME",
       split = ",",
       description =
           "Comma-separated list of the servers to compare: trimaran, released (an earlier Trimaran"
@@ -23,18 +24,21 @@ final class CacheBenchOptions {
 
   @Option(
       names = "--redis",
+      paramLabel = "PATH",
       defaultValue = "redis-server",
       description = "Path or name of the Redis executable (default: ${DEFAULT-VALUE}).")
   String redis = "redis-server";
 
   @Option(
       names = "--memcached",
+      paramLabel = "PATH",
       defaultValue = "memcached",
       description = "Path or name of the memcached executable (default: ${DEFAULT-VALUE}).")
   String memcached = "memcached";
 
   @Option(
       names = "--trimaran",
+      paramLabel = "PATH",
       defaultValue = "",
       description =
           "Path of the trimaran script to benchmark (default: the script that started this"
@@ -43,6 +47,7 @@ final class CacheBenchOptions {
 
   @Option(
       names = "--released",
+      paramLabel = "PATH",
       defaultValue = "",
       description =
           "Path of the trimaran script of an earlier release. It is used when --rivals includes"
@@ -51,6 +56,7 @@ final class CacheBenchOptions {
 
   @Option(
       names = "--redis-benchmark",
+      paramLabel = "PATH",
       defaultValue = "redis-benchmark",
       description =
           "Path or name of the load generator for the throughput benchmark (default:"
@@ -64,6 +70,7 @@ final class CacheBenchOptions {
 
   @Option(
       names = {"-o", "--output"},
+      paramLabel = "FORMAT",
       defaultValue = "table",
       description = "Output format: table or json (default: table).")
   ResultFormat output = ResultFormat.table;

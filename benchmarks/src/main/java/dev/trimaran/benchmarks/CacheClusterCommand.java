@@ -41,6 +41,7 @@ final class CacheClusterCommand implements Callable<Integer> {
 
   @Option(
       names = "--copies",
+      paramLabel = "N",
       split = ",",
       defaultValue = "1,2",
       description =
@@ -50,6 +51,7 @@ final class CacheClusterCommand implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
+      paramLabel = "N",
       description =
           "Number of times each measurement is repeated on both clusters (default: 3, or 1 with"
               + " --quick).")
@@ -57,12 +59,14 @@ final class CacheClusterCommand implements Callable<Integer> {
 
   @Option(
       names = "--seconds",
+      paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       description = "Duration of each measurement, in seconds (default: 2, or 1 with --quick).")
   @Nullable Double seconds;
 
   @Option(
       names = "--warm-up",
+      paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       defaultValue = "30",
       description =
@@ -72,6 +76,7 @@ final class CacheClusterCommand implements Callable<Integer> {
 
   @Option(
       names = "--rows",
+      paramLabel = "WORKLOAD",
       split = ",",
       defaultValue = "SET,GET",
       description =
@@ -81,6 +86,7 @@ final class CacheClusterCommand implements Callable<Integer> {
 
   @Option(
       names = "--pipeline",
+      paramLabel = "N",
       split = ",",
       defaultValue = "1,16",
       description =
@@ -91,6 +97,7 @@ final class CacheClusterCommand implements Callable<Integer> {
 
   @Option(
       names = "--value",
+      paramLabel = "BYTES",
       split = ",",
       defaultValue = "64",
       description = "Comma-separated list of the value sizes to measure, in bytes (default: 64).")
@@ -98,6 +105,7 @@ final class CacheClusterCommand implements Callable<Integer> {
 
   @Option(
       names = "--clients",
+      paramLabel = "N",
       defaultValue = "48",
       description = "Total number of client connections, divided among the nodes (default: 48).")
   int clients;

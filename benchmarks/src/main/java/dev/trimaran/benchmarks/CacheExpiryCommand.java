@@ -37,6 +37,7 @@ final class CacheExpiryCommand implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
+      paramLabel = "N",
       description =
           "Number of times each measurement is repeated on every server (default: 3, or 1 with"
               + " --quick).")
@@ -44,6 +45,7 @@ final class CacheExpiryCommand implements Callable<Integer> {
 
   @Option(
       names = "--others",
+      paramLabel = "N",
       split = ",",
       description =
           "Comma-separated list of background key counts. The benchmark runs once for each count"
@@ -52,12 +54,14 @@ final class CacheExpiryCommand implements Callable<Integer> {
 
   @Option(
       names = "--probes",
+      paramLabel = "N",
       defaultValue = "1000",
       description = "Number of probe keys whose expiry is timed (default: 1000).")
   int probes;
 
   @Option(
       names = "--spread",
+      paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       defaultValue = "5",
       description =
@@ -67,6 +71,7 @@ final class CacheExpiryCommand implements Callable<Integer> {
 
   @Option(
       names = "--window",
+      paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       description =
           "Time to wait for notifications after the last expiry time, in seconds (default: 30, or"

@@ -31,6 +31,7 @@ final class CacheMemoryCommand implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
+      paramLabel = "N",
       description =
           "Number of times each measurement is repeated on every server (default: 3, or 1 with"
               + " --quick).")
@@ -38,6 +39,7 @@ final class CacheMemoryCommand implements Callable<Integer> {
 
   @Option(
       names = "--entries",
+      paramLabel = "N",
       split = ",",
       description =
           "Comma-separated list of entry counts. The benchmark runs once for each count (default:"
@@ -46,12 +48,14 @@ final class CacheMemoryCommand implements Callable<Integer> {
 
   @Option(
       names = "--value",
+      paramLabel = "BYTES",
       defaultValue = "32",
       description = "Size of each value, in bytes (default: 32).")
   int value;
 
   @Option(
       names = "--rest",
+      paramLabel = "SECONDS",
       converter = Durations.WholeSeconds.class,
       defaultValue = "15",
       description =

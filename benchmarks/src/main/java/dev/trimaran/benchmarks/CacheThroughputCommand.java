@@ -42,12 +42,14 @@ final class CacheThroughputCommand implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
+      paramLabel = "N",
       defaultValue = "3",
       description = "Number of times each measurement is repeated on both servers (default: 3).")
   int rounds;
 
   @Option(
       names = "--seconds",
+      paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       defaultValue = "2",
       description = "Minimum duration of each measurement, in seconds (default: 2).")
@@ -55,6 +57,7 @@ final class CacheThroughputCommand implements Callable<Integer> {
 
   @Option(
       names = "--warm-up",
+      paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       description =
           "Duration of the warm-up before each measurement, in seconds (default: 1, or 0.5 with"
@@ -63,6 +66,7 @@ final class CacheThroughputCommand implements Callable<Integer> {
 
   @Option(
       names = "--rows",
+      paramLabel = "WORKLOAD",
       split = ",",
       description =
           "Comma-separated list of the workloads to measure: SET, GET, INCR, LPUSH, HSET, ZADD,"
@@ -71,6 +75,7 @@ final class CacheThroughputCommand implements Callable<Integer> {
 
   @Option(
       names = "--pipeline",
+      paramLabel = "N",
       split = ",",
       description =
           "Comma-separated list of the pipeline depths to measure. The depth is the number of"
@@ -80,6 +85,7 @@ final class CacheThroughputCommand implements Callable<Integer> {
 
   @Option(
       names = "--value",
+      paramLabel = "BYTES",
       split = ",",
       description =
           "Comma-separated list of the value sizes to measure, in bytes (default: 64,1024; with"
@@ -88,12 +94,14 @@ final class CacheThroughputCommand implements Callable<Integer> {
 
   @Option(
       names = "--clients",
+      paramLabel = "N",
       defaultValue = "50",
       description = "Number of concurrent connections (default: 50).")
   int clients;
 
   @Option(
       names = "--keys",
+      paramLabel = "N",
       defaultValue = "100000",
       description = "Number of distinct keys, hash fields or sorted set members (default: 100000).")
   int keys;

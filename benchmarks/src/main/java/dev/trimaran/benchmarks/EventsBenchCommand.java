@@ -36,6 +36,7 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--rivals",
+      paramLabel = "NAME",
       split = ",",
       defaultValue = "trimaran,trimaran3,postgres,kafka",
       description =
@@ -48,12 +49,14 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
+      paramLabel = "N",
       defaultValue = "3",
       description = "Number of times each measurement is repeated (default: 3).")
   int rounds;
 
   @Option(
       names = "--seconds",
+      paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       defaultValue = "4",
       description = "Duration of each measurement, in seconds (default: 4).")
@@ -61,6 +64,7 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--settle",
+      paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       defaultValue = "4",
       description =
@@ -70,6 +74,7 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--warm-up",
+      paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       defaultValue = "2",
       description = "Duration of the warm-up before each measurement, in seconds (default: 2).")
@@ -77,6 +82,7 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--rows",
+      paramLabel = "WORKLOAD",
       split = ",",
       description =
           "Comma-separated list of the workloads to measure: \"append 1\" or \"append 100\" (events"
@@ -86,6 +92,7 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--writers",
+      paramLabel = "N",
       split = ",",
       defaultValue = "1,16,64,256",
       description =
@@ -95,12 +102,14 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--data",
+      paramLabel = "BYTES",
       defaultValue = "256",
       description = "Size of each event's data, in bytes (default: 256).")
   int data;
 
   @Option(
       names = "--log",
+      paramLabel = "N",
       defaultValue = "200000",
       description =
           "Number of events written to the log before reads are measured (default: 200000).")
@@ -108,6 +117,7 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--trimaran",
+      paramLabel = "PATH",
       defaultValue = "",
       description =
           "Path of the trimaran script to benchmark (default: the script that started this"
@@ -116,6 +126,7 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--released",
+      paramLabel = "PATH",
       defaultValue = "",
       description =
           "Path of the trimaran script of an earlier release. It is used when --rivals includes"
@@ -124,6 +135,7 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--postgres",
+      paramLabel = "DIR",
       defaultValue = "",
       description =
           "Directory of the PostgreSQL executables (default: /usr/lib/postgresql/15/bin).")
@@ -131,12 +143,14 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--kafka",
+      paramLabel = "DIR",
       defaultValue = "",
       description = "Directory of the Kafka jars. It is required when --rivals includes \"kafka\".")
   String kafka = "";
 
   @Option(
       names = {"-o", "--output"},
+      paramLabel = "FORMAT",
       defaultValue = "table",
       description = "Output format: table or json (default: table).")
   ResultFormat output = ResultFormat.table;

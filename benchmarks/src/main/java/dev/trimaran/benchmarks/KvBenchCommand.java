@@ -36,12 +36,14 @@ final class KvBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
+      paramLabel = "N",
       defaultValue = "3",
       description = "Number of times each measurement is repeated on both systems (default: 3).")
   int rounds;
 
   @Option(
       names = "--seconds",
+      paramLabel = "SECONDS",
       converter = Durations.WholeSeconds.class,
       defaultValue = "5",
       description = "Duration of each measurement, in seconds (default: 5).")
@@ -49,6 +51,7 @@ final class KvBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--warm-up",
+      paramLabel = "SECONDS",
       converter = Durations.WholeSeconds.class,
       defaultValue = "10",
       description =
@@ -58,6 +61,7 @@ final class KvBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--clients",
+      paramLabel = "N",
       split = ",",
       defaultValue = "1,100,1000",
       description =
@@ -67,30 +71,35 @@ final class KvBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--nodes",
+      paramLabel = "N",
       defaultValue = "3",
       description = "Number of nodes in each cluster (default: 3).")
   int nodes;
 
   @Option(
       names = "--keys",
+      paramLabel = "N",
       defaultValue = "10000",
       description = "Number of distinct keys (default: 10000).")
   long keys;
 
   @Option(
       names = "--value",
+      paramLabel = "BYTES",
       defaultValue = "256",
       description = "Size of each value, in bytes (default: 256).")
   int value;
 
   @Option(
       names = "--target",
+      paramLabel = "NODES",
       defaultValue = "leader",
       description = "Nodes that receive the requests: leader or all (default: leader).")
   String target = "leader";
 
   @Option(
       names = {"-o", "--output"},
+      paramLabel = "FORMAT",
       defaultValue = "table",
       description = "Output format: table or json (default: table).")
   ResultFormat output = ResultFormat.table;

@@ -11,6 +11,7 @@ final class KvProgramOptions {
 
   @Option(
       names = "--rivals",
+      paramLabel = "NAME",
       split = ",",
       defaultValue = "trimaran,etcd",
       description =
@@ -20,12 +21,14 @@ final class KvProgramOptions {
 
   @Option(
       names = "--etcd",
+      paramLabel = "PATH",
       defaultValue = "etcd",
       description = "Path or name of the etcd executable (default: etcd).")
   String etcd = "etcd";
 
   @Option(
       names = "--trimaran",
+      paramLabel = "PATH",
       defaultValue = "",
       description =
           "Path of the trimaran script to benchmark (default: the script that started this"
@@ -34,6 +37,7 @@ final class KvProgramOptions {
 
   @Option(
       names = "--released",
+      paramLabel = "PATH",
       defaultValue = "",
       description =
           "Path of the trimaran script of an earlier release. It is used when --rivals includes"

@@ -33,24 +33,28 @@ final class RestartCommand implements Callable<Integer> {
 
   @Option(
       names = "--keys",
+      paramLabel = "N",
       defaultValue = "1000000",
       description = "Number of keys to load (default: 1000000).")
   long keys;
 
   @Option(
       names = "--value",
+      paramLabel = "BYTES",
       defaultValue = "256",
       description = "Size of each value, in bytes (default: 256).")
   int value;
 
   @Option(
       names = "--nodes",
+      paramLabel = "N",
       defaultValue = "3",
       description = "Number of nodes in the cluster (default: 3).")
   int nodes;
 
   @Option(
       names = {"-o", "--output"},
+      paramLabel = "FORMAT",
       defaultValue = "table",
       description = "Output format: table or json (default: table).")
   ResultFormat output = ResultFormat.table;

@@ -37,18 +37,21 @@ public final class ProjectionsCommand implements Callable<Integer> {
 
   @Option(
       names = "--events",
+      paramLabel = "N",
       defaultValue = "5000000",
       description = "Number of events for the projection (default: 5000000).")
   private long events;
 
   @Option(
       names = "--loop-events",
+      paramLabel = "N",
       defaultValue = "5000",
       description = "Number of events for the baseline loop (default: 5000).")
   private long loopEvents;
 
   @Option(
       names = "--accounts",
+      paramLabel = "N",
       defaultValue = "100000",
       description =
           "Number of accounts, which is the number of rows in the read model (default: 100000).")
@@ -56,6 +59,7 @@ public final class ProjectionsCommand implements Callable<Integer> {
 
   @Option(
       names = "--workers",
+      paramLabel = "N",
       split = ",",
       defaultValue = "1",
       description =
@@ -65,6 +69,7 @@ public final class ProjectionsCommand implements Callable<Integer> {
 
   @Option(
       names = "--batch",
+      paramLabel = "N",
       defaultValue = "4096",
       description = "Maximum number of events per transaction (default: 4096).")
   private int batch;
