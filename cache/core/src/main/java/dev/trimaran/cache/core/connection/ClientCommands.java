@@ -121,7 +121,8 @@ final class ClientCommands {
     client.with(
         spec("consistency", -2)
             .does(
-                "Sets or returns the consistency levels: how many nodes a reply waits for.",
+                "Sets or returns the consistency levels, which determine how many nodes must"
+                    + " respond.",
                 "[WRITE ONE|QUORUM|ALL] [READ ONE|QUORUM]")
             .runs(this::consistency));
     client.with(

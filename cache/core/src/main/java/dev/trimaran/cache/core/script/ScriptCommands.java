@@ -121,7 +121,9 @@ public final class ScriptCommands {
                 }))
         .with(
             spec("script|debug", 3, "3.2.0", NOSCRIPT)
-                .does("Accepts only NO, because script debugging is not supported.", "YES|SYNC|NO")
+                .does(
+                    "Script debugging is not supported, so the only accepted argument is NO.",
+                    "YES|SYNC|NO")
                 .runs(ScriptCommands::debug))
         .container();
   }

@@ -62,7 +62,10 @@ final class Export {
   static void register(CommandTable table, Libraries libraries) {
     table.add(
         ServerCommands.spec("replconf", -1, "3.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
-            .does("Prepares an RDB export with RDB-ONLY 1. Replication is not supported.", "")
+            .does(
+                "With the arguments RDB-ONLY 1, makes SYNC export an RDB file. Replication is not"
+                    + " supported.",
+                "")
             .runs(Export::configure));
     table.add(
         ServerCommands.spec("sync", 1, "1.0.0", ADMIN, NOSCRIPT, NO_MULTI)

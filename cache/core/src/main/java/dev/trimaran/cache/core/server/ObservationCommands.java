@@ -39,7 +39,7 @@ public final class ObservationCommands {
     commands.latency();
     table.add(
         ServerCommands.spec("monitor", 1, "1.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
-            .does("Streams the requests that the server processes to this client.", "")
+            .does("Sends this client a copy of every request that the server processes.", "")
             .runs(call -> {
               if (!call.mayBlock()) {
                 throw NOT_IN_TRANSACTION;

@@ -162,7 +162,9 @@ public final class ServerCommands {
     for (String name : new String[] {"replicaof", "slaveof"}) {
       table.add(
           spec(name, 3, "5.0.0", ADMIN, NOSCRIPT, STALE)
-              .does("Accepts only NO ONE, because Redis replication is not supported.", "host port")
+              .does(
+                  "Redis replication is not supported, so the only accepted arguments are NO ONE.",
+                  "host port")
               .runs(ServerCommands::replicaOf));
     }
     table.add(
