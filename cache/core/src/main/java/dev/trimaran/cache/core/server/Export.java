@@ -20,8 +20,9 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.script.Libraries;
 
 /**
- * Exports all keys as an RDB file for {@code redis-cli --rdb}, which requests it with {@code
- * REPLCONF} and {@code SYNC}. Redis replication itself is not supported.
+ * Exports all keys as an RDB file (Redis's snapshot format) for {@code redis-cli --rdb}. That tool
+ * requests the file with the replication commands {@code REPLCONF} and {@code SYNC}. Redis
+ * replication itself is not supported.
  */
 final class Export {
 
@@ -46,8 +47,8 @@ final class Export {
   private static final int SCAN_BATCH = 1024;
 
   /**
-   * The divisor that limits the size of the file: the file may be at most 1/{@value} of the heap
-   * budget for entries. The limit is needed because two copies of the file briefly exist in memory.
+   * Limits the size of the exported file to 1/{@value} of the Java heap that is available for cache
+   * entries. The limit is needed because two copies of the file briefly exist in memory.
    */
   private static final int MEMORY_DIVISOR = 6;
 

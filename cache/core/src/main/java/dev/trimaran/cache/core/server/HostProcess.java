@@ -41,7 +41,9 @@ public interface HostProcess {
   /** A persistence problem that could cause new writes to be lost. */
   enum DiskProblem {
     NONE,
-    /** Save points are configured, and the last snapshot failed. */
+    /**
+     * Periodic snapshots are configured (the {@code save} parameter), and the last snapshot failed.
+     */
     SNAPSHOT_FAILED,
     /** The disk that holds the append-only log is almost full. */
     ALMOST_FULL,
@@ -54,7 +56,7 @@ public interface HostProcess {
   }
 
   /**
-   * Lets other clients make progress while a script runs longer than {@code busy-reply-threshold}.
+   * Processes other clients' requests while a script runs longer than {@code busy-reply-threshold}.
    * The implementation passes waiting requests to the engine, and must not use the engine in any
    * other way. Returns false if the script must be killed because the process is shutting down.
    */
@@ -62,7 +64,7 @@ public interface HostProcess {
     return true;
   }
 
-  /** Called when the script for which {@link #serveOthers} was called has finished. */
+  /** Called when a script has finished, if {@link #serveOthers} was called while it was running. */
   default void scriptEnded() {}
 
   /** Returns whether the process is shutting down. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The {@code INFO} command, which selects the sections to write. */
+/** Implements the {@code INFO} command. This class selects the sections to include in the reply. */
 final class InfoCommand {
 
   private static final List<String> DEFAULT =

@@ -43,7 +43,10 @@ final class LatencyGraph {
     return high == low ? 1 : 1 + (int) ((ms - low) * (ROWS - 1) / (high - low));
   }
 
-  /** Formats the age of each column vertically, such as 12s, 3m, 4h or 5d. */
+  /**
+   * Formats the age of each spike (such as 12s, 3m, 4h or 5d), written vertically below the spike's
+   * column.
+   */
   private static String ages(List<Latencies.Sample> samples, long nowSeconds) {
     List<String> ages =
         samples.stream().map(sample -> age(Math.max(0, nowSeconds - sample.atSeconds()))).toList();

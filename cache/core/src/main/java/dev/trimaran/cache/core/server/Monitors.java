@@ -95,8 +95,9 @@ public final class Monitors {
   }
 
   /**
-   * Called after a request has been answered. If the client that sent the request is itself a
-   * monitor, its monitor line was held back until after the reply, and is sent now.
+   * Sends any monitor lines that were held back. When a client in {@code MONITOR} mode sends a
+   * request itself, the line that reports that request must come after the request's reply. Call
+   * this method after the reply has been written.
    */
   public void flushDeferred() {
     Session session = requester;

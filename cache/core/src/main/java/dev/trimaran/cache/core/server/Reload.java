@@ -24,10 +24,11 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * {@code DEBUG RELOAD} and {@code DEBUG LOADAOF}. {@code RELOAD} serializes each value in the
- * snapshot format and replaces the value with the deserialized copy. {@code RELOAD} does not use
- * the disk, and needs extra memory for only one value at a time. {@code LOADAOF} copies values in
- * the same way to replace all keys with the keys from the append-only log.
+ * Implements {@code DEBUG RELOAD} and {@code DEBUG LOADAOF}. {@code RELOAD} serializes each value
+ * in the snapshot format and replaces the value with the deserialized copy. It does not use the
+ * disk, and needs extra memory for only one value at a time. {@code LOADAOF} first replays the
+ * append-only log into temporary databases, and then replaces all live data with serialized and
+ * deserialized copies of those databases' values.
  */
 final class Reload {
 
@@ -66,8 +67,8 @@ final class Reload {
   }
 
   /**
-   * Replaces all entries with copies of the entries in {@code sources}. For {@code DEBUG RELOAD},
-   * {@code sources} is the live databases themselves.
+   * Replaces all entries in the live databases with copies of the entries in {@code sources}.
+   * {@code DEBUG RELOAD} passes the live databases themselves as {@code sources}.
    */
   static void from(Databases sources, Call call, CommandTable table) {
     Reload reload = new Reload(call, table);
@@ -120,8 +121,9 @@ final class Reload {
   }
 
   /**
-   * Discards the change reports for restored values. Keyspace events are passed only to periodic
-   * tasks, such as hash field expiry, which need them to stay up to date.
+   * Suppresses the change notifications that restoring a value would normally cause. Keyspace
+   * events are still passed to periodic tasks, such as hash field expiry, because those tasks need
+   * the events to keep their state up to date.
    */
   private record QuietEffects(CommandTable table) implements Effects {
     @Override

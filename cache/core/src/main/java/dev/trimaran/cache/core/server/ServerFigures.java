@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A snapshot of the {@code INFO} statistics that metrics monitoring needs. Other threads may read
- * the snapshot. Monitoring does not run the {@code INFO} command, because doing so would inflate
- * the client and command counts, and in a cluster would query all nodes.
+ * A point-in-time copy of the {@code INFO} statistics that are exported as metrics. The copy may be
+ * read from other threads. The metrics code uses this class instead of running {@code INFO},
+ * because running that command would inflate the client and command counts, and in a cluster would
+ * query all nodes.
  *
  * @param fields the values by {@code INFO} field name; a status field is 1 for {@code ok} and 0 for
  *     {@code err}
@@ -47,7 +48,7 @@ public record ServerFigures(
   /** A line of {@code INFO keyspace}. */
   public record OfDatabase(int number, long keys, long expiring) {}
 
-  /** Takes a snapshot of the current statistics. */
+  /** Returns a copy of the current statistics. */
   public static ServerFigures of(ServerContext server) {
     List<OfCommand> commands = new ArrayList<>();
     InfoCounts.commands(server, spec -> commands.add(command(spec)));

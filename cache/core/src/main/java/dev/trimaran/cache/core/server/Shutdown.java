@@ -14,13 +14,13 @@ public record Shutdown(Save save, boolean force) {
   /** When to write a final snapshot. */
   public enum Save {
     /**
-     * Only if changes would otherwise be lost even though save points or the append-only log are
-     * configured.
+     * Writes a snapshot only if persistence (periodic snapshots or the append-only log) is
+     * configured and some changes have not been persisted.
      */
     IF_DUE,
-    /** Whenever there are unsaved changes. */
+    /** Writes a snapshot if the data has changed since the last snapshot. */
     ALWAYS,
-    /** Never. Unsaved changes are lost. */
+    /** Never writes a snapshot. Unsaved changes are lost. */
     NEVER
   }
 

@@ -7,12 +7,12 @@ import java.util.Locale;
 /**
  * One argument of a command, parsed from a syntax string such as {@code key [EX seconds|PX
  * milliseconds] [key ...]}. Brackets mark optional parts, a vertical bar separates alternatives,
- * uppercase words are literal tokens, and {@code ...} marks the preceding part as repeatable.
+ * uppercase words are literal keywords, and {@code ...} marks the preceding part as repeatable.
  *
  * @param name the name of the argument
  * @param type the argument type in {@code COMMAND DOCS}
- * @param token the literal token that precedes the argument or is the whole argument; empty if
- *     there is none
+ * @param token the argument's keyword, such as {@code EX} in {@code EX seconds} or the standalone
+ *     {@code NX}; empty if there is none
  * @param optional whether the argument may be omitted
  * @param multiple whether the argument may be repeated
  * @param parts the nested arguments if this argument is a group, or the alternatives if it is a

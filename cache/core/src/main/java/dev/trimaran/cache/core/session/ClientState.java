@@ -2,11 +2,11 @@ package dev.trimaran.cache.core.session;
 
 /**
  * The state of a client that {@code CLIENT LIST} shows: subscriptions, transaction, blocking and
- * tracking. The engine implements it.
+ * tracking. The cache engine implements this interface.
  */
 public interface ClientState {
 
-  /** The state of a session without a client. */
+  /** The state of an internal session, which has no client connection. */
   ClientState NONE = new ClientState() {};
 
   /** Returns the number of subscribed channels. */
@@ -57,7 +57,10 @@ public interface ClientState {
     return -1;
   }
 
-  /** Returns the tracking letters for the {@code flags} field of {@code CLIENT LIST}. */
+  /**
+   * Returns the letters that describe the client's tracking mode in the {@code flags} field of
+   * {@code CLIENT LIST}.
+   */
   default String trackingFlags() {
     return "";
   }

@@ -3,16 +3,16 @@ package dev.trimaran.cache.core.session;
 import dev.trimaran.base.Checks;
 
 /**
- * The consistency levels, which determine how many nodes a reply waits for in a cluster ({@code
- * CLIENT CONSISTENCY}).
+ * The consistency levels of a client ({@code CLIENT CONSISTENCY}). In a cluster, a level determines
+ * how many nodes must respond before the client receives its reply.
  *
  * @param read {@link Level#ONE} or {@link Level#QUORUM}
  */
 public record Consistency(Level write, Level read) {
 
   /**
-   * How many in-sync replicas of the key's virtual node (its shard) must respond. The primary
-   * counts as one of the replicas.
+   * The number of replicas that must respond. Only the in-sync replicas of the key's shard are
+   * counted, and the primary counts as one of them.
    */
   public enum Level {
     /** Only the primary. */

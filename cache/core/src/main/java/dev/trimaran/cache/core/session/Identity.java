@@ -30,7 +30,7 @@ public interface Identity {
 
   /**
    * Returns whether the user may read every key with the given command. This permission is required
-   * when the keys to read depend on stored values, as in {@code SORT BY}.
+   * when a command chooses the keys to read based on stored values, as {@code SORT ... BY} does.
    */
   boolean readsAllKeys(String command);
 }

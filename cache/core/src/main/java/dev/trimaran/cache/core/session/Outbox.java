@@ -60,7 +60,10 @@ public interface Outbox {
     return 0;
   }
 
-  /** Sets whether the client has subscriptions, in which case different limits apply. */
+  /**
+   * Sets whether the client receives pushed messages because it has subscriptions or is in {@code
+   * MONITOR} mode. Different connection limits apply to such a client.
+   */
   default void listening(boolean value) {}
 
   /** Sets whether the client still has to authenticate, in which case stricter limits apply. */
