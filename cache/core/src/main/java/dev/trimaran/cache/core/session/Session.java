@@ -14,7 +14,8 @@ public final class Session {
     /** The port of a standalone node. */
     STANDALONE,
     /**
-     * The cluster's port for ordinary clients, on which the cluster behaves like a single server.
+     * The port of a cluster node for clients that do not support Redis Cluster. On this port, the
+     * whole cluster behaves like a single server.
      */
     PLAIN,
     /** The port for Redis Cluster clients. */
@@ -43,7 +44,10 @@ public final class Session {
   private long lastRequestMs;
   private String lastCommand = "NULL";
 
-  /** Creates a session without a client. Messages to it are discarded. */
+  /**
+   * Creates an internal session that has no client connection. Output written to the session is
+   * discarded.
+   */
   public Session(long id) {
     this(id, ClientState.NONE, new NullOutbox());
   }
@@ -149,8 +153,8 @@ public final class Session {
   }
 
   /**
-   * Returns whether the client is exempt from being disconnected to free memory ({@code CLIENT
-   * NO-EVICT}).
+   * Returns whether the client is exempt from client eviction, which disconnects clients to free
+   * memory ({@code CLIENT NO-EVICT}).
    */
   public boolean noEvict() {
     return noEvict;
@@ -178,8 +182,8 @@ public final class Session {
   }
 
   /**
-   * Returns whether requests leave the access statistics of keys unchanged ({@code CLIENT
-   * NO-TOUCH}).
+   * Returns whether this client's requests leave the access statistics of keys unchanged ({@code
+   * CLIENT NO-TOUCH}).
    */
   public boolean noTouch() {
     return noTouch;

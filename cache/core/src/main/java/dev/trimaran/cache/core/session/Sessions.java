@@ -40,7 +40,9 @@ public final class Sessions {
     return byId.size();
   }
 
-  /** Returns the number of sessions opened since startup or the last reset. */
+  /**
+   * Returns the number of sessions opened since startup or the last call to {@link #resetCounters}.
+   */
   public long opened() {
     return opened;
   }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * A sorted array of distinct integers. All elements are stored with the same width of 2, 4 or 8
- * bytes. The width is the largest that any element has needed so far.
+ * bytes. The width increases when a new element does not fit, and never decreases.
  */
 final class IntegerSet {
 

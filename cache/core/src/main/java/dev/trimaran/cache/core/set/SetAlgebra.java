@@ -75,7 +75,10 @@ final class SetAlgebra {
     call.reply().integer(count(sets(call, 2, end), limit == 0 ? Long.MAX_VALUE : limit));
   }
 
-  /** Returns the sets at the given range of key arguments, with null for each missing key. */
+  /**
+   * Returns the sets named by arguments {@code first} to {@code end - 1}, with null for each key
+   * that does not exist.
+   */
   private static List<@Nullable SetValue> sets(Call call, int first, int end) {
     List<@Nullable SetValue> sets = new ArrayList<>(end - first);
     for (int i = first; i < end; i++) {

@@ -35,9 +35,9 @@ public final class SetValue implements CollectionValue, Sampleable {
   private @Nullable PackedTable table;
 
   /**
-   * Creates an empty set, which must be filled before it is stored.
+   * Creates an empty set. At least one member must be added before the set is stored under a key.
    *
-   * @param seed the hash seed, which must be unknown to clients
+   * @param seed the seed of the hash function; clients must not know the seed
    */
   public SetValue(long seed) {
     this.seed = seed;
@@ -168,14 +168,17 @@ public final class SetValue implements CollectionValue, Sampleable {
   // Iteration.
 
   /**
-   * Returns a cursor before the first member. The set must not be modified while the cursor is in
-   * use.
+   * Returns a cursor positioned before the first member. The set must not be modified while the
+   * cursor is in use.
    */
   public Cursor cursor() {
     return new Cursor();
   }
 
-  /** Iterates over all members. An integer array is visited in ascending order. */
+  /**
+   * An iterator over all members. If the set is stored as an integer array, the members are
+   * returned in ascending order.
+   */
   public final class Cursor {
     private final PackedTable.@Nullable Cursor inner = table == null ? null : table.cursor();
     private final View ignored = new View();
@@ -212,8 +215,9 @@ public final class SetValue implements CollectionValue, Sampleable {
   }
 
   /**
-   * Scans like {@link PackedTable#scan}. An integer array or a list is visited completely in one
-   * call.
+   * Visits the next batch of members and returns the next cursor, as described in {@link
+   * PackedTable#scan}. If the set is stored as an integer array or a list, one call visits all of
+   * its members.
    */
   public long scan(long cursor, long count, PackedTable.Visitor visitor) {
     if (table != null) {

@@ -6,9 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses {@code client-output-buffer-limit}. For each client class, the parameter specifies a hard
- * limit in bytes, a soft limit in bytes, and the number of seconds for which the soft limit may be
- * exceeded.
+ * Parses {@code client-output-buffer-limit}. For each class of client ({@code normal}, {@code
+ * replica} or {@code pubsub}), the parameter specifies a hard limit in bytes, a soft limit in
+ * bytes, and the number of seconds for which the soft limit may be exceeded.
  */
 public final class OutputLimits {
 
@@ -22,7 +22,8 @@ public final class OutputLimits {
   private OutputLimits() {}
 
   /**
-   * Updates the limits of the classes named in {@code change}, and keeps the others.
+   * Returns the parameter's new value after applying {@code change}. Client classes that {@code
+   * change} does not mention keep their current limits.
    *
    * @param current the current value, in the normalized form that this method returns
    * @throws IllegalArgumentException with Redis's error message if {@code change} is invalid

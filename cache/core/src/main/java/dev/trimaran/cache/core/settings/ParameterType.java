@@ -13,8 +13,8 @@ public interface ParameterType {
   /**
    * Returns the normalized form of a value, as {@code CONFIG GET} reports it.
    *
-   * @throws IllegalArgumentException if the value is invalid; {@code CONFIG SET} returns the
-   *     message
+   * @throws IllegalArgumentException if the value is invalid; {@code CONFIG SET} sends the
+   *     exception's message to the client
    */
   String normalize(String text);
 

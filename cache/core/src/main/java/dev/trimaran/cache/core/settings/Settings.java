@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The registry of a running cache's configuration parameters ({@code CONFIG GET}, {@code CONFIG
- * SET}). Some values are stored here, and others are read from the component that they configure.
- * Changing a parameter calls its listeners. A request that changes several parameters is applied
- * atomically.
+ * SET}). This class stores the values of some parameters, and reads the values of others from the
+ * components that they configure. When a parameter changes, its listeners are called. A request
+ * that changes several parameters is applied atomically.
  */
 public final class Settings {
 
@@ -65,7 +65,8 @@ public final class Settings {
   }
 
   /**
-   * Adds a read-only parameter. Clients cannot change it, but the server can, with {@link #set}.
+   * Adds a parameter that is read-only for clients. The server can still change it with {@link
+   * #set}.
    */
   public void fixed(String name, String value) {
     fixed(name, () -> value);

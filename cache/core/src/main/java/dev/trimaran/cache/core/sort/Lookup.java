@@ -9,10 +9,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves a {@code BY} or {@code GET} pattern of {@code SORT} for an element. The pattern {@code
- * #} yields the element itself. A pattern such as {@code w_*} yields the string stored at the key
- * that results from replacing the star with the element. A pattern such as {@code w_*->field}
- * yields a field of the hash stored at that key.
+ * Resolves a {@code BY} or {@code GET} pattern of {@code SORT} for one element. The pattern {@code
+ * #} yields the element itself. In other patterns, the star is replaced with the element to form a
+ * key name. For the element {@code 7}, the pattern {@code w_*} yields the string stored at {@code
+ * w_7}, and {@code w_*->name} yields the field {@code name} of the hash stored at {@code w_7}.
  */
 final class Lookup {
 

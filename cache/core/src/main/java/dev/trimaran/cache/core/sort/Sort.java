@@ -20,8 +20,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@code SORT} on a list, set or sorted set. The result consists of the sorted elements or,
- * with {@code GET} patterns, of the values that are looked up for each element.
+ * Runs {@code SORT} on a list, set or sorted set. By default, the result is the sorted elements. If
+ * the request has {@code GET} patterns, the result is instead the values that those patterns yield
+ * for each element.
  */
 final class Sort {
 
@@ -150,7 +151,8 @@ final class Sort {
 
   /**
    * Writes the resulting list to the append-only log instead of the {@code SORT} request. A logged
-   * request must not read keys that it does not name, but {@code BY} and {@code GET} patterns do.
+   * request may read only the keys that appear in its arguments, whereas {@code BY} and {@code GET}
+   * patterns read other keys.
    */
   private void journal(List<byte @Nullable []> results, byte[] key) {
     List<byte[]> args = new ArrayList<>(List.of(RPUSH, key));

@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of {@code SORT}.
  *
- * @param by the pattern of the keys that hold the weights, or null to sort by the elements
- * @param unsorted whether sorting is skipped because the {@code BY} pattern has no star
- * @param get the patterns to return for each element, or an empty list to return the element
+ * @param by the {@code BY} pattern, which names the keys whose values determine the order; null to
+ *     compare the elements themselves
+ * @param unsorted whether sorting is skipped, which a client requests with a {@code BY} pattern
+ *     that contains no {@code *}
+ * @param get the {@code GET} patterns, which name the values to return for each element; empty to
+ *     return the elements themselves
  * @param offset the number of elements to skip
  * @param limit the maximum number of elements to return, or a negative value for all
  * @param descending whether to sort in descending order

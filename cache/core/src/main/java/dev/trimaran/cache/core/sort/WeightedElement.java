@@ -7,7 +7,8 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An element with its sort weight.
+ * An element of a {@code SORT} command, together with its weight: the value by which the element is
+ * ordered.
  *
  * @param number the weight for a numeric sort
  * @param text the weight for a lexicographic sort, or null if the {@code BY} pattern found no

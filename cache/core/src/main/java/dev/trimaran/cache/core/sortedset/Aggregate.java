@@ -4,7 +4,10 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
 
-/** The function that combines a member's scores from several sources. */
+/**
+ * The function that combines a member's scores from the input sets of a union or intersection (the
+ * {@code AGGREGATE} option).
+ */
 enum Aggregate {
   SUM {
     @Override

@@ -9,9 +9,9 @@ import dev.trimaran.cache.core.ranked.RankedMembers;
 
 /**
  * A lexicographic range of members. Such a range is meaningful only if all members have the same
- * score. If the scores differ, the result depends on the search algorithm. To return the same
- * result as Redis in that case, a small sorted set is scanned linearly, and the scan stops at the
- * first member that is out of range.
+ * score. If the scores differ, the result depends on how the set is searched. To return the same
+ * result as Redis even then, this class scans a small sorted set linearly and stops at the first
+ * member beyond the range.
  *
  * @param min the bound before the first member in the range
  * @param max the bound after the last member in the range

@@ -7,7 +7,10 @@ import dev.trimaran.cache.core.ranked.Bound;
 import dev.trimaran.cache.core.ranked.RankedMembers;
 import dev.trimaran.cache.core.text.Doubles;
 
-/** A range of scores. An open bound is exclusive. */
+/**
+ * A range of scores. {@code minOpen} and {@code maxOpen} are true if the corresponding end of the
+ * range is exclusive.
+ */
 record ScoreRange(double min, boolean minOpen, double max, boolean maxOpen) implements Range {
 
   private static final CommandException NOT_A_FLOAT =

@@ -23,7 +23,7 @@ final class SortedSetAlgebra {
   private static final Word WITHSCORES = Word.of("WITHSCORES");
   private static final Word LIMIT = Word.of("LIMIT");
 
-  /** The operation on the sources. */
+  /** The set operation to apply to the input sets. */
   private enum Operation {
     UNION,
     INTER,
@@ -139,7 +139,10 @@ final class SortedSetAlgebra {
     return 0;
   }
 
-  /** Returns the sources that follow the key count at argument {@code numkeys}. */
+  /**
+   * Returns the input sets. Argument {@code numkeys} gives the number of input keys, and the keys
+   * follow it.
+   */
   private static Source[] sources(Call call, int numkeys, String name) {
     long keys = call.integer(numkeys);
     if (keys < 1) {
