@@ -56,7 +56,14 @@ final class SortedSetPops {
     take(call, new Pop(1, highest, taken, nested), handle, set);
   }
 
-  /** Describes which members to pop from the sorted set at a key, and the shape of the reply. */
+  /**
+   * The parameters of one pop operation.
+   *
+   * @param key the index of the argument that holds the key
+   * @param highest whether to pop the highest scores rather than the lowest
+   * @param members the number of members to pop
+   * @param nested whether the reply wraps each member and its score in an array of their own
+   */
   private record Pop(int key, boolean highest, int members, boolean nested) {}
 
   private void take(Call call, Pop spec, long handle, SortedSetValue set) {
@@ -79,7 +86,8 @@ final class SortedSetPops {
     call.finishUpdate(spec.key, handle, set);
   }
 
-  // Commands that pop from the first non-empty key, optionally blocking.
+  // Commands that take several keys and pop from the first non-empty sorted set. Some of them can
+  // block.
 
   void popMany(Call call) {
     popFirst(call, 1, false);

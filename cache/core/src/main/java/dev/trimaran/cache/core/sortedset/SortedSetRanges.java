@@ -22,7 +22,10 @@ import java.util.List;
  */
 final class SortedSetRanges {
 
-  /** The kind of range. {@code ZRANGE} and {@code ZRANGESTORE} select it with an option. */
+  /**
+   * The kind of range. For {@code ZRANGE} and {@code ZRANGESTORE}, the options {@code BYSCORE} and
+   * {@code BYLEX} select the kind.
+   */
   private enum By {
     RANK,
     SCORE,
@@ -117,7 +120,7 @@ final class SortedSetRanges {
         : set.members().ascending(span.first());
   }
 
-  /** {@code ZRANGESTORE}. */
+  /** Runs {@code ZRANGESTORE}. */
   void store(Call call) {
     begin(By.RANK, true, false, true);
     options(call, 5, true);
@@ -169,8 +172,8 @@ final class SortedSetRanges {
   }
 
   /**
-   * Parses a range from two arguments. In a reverse query by score or in lexicographic order, the
-   * upper bound comes first.
+   * Parses a range from two arguments. The lower bound normally comes first. For a score range or
+   * lexicographic range in reverse order, the upper bound comes first.
    */
   private Range range(Call call, int first) {
     int min = reverse ? first + 1 : first;

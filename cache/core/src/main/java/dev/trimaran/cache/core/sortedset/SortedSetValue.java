@@ -27,9 +27,10 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
   private boolean reportsListpack = true;
 
   /**
-   * Creates an empty sorted set, which must be filled before it is stored.
+   * Creates an empty sorted set. At least one member must be added before the set is stored under a
+   * key.
    *
-   * @param seed the hash seed, which must be unknown to clients
+   * @param seed the seed of the hash function; clients must not know the seed
    */
   public SortedSetValue(long seed) {
     this.seed = seed;
@@ -88,8 +89,9 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
   }
 
   /**
-   * Sets the score of a member without looking up its current score. The caller passes the current
-   * {@link #score} as {@code before}, or NaN if the member does not exist.
+   * Sets the score of a member whose current score the caller already knows, which saves a lookup.
+   * {@code before} must be the result of {@link #score} for the member, which is NaN if the member
+   * does not exist.
    */
   boolean put(View member, double before, double score, ValueLimits limits) {
     if (reportsListpack

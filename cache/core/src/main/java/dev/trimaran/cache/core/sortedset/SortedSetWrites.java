@@ -58,7 +58,7 @@ final class SortedSetWrites {
     add(call, 2);
   }
 
-  /** Reads the options; returns the index of the first score. */
+  /** Parses the options of {@code ZADD}. Returns the argument index of the first score. */
   private int options(Call call) {
     nx = xx = gt = lt = ch = false;
     Arguments arguments = call.arguments();

@@ -24,7 +24,10 @@ final class SortedSets {
     return new SortedSetValue(call.randomness().nextLong());
   }
 
-  /** Replaces the value of a key with the result, or deletes the key if the result is empty. */
+  /**
+   * Stores {@code result} under a key, replacing any existing value. If {@code result} is empty,
+   * deletes the key instead.
+   */
   static void replace(Call call, int key, SortedSetValue result, String event) {
     long handle = call.find(key, Access.WRITE);
     if (result.size() > 0) {

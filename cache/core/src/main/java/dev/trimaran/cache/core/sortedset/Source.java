@@ -28,8 +28,8 @@ final class Source {
   }
 
   /**
-   * Returns the source at a key. Throws the error reply if the key is neither a set nor a sorted
-   * set.
+   * Returns the input set stored at a key. Throws the error reply if the key holds neither a set
+   * nor a sorted set.
    */
   static Source of(Call call, int key) {
     long handle = call.find(key, Access.READ);

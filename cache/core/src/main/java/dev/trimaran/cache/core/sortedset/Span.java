@@ -1,10 +1,11 @@
 package dev.trimaran.cache.core.sortedset;
 
 /**
- * A range of consecutive ranks.
+ * A range of consecutive ranks (positions in a sorted set).
  *
- * @param first the lowest rank
- * @param end the rank after the highest; at most {@code first} if the span is empty
+ * @param first the lowest rank in the range
+ * @param end one more than the highest rank in the range; the range is empty if {@code end <=
+ *     first}
  */
 record Span(int first, int end) {
 

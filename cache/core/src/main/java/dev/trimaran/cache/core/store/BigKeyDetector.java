@@ -21,8 +21,8 @@ final class BigKeyDetector {
   }
 
   /**
-   * Called after an overflow value was modified in place. Updates the value's memory accounting,
-   * clears its soft TTL, and reports the entry if it is large.
+   * Called after a long string or a collection was modified in place. Updates the value's memory
+   * accounting, clears its soft TTL, and reports the entry if it is large.
    */
   void changed(long handle, OverflowTable overflowTable) {
     OverflowValue overflow = records.overflow(handle);

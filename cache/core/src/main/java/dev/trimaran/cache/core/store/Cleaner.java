@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class Cleaner {
 
   /**
-   * The fixed cost of one batch, in bytes. It is added to the size of the batch's records when the
-   * work done is measured.
+   * The fixed overhead of processing one batch, expressed as an equivalent number of bytes. Each
+   * batch counts this much toward the work limit, in addition to the size of its records.
    */
   private static final int BATCH_COST = 16;
 

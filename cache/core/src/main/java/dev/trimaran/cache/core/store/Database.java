@@ -96,9 +96,10 @@ final class Database implements Keyspace {
   }
 
   /**
-   * Returns the handle of a key, or {@code ABSENT}. If the entry has expired, it is removed and
-   * {@code ABSENT} is returned. If this node is only a replica for the key, an expired entry is
-   * returned as usual, because only the primary decides to remove it.
+   * Returns the handle of a key's entry, or {@code ABSENT} if the key does not exist. An expired
+   * entry is removed and reported as {@code ABSENT}. The exception is an entry that this node
+   * stores only as a replica: it is returned even if it has expired, because only the primary
+   * decides when to remove it.
    */
   private long locate(byte[] key, int offset, int length, long hash) {
     return locate(key, offset, length, hash, true);
@@ -340,9 +341,9 @@ final class Database implements Keyspace {
   }
 
   /**
-   * Scans part of one virtual node (a shard of the keys), skipping virtual nodes that {@code
-   * vnodeFilter} rejects. When a virtual node has been scanned completely, the returned cursor
-   * points to the start of the next virtual node.
+   * Scans the next batch of entries within one virtual node (a shard of the keys). Virtual nodes
+   * that {@code vnodeFilter} rejects are skipped. When a virtual node has been scanned completely,
+   * the returned cursor points to the start of the next virtual node.
    */
   private long scan(long cursor, int count, IntPredicate vnodeFilter, Visitor visitor) {
     if (entries.indexes.length == 1) {

@@ -5,12 +5,13 @@ import dev.trimaran.cache.core.keyspace.SoftTtls;
 import java.util.Arrays;
 
 /**
- * The soft TTLs of a database. When its soft TTL runs out, a string is stale but can still be read.
+ * The soft TTLs of a database. A soft TTL is the time after which a string is considered stale,
+ * although it can still be read.
  *
- * <p>A soft TTL is stored in the entry's {@link OverflowValue}, the separate object that normally
- * holds only long strings and collections. A short string is stored inside the entry's record, so
- * it is moved to an overflow value when it is given a soft TTL. This way, ordinary records need no
- * space for a soft TTL.
+ * <p>Soft TTLs are stored in {@link OverflowValue} objects, so that entries without a soft TTL need
+ * no space for one. Normally, only long strings and collections have such an object, whereas a
+ * short string is stored directly in its entry. When a short string is given a soft TTL, it is
+ * therefore moved to an {@code OverflowValue}.
  */
 final class DatabaseSoftTtls implements SoftTtls {
 

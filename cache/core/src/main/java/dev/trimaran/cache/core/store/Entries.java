@@ -10,14 +10,14 @@ import java.util.stream.LongStream;
  * The storage structures of one database. This class keeps the structures consistent with each
  * other, while {@link Database} implements the semantics of each operation.
  *
- * <p>Each entry is stored as a <i>record</i> in a {@link Log}, and is identified by a
- * <i>handle</i>, which is the record's address. A record is <i>dead</i> if it does not belong to
- * any entry. The structures are:
+ * <p>Each entry is stored as a <i>record</i> in an in-memory {@link Log}, and is identified by a
+ * <i>handle</i>, which is the record's address. A record is <i>live</i> while it holds a current
+ * entry, and <i>dead</i> otherwise. The structures are:
  *
  * <ul>
  *   <li>two logs that serve as the small and main queues of the S3-FIFO eviction policy;
- *   <li>a third log for the entries of which this node is only a replica, which are never evicted
- *       locally;
+ *   <li>a third log for the entries that this node stores only as a replica (a node never evicts
+ *       such entries on its own);
  *   <li>one {@link Index} for each virtual node (a shard of the keys);
  *   <li>the table of overflow values, which are values that are too large for a record.
  * </ul>
@@ -39,7 +39,10 @@ final class Entries {
   private final StoreState state;
   private final Database owner;
 
-  /** The total number of entries. The other two counts are between 0 and this number. */
+  /**
+   * The total number of entries. {@code ownedCount} and {@code volatileCount} are between 0 and
+   * this number.
+   */
   private int count;
 
   /** The number of owned entries, which are the entries for which this node is the primary. */
@@ -81,15 +84,16 @@ final class Entries {
   }
 
   /**
-   * Updates the counts after this node has become, or stopped being, the primary of a virtual node.
+   * Updates {@code ownedCount} after this node has gained or lost the primary role for a virtual
+   * node.
    */
   void ownershipChanged(int vnode) {
     ownedCount += (state.owned[vnode] ? 1 : -1) * (int) indexes[vnode].entries();
   }
 
   /**
-   * Returns the number of entries in the current {@link StoreState#scope scope}: either one virtual
-   * node, or all owned entries.
+   * Returns the number of entries that commands can currently see. Depending on {@link
+   * StoreState#scope}, these are either the entries of one virtual node or all owned entries.
    */
   int size() {
     return state.scope == VNodeStore.OWNED ? ownedCount : (int) indexes[state.scope].entries();
@@ -97,8 +101,8 @@ final class Entries {
 
   /**
    * Returns the handle of an entry chosen uniformly at random. If {@code inScope} is true, the
-   * entry is chosen from the current scope; otherwise, from all owned entries. At least one such
-   * entry must exist.
+   * entry is chosen from the entries that {@link #size} counts; otherwise, from all owned entries.
+   * At least one such entry must exist.
    */
   long random(boolean inScope) {
     if (indexes.length == 1 || (inScope && state.scope != VNodeStore.OWNED)) {
@@ -276,7 +280,8 @@ final class Entries {
   }
 
   /**
-   * Removes the entries of a virtual node that lie between two cursors and match a predicate.
+   * Removes the entries of a virtual node that match a predicate. Only the part of the index
+   * between the scan cursors {@code from} and {@code end} is examined.
    *
    * @param shouldRemove called for each entry before removal; returns whether to remove it
    */
