@@ -8,22 +8,24 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Reads committed entries from the local disk of a running node whose log is never compacted. The
- * methods block and may be called from any thread, including virtual threads. Each read locates its
- * entries through a sparse index and verifies their checksums. A corrupt entry is never returned.
- * Instead, the read throws a {@link dev.trimaran.raft.node.model.DamagedFileException} that gives
- * the file and offset.
+ * Reads committed entries from the log on a running node's local disk. A reader is available only
+ * if the log is never compacted ({@code Retention.KEEP}).
  *
- * <p>The reader caches the sparse indexes of up to 64 segment files. An index uses 16 bytes per 16
+ * <p>The methods block and may be called from any thread, including virtual threads. Each read
+ * verifies the checksums of its entries, so a corrupt entry is never returned. Instead, the read
+ * throws a {@link dev.trimaran.raft.node.model.DamagedFileException} that gives the file and
+ * offset.
+ *
+ * <p>The log is split into segment files, and entries are located through a sparse index of each
+ * file. The reader caches up to 64 of these indexes, each of which uses 16 bytes of memory per 16
  * KiB of log. In addition, each read in progress uses a 64 KiB buffer.
  *
- * <p>A command that was retried after a leader change can appear in the log twice. The state
- * machine receives only the first occurrence, so the log alone does not show which entries took
- * effect.
+ * <p>A command that was retried after a leader change can appear in the log twice. Only the first
+ * occurrence is applied to the state machine, but this reader returns both.
  */
 public interface LogReader {
 
-  /** Returns the index of the first entry, which is 1, or 0 if the log is empty. */
+  /** Returns the index of the first entry. The result is 1, or 0 if the log is empty. */
   long firstIndex();
 
   /** Returns the index of the last readable entry, which is this node's commit index. */
@@ -39,9 +41,9 @@ public interface LogReader {
   Entry read(long index) throws IOException;
 
   /**
-   * Reads consecutive entries starting at {@code from}, within both limits. The first entry is
-   * returned even if it alone exceeds {@code maxBytes}. The result is empty if {@code from} is
-   * greater than {@link #lastIndex}.
+   * Reads consecutive entries starting at {@code from}, up to a maximum count and total size. The
+   * first entry is returned even if it alone exceeds {@code maxBytes}. The result is empty if
+   * {@code from} is greater than {@link #lastIndex}.
    *
    * @param maxBytes the maximum total size of the entries' data
    * @throws IOException in the same cases as {@link #read(long)}

@@ -23,12 +23,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repairs a log that is never compacted. If entries in a full segment file are unreadable, this
- * class requests them from one peer after another and rewrites the segment. Copying entries from a
- * peer is safe because committed entries are the same on every node (Raft paper, section 5.3). Only
- * one segment is repaired at a time.
+ * Repairs corrupt entries in a log that is never compacted. The log is split into segment files,
+ * and only full segments, which are no longer appended to, can be repaired. This class requests the
+ * unreadable entries from the peers, trying one peer at a time, and then rewrites the segment.
+ * Copying entries from a peer is safe because committed entries are the same on every node (Raft
+ * paper, section 5.3). Only one segment is repaired at a time.
  *
- * <p>Repairs run on the event loop for snapshot files, which is allowed to block on the disk.
+ * <p>Repairs run on the same event loop as snapshot file operations, because that loop is allowed
+ * to block.
  */
 final class LogRepair {
 
@@ -65,7 +67,10 @@ final class LogRepair {
     this.notBefore = context.clock().nanoTime();
   }
 
-  /** The search for the lost entries of one segment. */
+  /**
+   * The state of one repair: the entries that are still missing, the entries received so far, and
+   * the peers that remain to be asked.
+   */
   private static final class Search {
     final long segment;
     final TreeSet<Long> lost;
@@ -99,7 +104,7 @@ final class LogRepair {
     Deque<NodeId> peers = new ArrayDeque<>(view.configuration().members());
     peers.remove(view.self());
     if (peers.isEmpty()) {
-      end(); // no peer can help; the failed read tells the user what to do
+      end(); // there is no peer to ask; the read error already explains the remedy
       return;
     }
     List<Long> lost;
@@ -146,8 +151,8 @@ final class LogRepair {
   }
 
   /**
-   * Sends a peer the entries that it cannot read from its own disk. Called on the node's main event
-   * loop.
+   * Handles a peer's request for entries that are corrupt on that peer's disk. Called on the node's
+   * main event loop.
    */
   void wanted(NodeId from, Frame.EntriesWanted wanted) {
     long last = Math.min(wanted.last(), context.view().get().committed());

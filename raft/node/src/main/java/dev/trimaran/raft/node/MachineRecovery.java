@@ -12,7 +12,7 @@ import dev.trimaran.raft.node.wal.KeptLogReader;
 import java.io.IOException;
 import java.util.List;
 
-/** Restores the state machine to the index of the latest snapshot at startup. */
+/** Restores the state machine from the latest snapshot when a node starts. */
 final class MachineRecovery {
 
   private static final int BATCH_ENTRIES = 1000;

@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the parts of a node, connects them, and starts and stops their loops. */
+/** Creates and connects the components of a node, and starts and stops their event loops. */
 final class NodeRuntime {
 
   private final NodeContext context;
@@ -59,7 +59,8 @@ final class NodeRuntime {
     this.codec = new FrameCodec(config.group(), member.initial().storage());
     Configuration initial = Configuration.of(config.voters());
     var recovered = MachineRecovery.machine(stored, config, world.disk(), machine);
-    // Create the core before opening the log files, because an application's factory may throw.
+    // Create the core before opening the log for writing. The application's factory may throw an
+    // exception, which would otherwise leave the log files open.
     Consensus core =
         factory.create(
             config.self(), initial, config.raft(), stored.restored(), world.randomness());
@@ -214,7 +215,7 @@ final class NodeRuntime {
     return peerRequests;
   }
 
-  /** Returns the committed log, or null if the group compacts its log. */
+  /** Returns the reader for committed entries, or null if the group compacts its log. */
   @Nullable CommittedLog log() {
     return log;
   }
@@ -293,7 +294,10 @@ final class NodeRuntime {
     driver.step(input);
   }
 
-  /** Stops the node because of a failure on a thread other than the driver's. */
+  /**
+   * Stops the node because of a failure. Unlike {@link #stop}, this method may be called from any
+   * thread.
+   */
   void failed(Throwable cause) {
     context.inbox().execute(() -> stop(cause));
   }
@@ -321,7 +325,7 @@ final class NodeRuntime {
     }
   }
 
-  /** Receives log completions and failures on the driver's loop. */
+  /** Receives the results of log writes. The methods run on the node's main event loop. */
   private final class LogListener implements Wal.Listener {
 
     @Override
@@ -354,7 +358,7 @@ final class NodeRuntime {
     }
   }
 
-  /** Receives the callbacks for snapshot files on the snapshot loop. */
+  /** Receives the results of snapshot file operations. The methods run on the snapshot loop. */
   private final class SnapshotListener implements SnapshotLoop.Listener {
 
     @Override

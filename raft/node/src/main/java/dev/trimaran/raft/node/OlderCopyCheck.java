@@ -8,13 +8,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The startup check that detects a data directory restored from an older copy. A starting node
- * sends its term and last log index to its peers. Each peer replies whether it has received a newer
- * vote or acknowledgment from this node. The node sends no other messages until the check is over.
+ * The startup check that detects whether a data directory was restored from an older copy. A
+ * starting node sends its term and last log index to its peers. Each peer replies whether it has
+ * previously received a vote or an acknowledgment from this node that goes beyond those values. If
+ * so, this node has lost data. The node does not participate in Raft until the check is over.
  *
- * <p>The check is over when all peers have replied. A peer that is down or runs an older release
- * never replies, so the check also ends one election timeout after the first frame from any peer
- * arrives.
+ * <p>The check is over when all peers have replied. However, a peer that is down or runs an older
+ * release never replies. The check therefore also has a time limit of one election timeout, counted
+ * from the first message received from any peer.
  */
 final class OlderCopyCheck {
 
@@ -58,8 +59,8 @@ final class OlderCopyCheck {
   /**
    * Handles a peer's response.
    *
-   * @return true if the peer has received a vote or acknowledgment that this node has since lost,
-   *     false if it has not, or null if the response belongs to an earlier startup
+   * @return true if this node has lost a vote or an acknowledgment that it sent to the peer, false
+   *     if the peer knows of no such loss, or null if the response belongs to an earlier startup
    */
   @Nullable Boolean onResponse(NodeId from, Frame.StartCheckReply response) {
     if (response.startId() != request.startId()) {

@@ -7,13 +7,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tracks the latest promise that each peer has made to this node since this node started. A promise
- * consists of the latest term in which the peer voted, led or acknowledged entries, and the last
- * index that the peer acknowledged in that term.
+ * Remembers how far each peer's durable state is known to have advanced, in order to detect peers
+ * that lose data. For each peer, this class keeps a <em>promise</em>, which consists of two values:
+ * the latest term in which the peer voted, led or acknowledged entries, and the last index that the
+ * peer acknowledged in that term. Promises are kept only in memory.
  *
- * <p>A peer makes this state durable before it sends the corresponding message. If a peer restarts
- * with an older term or a shorter log than it has promised, it must have lost data, for example
- * because its disk was restored from an older copy.
+ * <p>A peer always writes its term and entries to disk before it sends such a message. If a peer
+ * restarts with an older term or a shorter log than it has promised, it must have lost data, for
+ * example because its disk was restored from an older copy.
  */
 final class PastPromises {
 
@@ -46,8 +47,8 @@ final class PastPromises {
   }
 
   /**
-   * Returns whether a starting peer has promised a later term or a longer log than it has now found
-   * on its disk.
+   * Returns whether a starting peer has lost data. This is the case if the term or log that the
+   * peer has found on its disk is behind the peer's promise.
    */
   boolean hasLostData(NodeId from, Frame.StartCheck startCheck) {
     Promise promise = latest.get(from);

@@ -16,10 +16,12 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the proposals of this node's clients. All proposals belong to one session, and each has
- * its own sequence number. A proposal that is rejected or gets no result is retried with the same
- * sequence number until it times out. The replicated session table detects such duplicates, so the
- * command is applied only once.
+ * Tracks the proposals of this node's clients. A proposal that is rejected or gets no result is
+ * retried until it times out, so its command may be appended to the log more than once.
+ *
+ * <p>To make retries safe, every proposal carries this node's session ID and a sequence number that
+ * stays the same across retries. The session table, which is part of the replicated state, uses
+ * these values to apply the command only once.
  *
  * <p>Any thread may call {@link #admit}. {@link #complete} is called by the thread that applies
  * entries. All other methods are called on the node's main event loop.
@@ -36,8 +38,8 @@ final class Proposals {
   private final long retryTicks;
 
   /**
-   * The pending proposals, indexed by sequence number. Only the thread that succeeds in clearing a
-   * slot may complete that slot's proposal, so each proposal is completed only once.
+   * The pending proposals, indexed by sequence number. A thread must atomically remove a proposal
+   * from this array before completing it, which ensures that each proposal is completed only once.
    */
   private final AtomicReferenceArray<@Nullable Pending> slots = new AtomicReferenceArray<>(WINDOW);
 
@@ -63,7 +65,7 @@ final class Proposals {
     return session;
   }
 
-  /** Returns the number of proposals without an outcome. */
+  /** Returns the number of proposals that have neither completed nor failed yet. */
   int pending() {
     return inFlight.get();
   }
@@ -192,7 +194,8 @@ final class Proposals {
   }
 
   /**
-   * Fails a proposal that is not, or is no longer, in a slot, and releases its reserved capacity.
+   * Fails a proposal and releases the capacity that {@link #admit} reserved for it. The proposal
+   * must not be in the {@code slots} array.
    */
   void fail(Pending pending, Reason reason, String message) {
     inFlight.decrementAndGet();

@@ -13,16 +13,18 @@ import org.jspecify.annotations.Nullable;
  * many voters are waiting to rejoin, the remaining voters cannot elect a leader, and the group
  * cannot recover without an operator.
  *
- * <p>A peer counts as waiting if it keeps sending rejoin handshakes but sends no vote requests or
- * AppendEntries requests. This class runs on the node's main event loop and measures time in clock
- * ticks.
+ * <p>A voter that wants to rejoin announces this repeatedly with a message called a rejoin
+ * handshake. A peer is considered to be waiting to rejoin if it keeps sending this message but
+ * sends no vote requests or AppendEntries requests.
+ *
+ * <p>This class runs on the node's main event loop and measures time in clock ticks.
  */
 final class QuorumLoss {
 
   /**
-   * How long the group must be without a quorum before the loss is reported, in election timeouts.
-   * The delay is long enough for every peer that is able to vote to start an election, which proves
-   * that the peer is not waiting to rejoin.
+   * The number of election timeouts for which the group must be without a quorum before the loss is
+   * reported. Within this time, every peer that is allowed to vote will have requested votes, so it
+   * cannot be mistaken for a peer that is waiting to rejoin.
    */
   private static final int DETECTION_DELAY = 10;
 

@@ -93,8 +93,8 @@ public final class RaftCluster<M extends StateMachine> {
   }
 
   /**
-   * Returns the running node that is leader in the latest term, or an empty result if that term has
-   * no running leader. The latest term is the highest term of any running node.
+   * Returns the ID of the current leader, or an empty result if there is none. A leader counts as
+   * current only if no running node has a higher term.
    */
   public Optional<NodeId> leader() {
     long term =

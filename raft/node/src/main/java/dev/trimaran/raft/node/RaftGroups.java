@@ -27,9 +27,10 @@ import org.slf4j.LoggerFactory;
  * Runs several Raft groups on one node. The groups share one connection to each peer, and the
  * heartbeats of idle groups are sent together.
  *
- * <p>Each group has its own event loops and its own directory. Group 1 stores its files in the root
- * of the disk, exactly as a standalone node does, so a standalone node can add more groups later.
- * Every other group uses the subdirectory {@code group-<id>}, where the ID has 16 hex digits.
+ * <p>Each group has its own event loops and its own directory. Group 1 stores its files directly in
+ * the data directory. A node started with {@link RaftNode#start} uses the same layout, so it can
+ * later be restarted with additional groups. Every other group uses the subdirectory {@code
+ * group-<id>}, where the ID has 16 hex digits.
  *
  * <pre>{@code
  * try (var groups = RaftGroups.open(world)) {
@@ -42,7 +43,7 @@ public final class RaftGroups implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-  /** The group whose files are in the root of the disk. */
+  /** The group whose files are stored directly in the data directory. */
   private static final long FIRST_GROUP = 1;
 
   private static final Duration HEARTBEAT = Duration.ofMillis(100);
@@ -72,9 +73,9 @@ public final class RaftGroups implements AutoCloseable {
    * Opens the network of {@code world} so that several groups can share it, with a custom heartbeat
    * delay.
    *
-   * @param interval how long the heartbeat of an idle group may wait for the heartbeats of other
-   *     groups. This delay should not exceed the heartbeat interval, because a longer delay
-   *     increases the risk of an unnecessary election.
+   * @param interval the maximum time for which an idle group's heartbeat is delayed so that it can
+   *     be sent with the heartbeats of other groups. It should not exceed the time between two
+   *     heartbeats, because a longer delay increases the risk of an unnecessary election.
    */
   public static RaftGroups open(World world, Duration interval) {
     Checks.argument(interval.isPositive(), "interval must be positive");
@@ -100,7 +101,7 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
-   * Starts this node's member of a group from the state in the group's directory.
+   * Starts a Raft group on this node, recovering its state from the group's directory.
    *
    * @throws IOException in the same cases as {@link RaftNode#start}
    */
@@ -120,7 +121,7 @@ public final class RaftGroups implements AutoCloseable {
     decorator = next;
   }
 
-  /** Starts this node's member of a group with a custom consensus implementation. */
+  /** Starts a Raft group on this node with a custom consensus implementation. */
   public synchronized RaftNode start(
       RaftNodeConfig config, StateMachine machine, ConsensusFactory consensus) throws IOException {
     RaftNode previous = nodes.get(config.group());
@@ -169,10 +170,11 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
-   * Returns whether this node's files show that it is a voting member of the group in {@code
-   * config}. A result of true proves that the node has not lost its data directory. Any other group
-   * that has no files in that directory must then be new, rather than lost. This method blocks and
-   * is meant to be called before the group is started.
+   * Returns whether the files on disk show that this node is a voting member of the group in {@code
+   * config}. This method blocks and is meant to be called before the group is started.
+   *
+   * <p>Use the result to decide why another group has no files on this node. If this method returns
+   * true, the data directory has not been lost, so the other group must be new.
    *
    * @throws IOException if the files cannot be read or belong to another node
    */
@@ -190,7 +192,10 @@ public final class RaftGroups implements AutoCloseable {
     return participates(world, config);
   }
 
-  /** Returns this node's member of a group, or null if the group was not started here. */
+  /**
+   * Returns the {@link RaftNode} that runs the given group here, or null if the group has not been
+   * started.
+   */
   public synchronized @Nullable RaftNode node(long group) {
     return nodes.get(group);
   }

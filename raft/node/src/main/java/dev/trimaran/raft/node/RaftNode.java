@@ -17,14 +17,14 @@ import java.util.function.BooleanSupplier;
  *
  * <pre>{@code
  * try (RaftNode node = RaftNode.start(world, config, machine)) {
- *   StateMachine.Result result = node.propose(command).join();   // a replicated write
- *   node.readIndex().join();                                     // now read the local machine
+ *   StateMachine.Result result = node.propose(command).join(); // a replicated write
+ *   node.readIndex().join(); // after this, reading the state machine is linearizable
  * }
  * }</pre>
  *
- * <p>Futures complete on the node's own threads, so continuations must be short or run on another
- * executor. Futures fail with a {@link RaftException}, which indicates whether the command may
- * still have been applied.
+ * <p>Futures complete on the node's own threads, so callbacks attached to them must be short or run
+ * on another executor. Futures fail with a {@link RaftException}, which indicates whether the
+ * command may still have been applied.
  */
 public interface RaftNode extends AutoCloseable {
 
@@ -59,7 +59,8 @@ public interface RaftNode extends AutoCloseable {
    * the future completes, a read of the local state machine is linearizable. Concurrent calls are
    * batched.
    *
-   * @return a future for an index up to which the state machine has applied the log
+   * @return a future that completes with the index of an entry that has been applied, at or after
+   *     the commit index at the time of the call
    */
   CompletableFuture<Long> readIndex();
 
@@ -104,12 +105,12 @@ public interface RaftNode extends AutoCloseable {
   }
 
   /**
-   * Replays the log into another state machine, starting at the first entry and skipping duplicate
-   * commands, exactly as this node applied it. The replay stops at this node's commit index or when
-   * {@code shouldStop} returns true. This method blocks.
+   * Applies this node's log to a second state machine, starting at the first entry. Duplicate
+   * commands are skipped, just as they were for the node's own state machine. The replay stops at
+   * this node's commit index or when {@code shouldStop} returns true. This method blocks.
    *
    * @throws IOException if an entry is corrupt, the disk fails or the thread is interrupted
-   * @throws IllegalStateException in the same case as {@link #log}
+   * @throws IllegalStateException if the group does not use {@code Retention.KEEP}
    */
   default void replay(StateMachine other, BooleanSupplier shouldStop) throws IOException {
     throw new IllegalStateException(
@@ -117,9 +118,9 @@ public interface RaftNode extends AutoCloseable {
   }
 
   /**
-   * Returns a rewriter that removes data from full segments of this node's log.
+   * Returns a rewriter, which can erase data from the entries in this node's log.
    *
-   * @throws IllegalStateException in the same case as {@link #log}
+   * @throws IllegalStateException if the group does not use {@code Retention.KEEP}
    */
   default LogRewriter rewriter() {
     throw new IllegalStateException(
@@ -175,10 +176,10 @@ public interface RaftNode extends AutoCloseable {
   void fail(Throwable fault);
 
   /**
-   * Shuts the node down gracefully and waits until it has stopped. Do not call this on one of the
-   * node's own threads, such as in a continuation of {@link #propose}. The call would block for
-   * {@link dev.trimaran.raft.node.model.NodeLimits#closeTimeout} plus 5 seconds and then stop the
-   * node abruptly.
+   * Shuts the node down gracefully and waits until it has stopped. Do not call this method on one
+   * of the node's own threads, such as in a callback of the future returned by {@link #propose}.
+   * The call would block for {@link dev.trimaran.raft.node.model.NodeLimits#closeTimeout} plus 5
+   * seconds and then stop the node abruptly.
    */
   @Override
   void close();

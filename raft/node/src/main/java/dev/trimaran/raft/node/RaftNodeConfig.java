@@ -73,7 +73,7 @@ public record RaftNodeConfig(
         false);
   }
 
-  /** Returns the identity that is stored in each of this node's files. */
+  /** Returns the cluster, group and node IDs, which are stored in each of this node's files. */
   StorageIdentity identity() {
     return new StorageIdentity(clusterId, group, self);
   }
