@@ -70,8 +70,9 @@ final class Reads {
   }
 
   /**
-   * Removes and returns the batch with the given ID, once the core has determined the index that
-   * must be applied first. Returns null if the batch has already failed.
+   * Removes and returns the batch with the given ID. This method is called when the consensus core
+   * has determined the batch's read index, which is the log index that must be applied before the
+   * reads are served. Returns null if the batch has already failed.
    */
   @Nullable List<Call> takeReady(long id) {
     return submitted.remove(id);
@@ -108,8 +109,8 @@ final class Reads {
   }
 
   /**
-   * Fails the calls if they have timed out while waiting for the state machine. Returns true if the
-   * calls were failed.
+   * Fails a batch of reads if it has timed out while waiting for entries to be applied. Returns
+   * true if the batch timed out.
    */
   boolean failIfOverdue(List<Call> calls) {
     if (clock.nanoTime() - calls.getLast().deadlineNanos < 0) {

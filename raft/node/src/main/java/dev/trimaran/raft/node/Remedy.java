@@ -18,9 +18,10 @@ final class Remedy {
   }
 
   /**
-   * Works like {@link #of}, for the case that a group has only one voter and that voter's log ends
-   * before the position recorded in {@code wal/end}. The instructions also explain how to start the
-   * node despite the damage. No other kind of damage can be overridden in this way.
+   * Adds recovery instructions to the error for a truncated log in a group with only one voter. The
+   * log is truncated if it ends before the position recorded in the file {@code wal/end}. In
+   * addition to the usual instructions, the message explains how to start the node anyway, at the
+   * cost of losing writes. This option exists for no other kind of damage.
    */
   static DamagedFileException ofLostEnd(
       DamagedFileException damage, RaftNodeConfig config, Disk disk) {
@@ -60,8 +61,9 @@ final class Remedy {
   }
 
   /**
-   * Returns the directory that contains all of the node's Raft groups. The instructions refer to
-   * this directory because a node can rejoin only with all of its groups at once.
+   * Returns the node's data directory, which contains all of its Raft groups. The recovery
+   * instructions refer to the whole data directory because a node cannot rejoin with only some of
+   * its groups.
    */
   private static String dataDirectory(RaftNodeConfig config, Disk disk) {
     String path = disk.place();

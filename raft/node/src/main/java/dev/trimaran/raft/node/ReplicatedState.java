@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicatedState {
 
-  /** The state at one index, which can be written to disk while later entries are being applied. */
+  /**
+   * A copy of the replicated state at one log index. It can be written to disk while later entries
+   * are being applied.
+   */
   record Capture(SnapshotMeta meta, byte[] sessions, ChunkSource machine) {}
 
   private final StateMachine machine;
@@ -33,7 +36,10 @@ final class ReplicatedState {
   private long index;
   private long term;
 
-  /** The size of the last snapshot. Written by the thread that writes snapshots. */
+  /**
+   * The size of the last snapshot in bytes. This field is updated by the thread that writes
+   * snapshots.
+   */
   private volatile long snapshotBytes;
 
   ReplicatedState(StateMachine machine, Configuration initial) {
@@ -62,9 +68,8 @@ final class ReplicatedState {
   /**
    * Applies an entry.
    *
-   * @return the result of the entry's command. For a duplicate command, the result of its first
-   *     application is returned. The result is null if the entry is not a command or no proposer is
-   *     waiting for it.
+   * @return the result of the entry's command, or null if the entry is not a command or the command
+   *     was skipped. For a duplicate command, this is the result from when it was first applied.
    */
   StateMachine.@Nullable Result apply(Entry entry) {
     Checks.that(

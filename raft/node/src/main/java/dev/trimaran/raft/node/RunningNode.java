@@ -210,7 +210,7 @@ final class RunningNode implements RaftNode {
     context.inbox().execute(() -> runtime.stop(null));
   }
 
-  /** Fails the future if the node has stopped, because its inbox is no longer processed. */
+  /** Fails the future if the node has stopped, because a stopped node would never complete it. */
   private <T> CompletableFuture<T> failIfStopped(CompletableFuture<T> future) {
     if (runtime.isStopped()) {
       future.completeExceptionally(new RaftException(Reason.STOPPED, "the node has stopped"));

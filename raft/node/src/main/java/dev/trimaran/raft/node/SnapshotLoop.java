@@ -26,7 +26,10 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     /** Passes the result of a snapshot file operation to the consensus core. */
     void input(Input input);
 
-    /** Called when a local snapshot has been written or superseded by a newer one. */
+    /**
+     * Called when a snapshot taken by this node has been written, or is no longer needed because a
+     * newer snapshot exists.
+     */
     void written(SnapshotMeta meta);
 
     /** Called when a local snapshot has failed because the disk is full. */
@@ -47,8 +50,8 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   private final GroupLog logger;
 
   /**
-   * The chunk requests that cannot be served because the snapshot is unreadable, by follower. These
-   * requests wait until a new snapshot is available.
+   * Requests for snapshot chunks that could not be served because the snapshot is unreadable, keyed
+   * by follower. These requests wait until a new snapshot is available.
    */
   private final Map<NodeId, Effect.ReadSnapshotChunk> waitingRequests = new TreeMap<>();
 
@@ -113,7 +116,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     return IDLE;
   }
 
-  /** Called when the loop has stopped. */
+  /** Closes the snapshot files. Must be called after the loop has stopped. */
   void close() {
     store.close();
   }
@@ -169,6 +172,6 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     }
     return waitingRequests.isEmpty()
         ? new Input.SnapshotChunkFailed(to, request.snapshotIndex())
-        : null; // the request may be for the unreadable snapshot
+        : null; // the snapshot may be the unreadable one, so wait for its replacement
   }
 }

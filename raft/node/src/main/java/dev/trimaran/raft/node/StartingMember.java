@@ -16,16 +16,17 @@ import org.jspecify.annotations.Nullable;
  * the peers, and whether this node may vote.
  *
  * @param stored the record found in the member file, or null if the file is missing or damaged
- * @param now the record to start with. It differs from {@code stored} if the file was missing or
- *     the node has lost data.
+ * @param initial the record to start with. It differs from {@code stored} if the file was missing
+ *     or damaged, or if the node has lost data.
  */
 record StartingMember(@Nullable MemberRecord stored, MemberRecord initial) {
 
   /**
-   * Reads the member file, or creates a new record if the file is missing or damaged. Peers
-   * recognize this node only by the storage ID in that file. If the file is damaged, a voter that
-   * has peers must therefore rejoin the group: it keeps its log, but may not vote until the leader
-   * readmits it.
+   * Reads the member file, or creates a new record if the file is missing or damaged.
+   *
+   * <p>A new record has a new storage ID, which the peers will not recognize. A voter whose member
+   * file is damaged must therefore rejoin the group, unless it is the only voter. It keeps its log,
+   * but may not vote until it has caught up with the leader.
    */
   static StartingMember read(World world, RaftNodeConfig config, StoredState stored)
       throws IOException {
@@ -76,9 +77,9 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord initial) {
   }
 
   /**
-   * Creates the record for a directory without a member file. If {@code isNew} is true, the
-   * directory is empty and the group has other voters, so the node must be admitted by its peers
-   * first. Otherwise the node starts as a full member.
+   * Creates the record for a directory without a member file. {@code isNew} means that the
+   * directory is empty and the group has other voters. In that case, the node may not vote until
+   * its peers have admitted it. Otherwise the node starts as a full member.
    */
   private static MemberRecord newRecord(RaftNodeConfig config, boolean isNew, long newStorageId) {
     MemberState first = config.rejoin() ? MemberState.REJOINING : MemberState.NEWBORN;

@@ -11,11 +11,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the recovered state durable at startup. The previous process may have exited before a sync
- * completed, or because a sync failed. The last batch of the log and the newest directory entries
- * may then exist only in the operating system's cache. Syncing again is not enough, because after a
- * failed sync, a later sync can report success without storing the data. This class therefore
- * rewrites the last batch before syncing it.
+ * Makes the recovered state durable at startup. The previous process may have exited during a sync
+ * or after a failed sync. In either case, the last batch of log entries and the most recent file
+ * creations or renames may exist only in the operating system's cache.
+ *
+ * <p>Simply syncing again is not enough. After a failed sync, the operating system may treat the
+ * unwritten pages as clean, so the next sync would succeed without storing them. This class
+ * therefore writes the last batch again before syncing it.
  *
  * <p>The node sends nothing until the sync has finished. Otherwise the node could acknowledge
  * entries or a vote that a power failure might still erase.

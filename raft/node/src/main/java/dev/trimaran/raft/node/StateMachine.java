@@ -12,8 +12,8 @@ import java.io.InputStream;
 public interface StateMachine {
 
   /**
-   * The result of a command. The node keeps the result until the proposer has received it, so that
-   * a retried command returns the same result.
+   * The result of a command. The node keeps the result until the node that proposed the command has
+   * received it, so that a retried command returns the same result.
    */
   interface Result {
 
@@ -34,8 +34,8 @@ public interface StateMachine {
   Result decodeResult(byte[] encoded);
 
   /**
-   * Called after a batch of commands has been applied. This is the place to publish the new state
-   * to readers.
+   * Called after a batch of commands has been applied. Override this method to make the new state
+   * visible to readers once per batch.
    */
   default void batchApplied(long index) {}
 
@@ -50,19 +50,23 @@ public interface StateMachine {
    * Replaces the state with a snapshot. The stream contains the concatenated chunks from {@link
    * Snapshot#next}.
    *
-   * @throws dev.trimaran.raft.node.model.ReplayNeededException if the snapshot is unusable. The
-   *     node then replays the log from its first entry, which is possible only with {@code
-   *     Retention.KEEP}. The state machine must be empty when it throws this exception.
+   * @throws dev.trimaran.raft.node.model.ReplayNeededException if the snapshot is unusable. Before
+   *     throwing this exception, discard all state, including anything partly restored. If the
+   *     group uses {@code Retention.KEEP}, the node then replays the log from its first entry.
+   *     Otherwise the node fails to start.
    */
   void restore(InputStream snapshot) throws IOException;
 
   /**
-   * A captured state. It is read in chunks by a single thread, which may differ from the thread
-   * that applies commands.
+   * The state that {@link StateMachine#snapshot} has captured. It is read in chunks by a single
+   * thread, which may differ from the thread that applies commands.
    */
   interface Snapshot extends AutoCloseable {
 
-    /** Returns the next chunk, of up to a few hundred KiB, or an empty array at the end. */
+    /**
+     * Returns the next chunk, or an empty array at the end. A chunk should be at most a few hundred
+     * KiB.
+     */
     byte[] next();
 
     @Override

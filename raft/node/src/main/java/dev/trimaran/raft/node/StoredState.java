@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  *     log is never compacted, because the state can then be rebuilt from the log.
  * @param log the log as read from disk
  * @param restored the state to pass to the consensus core
- * @param resetTo the snapshot to which the log must be reset, or null if no reset is needed. A
- *     reset is needed if the node crashed while installing a snapshot: the snapshot is durable, but
- *     the old log may be empty, end before the snapshot or conflict with it.
+ * @param resetTo the snapshot after which the log must restart empty, or null if the log can be
+ *     used as it is. The log must restart if the node crashed while installing a snapshot from the
+ *     leader. The snapshot is then durable, but the old log may be empty, end before the snapshot
+ *     or conflict with it.
  */
 record StoredState(
     SnapshotStore.@Nullable Stored snapshot,

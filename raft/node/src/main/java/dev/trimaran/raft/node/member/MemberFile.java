@@ -21,11 +21,12 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the member file, which stores the random IDs that identify the data directories
- * of this node and its peers (the storage IDs). The file is small, so each update writes a new file
- * and renames it into place. Unchanged content is not rewritten. If the disk is full, an update
- * waits for space instead of failing, so that the node can still start. This class runs on the
- * node's main event loop.
+ * Reads and writes the member file. The file contains the storage IDs, which are random numbers
+ * that identify the data directories of this node and its peers.
+ *
+ * <p>The file is small, so each update writes a new file and renames it into place. Unchanged
+ * content is not rewritten. If the disk is full, an update waits for space instead of failing, so a
+ * full disk does not stop the node. This class runs on the node's main event loop.
  */
 public final class MemberFile {
 

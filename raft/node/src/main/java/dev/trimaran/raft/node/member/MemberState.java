@@ -3,8 +3,8 @@ package dev.trimaran.raft.node.member;
 /** The extent to which a node participates in its group, as recorded in its member file. */
 public enum MemberState {
   /**
-   * The node's data directory is new, and its peers have not yet confirmed that the node has never
-   * participated with another directory. The node sends only handshakes.
+   * The node's data directory is new. The node does not participate in Raft until its peers have
+   * confirmed that it never ran with a different directory.
    */
   NEWBORN,
   /** The node has lost data and is rejoining the group. It receives the log but does not vote. */

@@ -46,8 +46,7 @@ public record NodeLimits(
 
   /**
    * The maximum distance between the sequence numbers of a node's oldest and newest pending
-   * proposals. The value matches the window within which the consensus core can detect duplicate
-   * commands.
+   * proposals. Duplicate commands can be detected only within a window of this size.
    */
   public static final int MAX_WINDOW = 1 << 16;
 

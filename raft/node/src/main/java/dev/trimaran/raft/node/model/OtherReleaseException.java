@@ -11,9 +11,10 @@ public final class OtherReleaseException extends IOException {
       "Nothing was changed: start the release that wrote it, or a later one";
 
   /**
-   * Creates an exception for a file that contains an unknown element.
+   * Creates an exception for a file that contains something that this release does not recognize,
+   * such as a new record type.
    *
-   * @param description a description of the unknown element
+   * @param description a description of the unrecognized content
    */
   public OtherReleaseException(String file, String description) {
     super(file + " has " + description + ". " + REMEDY);

@@ -5,7 +5,8 @@ import java.io.IOException;
 /**
  * Thrown by a state machine that cannot use its snapshot but can rebuild its state from the log.
  * For example, one of the state machine's own files may be missing or may have been written by
- * another release. The state machine must be empty when it throws this exception.
+ * another release. Before throwing this exception, the state machine must discard all state,
+ * including anything partly restored.
  *
  * <p>A node with {@code Retention.KEEP} then replays the log from the first entry. A node that
  * compacts its log fails to start.

@@ -3,12 +3,13 @@ package dev.trimaran.raft.node.model;
 import dev.trimaran.base.Checks;
 
 /**
- * Determines when a node takes a snapshot and compacts its log. A snapshot is due when {@code
- * everyEntries} or {@code everyLogBytes} is reached. After a snapshot larger than 16 MiB, the next
- * snapshot also waits until the log has grown by the size of that large snapshot.
+ * Determines when a node takes a snapshot and compacts its log. A snapshot is due when the log has
+ * grown by {@code everyEntries} entries or {@code everyLogBytes} bytes since the last snapshot. If
+ * the last snapshot was larger than 16 MiB, the log must also have grown by at least the size of
+ * that snapshot.
  *
  * @param everyEntries the number of entries between snapshots
- * @param everyLogBytes the number of command bytes between snapshots
+ * @param everyLogBytes the total size in bytes of the commands between snapshots
  * @param retainedEntries the number of entries to keep even though the snapshot covers them, so
  *     that followers that are slightly behind do not need a snapshot. Fewer entries are kept if
  *     their total size would exceed {@code everyLogBytes}.

@@ -2,7 +2,10 @@ package dev.trimaran.raft.node.model;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** A histogram of log sync latencies. One thread records, and any thread may read. */
+/**
+ * A histogram of the time taken to sync the log. Only one thread may record values, but any thread
+ * may read them.
+ */
 public final class SyncTimes {
 
   /** The upper bounds of the buckets, in microseconds. The last bucket has no upper bound. */

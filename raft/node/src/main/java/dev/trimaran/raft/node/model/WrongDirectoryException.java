@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * Thrown when the data directory belongs to another cluster, group or node, or was created with a
- * different log retention.
+ * different {@code Retention} setting.
  */
 public final class WrongDirectoryException extends IOException {
 

@@ -17,18 +17,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets all Raft groups of a node share one network. Each incoming frame contains a group ID and is
- * delivered to that group.
+ * Lets all Raft groups of a node share one network. Each incoming message (frame) contains a group
+ * ID and is delivered to that group.
  *
  * <p>This class also reduces the traffic of idle groups. An idle group sends its heartbeats and
  * heartbeat responses as low-priority frames, using {@link Network#sendLater}. Low-priority frames
- * are queued, and at a fixed interval all queued frames for a peer are combined into a single
- * frame, called a bundle. In each interval, two idle nodes therefore exchange only one frame in
- * each direction, no matter how many groups they run or which node leads each group.
+ * are queued. At a fixed interval, all queued frames for a peer are combined into a single frame,
+ * called a bundle. Two idle nodes therefore exchange only one frame per interval in each direction,
+ * no matter how many groups they run or which node leads each group.
  *
- * <p>The queue holds at most one frame per group and peer: a newer low-priority frame replaces the
- * older one. Normal frames are sent immediately, so they may arrive before low-priority frames that
- * were queued earlier.
+ * <p>The queue holds at most one frame for each combination of group and peer, so a newer
+ * low-priority frame replaces the older one. Normal frames are sent immediately, so they may arrive
+ * before low-priority frames that were queued earlier.
  */
 public final class SharedNetwork implements Poller, Network.Receiver {
 

@@ -1,6 +1,9 @@
 package dev.trimaran.raft.node.snapshot;
 
-/** The captured content of a state machine, as a sequence of chunks. */
+/**
+ * The serialized state of a state machine, read as a sequence of chunks while a snapshot is
+ * written.
+ */
 public interface ChunkSource {
 
   /** Returns the next chunk, or an empty array at the end. */
