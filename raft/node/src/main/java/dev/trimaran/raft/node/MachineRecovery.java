@@ -42,7 +42,7 @@ final class MachineRecovery {
     }
     try {
       if (!stored.intact()) {
-        throw new ReplayNeededException("no checkpoint can be read");
+        throw new ReplayNeededException("it has no readable snapshot");
       }
       restored.restore(disk, snapshot.path(), config.identity());
       return new Recovered(restored, false);
