@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * block on the disk, and writes one snapshot at a time. A <em>local</em> snapshot is one that this
  * node takes of its own state machine. A <em>received</em> snapshot comes from the leader.
  *
- * <p>A file is renamed to its final name only after its content is durable, and the listener is
- * notified only after the rename is durable.
+ * <p>Each snapshot is written under a temporary name and renamed once its content is durable. The
+ * listener is notified only after the rename is durable too.
  */
 public final class SnapshotStore {
 
@@ -59,7 +59,7 @@ public final class SnapshotStore {
   private static final String WRITING = Format.DIRECTORY + "/writing.tmp";
   private static final String PENDING = Format.DIRECTORY + "/pending.tmp";
 
-  /** The maximum amount of unsynced snapshot data in the operating system's cache. */
+  /** The number of snapshot bytes to write between syncs. */
   private static final long SYNC_BYTES = 8L << 20;
 
   /**
@@ -165,8 +165,8 @@ public final class SnapshotStore {
     boolean last = data.length == 0;
     ByteBuffer chunk = last ? Format.end(chunks) : Format.chunk(Format.MACHINE, data);
     long next = position + chunk.remaining();
-    // Sync after every few megabytes. One large sync at the end would block the log's syncs for a
-    // long time.
+    // Sync every few megabytes. A single large sync at the end would keep the disk busy for a long
+    // time and delay syncs of the write-ahead log.
     boolean syncNow = !last && position / SYNC_BYTES != next / SYNC_BYTES;
     append(
         writing,
@@ -245,8 +245,8 @@ public final class SnapshotStore {
                 listener.chunkWritten(meta.index(), offset + data.length);
               } else if (!(failed instanceof DiskFullException)) {
                 listener.failed(failed);
-              } else if (file == pending) { // other files have used up the space
-                file.close(); // a failed file accepts no writes
+              } else if (file == pending) { // the disk filled up after the space check
+                file.close(); // after a failed write, the file must be reopened
                 pending = null;
                 retryTask = () -> writeChunk(meta, offset, data);
               }

@@ -62,9 +62,9 @@ public final class FlightRecorder implements Consumer<String> {
   }
 
   /**
-   * Returns the lines that start at {@code offset}. If those lines have already been discarded, the
-   * result starts at the oldest remaining line. At most 64 KiB are returned, so that writers are
-   * not blocked for long. The result is empty if there are no more lines.
+   * Returns the lines from {@code offset} onward. If some of those lines have already been
+   * discarded, the result starts at the oldest remaining line. At most 64 KiB are returned, so that
+   * writers are not blocked for long. The result is empty if there are no more lines.
    *
    * @param offset 0, or the {@code next} offset of a previous result
    */

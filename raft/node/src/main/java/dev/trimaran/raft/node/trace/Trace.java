@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps a {@link Consensus} and writes a line of JSON for each state change and for each message
- * sent or received. Every state line contains the complete state, so a reader can start anywhere in
- * the trace.
+ * sent or received. A line for a state change contains the node's complete state, so a reader can
+ * start anywhere in the trace.
  *
- * <p>A busy leader sends about 100,000 messages per second, which is too many to trace. The number
- * of <em>routine</em> lines per clock tick is therefore limited. Routine lines are those that
- * describe normal replication and reads. All other lines are always written.
+ * <p>A busy leader sends about 100,000 messages per second, which is too many to trace. Lines that
+ * describe normal replication and reads, called <em>routine</em> lines, are therefore limited to a
+ * maximum number per clock tick. All other lines are always written.
  */
 public final class Trace implements Consensus {
 
@@ -34,8 +34,8 @@ public final class Trace implements Consensus {
   public static final int EVERYTHING = Integer.MAX_VALUE;
 
   /**
-   * The number of ticks for which the unused allowance of routine lines can accumulate. A change of
-   * role, term or vote resets the allowance to this maximum.
+   * The burst size of the rate limit, in ticks. Unused capacity for routine lines accumulates for
+   * up to this many ticks. A change of role, term or vote restores the full burst capacity.
    */
   private static final int BURST_TICKS = 20;
 
@@ -128,8 +128,8 @@ public final class Trace implements Consensus {
   }
 
   /**
-   * Records the index at which each term starts in the log. Returns whether the effects show a
-   * change of role, term or vote.
+   * Scans the effects for appended entries and records the index at which each term starts in the
+   * log. Returns whether the effects include a change of role, term or vote.
    */
   private boolean trackLog(List<Effect> effects) {
     boolean changed = false;

@@ -6,8 +6,8 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 
 /**
- * Builds a single-line JSON object. It is handwritten so that the Raft library does not depend on a
- * JSON library.
+ * Builds a single-line JSON object. This class exists so that the Raft library does not need a JSON
+ * library as a dependency.
  */
 public final class TraceLine {
 

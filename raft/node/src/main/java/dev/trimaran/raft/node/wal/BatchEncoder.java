@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes one write to the log into a reusable buffer. A write consists of one batch of records,
- * preceded by the segment header if the batch is the first in its segment file.
+ * Encodes the data for one write to a log segment file, using a reusable buffer. The data is one
+ * batch of records. If the batch is the first in its segment, the segment header is encoded before
+ * it.
  */
 final class BatchEncoder {
 

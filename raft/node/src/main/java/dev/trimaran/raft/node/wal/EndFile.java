@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * file stores the segment number and the sequence number of a batch that has been synced.
  *
  * <p>If recovery finds that the log ends before the recorded batch, then durable data has been
- * lost. Without this file, a corrupt last batch or a truncated segment would look like an
- * incomplete write during a crash, and recovery would silently accept the shorter log.
+ * lost. Without this file, recovery could not distinguish a corrupt last batch or a truncated
+ * segment from a write that a crash interrupted. It would silently accept the shorter log.
  *
  * <p>The file is written at shutdown, and once per second while the log grows. The log may
- * therefore extend beyond the recorded batch. An outdated, missing or unreadable file never causes
- * a false error; it only means that some damage may go undetected.
+ * therefore extend beyond the recorded batch. If this file is outdated, missing or unreadable, some
+ * damage may go undetected, but an intact log is never reported as damaged.
  *
  * <p>The format is big-endian: magic u64, version u32, CRC u32 (computed with this field zeroed),
  * cluster ID u64, group ID u64, node ID u64, segment number u64, and batch sequence number u64. The

@@ -165,8 +165,8 @@ final class FrameCursor {
   }
 
   /**
-   * Fills the read buffer. If the read-ahead hits a bad sector, retries with only the bytes that
-   * are needed.
+   * Fills the read buffer with up to {@code wanted} bytes. If that read fails, this method retries
+   * with only {@code needed} bytes, because the bad sector may lie beyond them.
    */
   private int fill(int wanted, int needed) throws IOException {
     try {

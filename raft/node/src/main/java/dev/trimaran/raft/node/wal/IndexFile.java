@@ -11,13 +11,14 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the index files of a log that is never compacted. Each full segment has one
- * index file, which is written once, in the background.
+ * Reads and writes the index files of a log that is never compacted. The log is stored in segment
+ * files. Each full segment has one index file, which is written once, in the background.
  *
- * <p>The file holds a summary of the segment ({@link SegmentSeal}) and a sparse index, which maps
- * some entry indexes to file offsets. It also holds the segment's salt, a random number that ties
- * the index file to one version of the segment. All of this is derived from the segment, so a
- * missing or unreadable index file can be rebuilt.
+ * <p>An index file holds a summary of the segment ({@link SegmentSeal}) and a sparse index, which
+ * gives the file offsets of some of the entries. It also holds the segment's salt, a random number
+ * that changes whenever the segment is rewritten. An outdated index file can therefore be detected.
+ * All of this data is derived from the segment, so a missing or unreadable index file can be
+ * rebuilt.
  */
 final class IndexFile {
 

@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Selects the entries whose file positions are stored in a segment's sparse index. The selected
- * entries are the first entry, one entry per {@link Layout#POSITION_STEP_BYTES}, and every entry
- * that overwrites an earlier entry with the same index.
+ * Selects the entries whose file positions are stored in the sparse index of a log segment. It
+ * selects the first entry of the segment, one entry every {@link Layout#POSITION_STEP_BYTES} bytes,
+ * and each entry at which a new leader started to overwrite earlier entries. (Overwritten entries
+ * remain in the file, and their replacements are appended.)
  *
- * <p>To find an entry, a reader starts at the nearest selected position at or before that entry's
- * index and scans forward. Because every overwriting entry is selected, the scan always finds the
- * current version of the entry, never an overwritten one.
+ * <p>To find an entry, a reader starts at the nearest selected entry with the same or a lower log
+ * index, and scans forward. Because the start of every overwrite is selected, the scan always finds
+ * the current version of the entry, never an overwritten one.
  */
 final class IndexSampler {
 

@@ -7,13 +7,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps entry indexes to segment files in a log that is never compacted. The node's main event loop
- * records what has become durable, and any thread may perform lookups.
+ * Tracks which segment file contains each entry of a log that is never compacted. The node's main
+ * event loop updates this mapping as entries become durable, and any thread may perform lookups.
  *
- * <p>New entries are written to the <em>active</em> segment, which is <em>sealed</em> when it is
- * full. An entry is <em>live</em> unless a later leader has overwritten its index. A segment's
- * <em>sparse index</em> maps some of its entries to file offsets. This class uses 24 bytes per full
- * segment, plus the sparse index of the active segment.
+ * <p>New entries are written to the <em>active</em> segment. When that segment is full, it is
+ * closed for writing, or <em>sealed</em>. An entry is <em>live</em> unless a later leader has
+ * replaced it with another entry at the same log index. A segment's <em>sparse index</em> gives the
+ * file offsets of some of its entries.
+ *
+ * <p>This class uses 24 bytes of memory per full segment, plus the sparse indexes of the active
+ * segment and a few recently sealed segments.
  */
 public final class KeptLog {
 
@@ -25,10 +28,10 @@ public final class KeptLog {
    *
    * @param number the number of the segment that contains the entry
    * @param last the index of the last live entry in that segment
-   * @param salt the random number that identifies the version of the segment file for which {@code
-   *     block} is valid
-   * @param block the range of the sparse index that contains the entry. Null for a full segment,
-   *     whose index file must be consulted instead.
+   * @param salt the random number that identifies the version of the segment file. {@code block} is
+   *     valid only for that version.
+   * @param block the block of consecutive entries that contains the entry, or null if the segment
+   *     is full. For a full segment, the caller must look up the block in the segment's index file.
    */
   record Location(long number, long last, long salt, @Nullable EntryBlock block) {}
 
@@ -68,7 +71,10 @@ public final class KeptLog {
     return positions.isEmpty() && !fullSegments.isEmpty() ? fullSegments.getLast().last() : last;
   }
 
-  /** Adds a full segment, given only its summary. */
+  /**
+   * Adds a full segment, using the summary in {@code seal} instead of reading the segment's
+   * entries.
+   */
   synchronized void add(SegmentSeal seal) {
     if (seal.firstIndex() > 0) {
       cut(seal.firstIndex());
@@ -97,7 +103,7 @@ public final class KeptLog {
     last = lastIndex;
   }
 
-  /** Returns the first live index in the active segment, or 0 if there is none. */
+  /** Returns the log index of the first live entry in the active segment, or 0 if there is none. */
   synchronized long currentFirst() {
     return positions.isEmpty() ? 0 : positions.getFirst().index();
   }
@@ -125,8 +131,8 @@ public final class KeptLog {
   }
 
   /**
-   * Returns the last index of the last full segment that ends at or before {@code index}, or 0 if
-   * there is none.
+   * Returns the highest log index up to {@code index} at which a full segment ends, or 0 if there
+   * is none.
    */
   synchronized long lastFull(long index) {
     for (Span span : fullSegments.reversed()) {
@@ -184,8 +190,8 @@ public final class KeptLog {
   }
 
   /**
-   * Removes {@code index} and all later indexes from the map, because a new leader has overwritten
-   * those entries (Raft paper, section 5.3).
+   * Removes the entry at {@code index} and all later entries from the mapping, because a new leader
+   * has overwritten them (Raft paper, section 5.3).
    */
   private void cut(long index) {
     while (!positions.isEmpty() && positions.getLast().index() >= index) {

@@ -16,10 +16,10 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads durable entries by index from a log that is never compacted. The log is stored in segment
- * files. Each segment has a sparse index, which divides the segment into blocks of consecutive
- * entries and gives the file offset of each block. Reads block the calling thread, and this class
- * is thread-safe.
+ * Reads durable entries by log index from a log that is never compacted. The log is stored in
+ * segment files. Each segment has a sparse index, which divides the segment into blocks of
+ * consecutive entries and gives the file offset of each block. This class is thread-safe, and its
+ * reads are blocking.
  */
 public final class KeptLogReader {
 
@@ -63,10 +63,11 @@ public final class KeptLogReader {
   }
 
   /**
-   * Reads entries from {@code from} up to at most {@code last}, within both limits. The first entry
-   * is returned even if it alone exceeds {@code maxBytes}.
+   * Reads the entries from {@code from} to {@code last}, but stops early if {@code maxEntries} or
+   * {@code maxBytes} is reached. The first entry is returned even if it alone exceeds {@code
+   * maxBytes}.
    *
-   * @param last an index in the log that is at least {@code from}
+   * @param last the index of an entry in the log; must be at least {@code from}
    * @throws DamagedFileException if an entry is corrupt
    * @throws IOException if the disk fails or the reader is closed
    */
@@ -89,9 +90,8 @@ public final class KeptLogReader {
   }
 
   /**
-   * Reads entries like {@link #read}, but from one full segment exactly as it was written. The
-   * result may therefore include entries that have since been overwritten by entries in a later
-   * segment.
+   * Reads entries from one full segment. Unlike {@link #read}, this method ignores all later
+   * segments, so the result may include entries that a later segment has overwritten.
    */
   List<Entry> readSealed(long number, long from, long last, int maxEntries, int maxBytes)
       throws IOException {
@@ -163,7 +163,9 @@ public final class KeptLogReader {
       return full || entries.size() == maxEntries;
     }
 
-    /** Returns whether an entry of this size fits into the page. The first entry always fits. */
+    /**
+     * Returns whether an entry of this size can be added to the result. The first entry always can.
+     */
     boolean hasRoom(int size) {
       full = !entries.isEmpty() && bytes + size > maxBytes;
       return !full;

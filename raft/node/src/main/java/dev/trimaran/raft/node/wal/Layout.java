@@ -53,12 +53,14 @@ final class Layout {
   static final int ALIGNMENT = 8;
 
   /**
-   * The distance in bytes between the entries that are listed in the index at the end of a segment.
+   * The approximate number of bytes between the log entries that are listed in the index at the end
+   * of a segment.
    */
   static final int INDEX_STEP_BYTES = 64 << 10;
 
   /**
-   * The distance in bytes between the entries that are listed in a segment's separate index file.
+   * The approximate number of bytes between the log entries that are listed in a segment's separate
+   * index file.
    */
   static final int POSITION_STEP_BYTES = 16 << 10;
 

@@ -29,8 +29,9 @@ final class OffsetIndex {
   }
 
   /**
-   * Returns the run of entries that contains {@code index}, starting at the nearest indexed entry.
-   * {@code index} must not be less than the first indexed entry.
+   * Returns the block of entries that contains the entry at {@code index}. The block starts at the
+   * nearest preceding entry whose offset is stored. {@code index} must not precede the first such
+   * entry.
    */
   EntryBlock block(long index) {
     int found = java.util.Arrays.binarySearch(indexes, index);
