@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the data of deleted and expired events from the entries of one log segment. The entries
- * must be passed in log order. The revisions of an entry's events are looked up in the index.
- * Entries without events are left unchanged.
+ * must be passed in log order. Whether an event is removed depends on its revision, which this
+ * class looks up in the index. Entries without events are left unchanged.
  */
 final class SegmentCleaner implements UnaryOperator<Entry> {
 

@@ -6,9 +6,10 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A size-limited cache of recently read index blocks. Index files are deliberately not
- * memory-mapped. Reading a block from the page cache takes only one system call, and an I/O error
- * then surfaces as an exception instead of crashing the process.
+ * A size-limited cache of recently read index blocks. Index files are read with ordinary system
+ * calls and are deliberately not memory-mapped. Reading a block from the operating system's page
+ * cache takes only one call. An I/O error causes an exception, whereas with a mapped file it could
+ * crash the process.
  */
 final class BlockCache {
 

@@ -63,27 +63,27 @@ public final class EventIndex implements IndexSink {
     this.sealer = new SegmentSealer(world, config.identity(), this::sealed, onFailure);
   }
 
-  /** Returns the published part of the index. Thread-safe. */
+  /** Returns the published part of the index. This method is thread-safe. */
   public IndexView view() {
     return view;
   }
 
-  /** Returns the hash of a stream name. Thread-safe. */
+  /** Returns the hash of a stream name. This method is thread-safe. */
   public long hash(String stream) {
     return config.hash().applyAsLong(stream);
   }
 
   /**
    * Returns the command in a log entry from the cache of recent commands, or null if the command is
-   * not cached. Thread-safe.
+   * not cached. This method is thread-safe.
    */
   public @Nullable ByteBuffer recent(long entry) {
     return recent.get(entry);
   }
 
   /**
-   * Evicts cached commands after a scavenge has rewritten them to remove deleted events.
-   * Thread-safe.
+   * Evicts cached commands that are out of date because the log has been rewritten to remove
+   * deleted events. This method is thread-safe.
    *
    * @param last the last entry to evict
    */
@@ -92,15 +92,18 @@ public final class EventIndex implements IndexSink {
     rewrites.incrementAndGet();
   }
 
-  /** Returns the number of times that scavenges have rewritten commands. Thread-safe. */
+  /**
+   * Returns the number of times that the log has been rewritten to remove deleted events. This
+   * method is thread-safe.
+   */
   public long rewrites() {
     return rewrites.get();
   }
 
   /**
-   * Waits until the next position is greater than {@code position}. Thread-safe.
+   * Waits until the event at {@code position} has been published. This method is thread-safe.
    *
-   * @return true if the condition was met, or false if the wait timed out
+   * @return true if the event has been published, or false if the wait timed out
    * @throws IOException if the index is closed
    */
   public boolean awaitBeyond(long position, Duration timeout)
@@ -130,14 +133,14 @@ public final class EventIndex implements IndexSink {
   }
 
   /**
-   * Sets a listener that receives the first position of each segment whose file is corrupt.
-   * Thread-safe.
+   * Sets a listener that receives the first position of each segment whose file is corrupt. This
+   * method is thread-safe.
    */
   public void onDamage(LongConsumer listener) {
     files.onDamage(listener);
   }
 
-  /** Creates a sink that rebuilds the segment that starts at a position. */
+  /** Creates an {@link IndexSink} that rebuilds one segment, given the segment's first position. */
   public SegmentRefill refill(long first) {
     return new SegmentRefill(segment(first), this::indexedEvent, sealer::seal);
   }
@@ -244,8 +247,8 @@ public final class EventIndex implements IndexSink {
   }
 
   /**
-   * Restores the segments that had no file at the time of the checkpoint: any unwritten full
-   * segments, and the newest segment.
+   * Restores the segments that had no file when the snapshot was taken: any full segments that had
+   * not been written yet, and the newest segment.
    */
   private List<MemorySegment> journals(ByteBuffer captured) throws DecodeException {
     Decoder in = new Decoder(captured);
@@ -304,8 +307,8 @@ public final class EventIndex implements IndexSink {
   }
 
   /**
-   * Replaces an in-memory segment, or a segment whose file was corrupt, with the newly written
-   * file.
+   * Switches readers to a segment's newly written file. The file replaces either the in-memory
+   * segment or an earlier, corrupt file.
    */
   private void sealed(long first) {
     Segment<IOException> file;

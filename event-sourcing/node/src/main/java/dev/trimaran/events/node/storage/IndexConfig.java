@@ -8,12 +8,14 @@ import java.util.function.ToLongFunction;
 /**
  * The configuration of the index.
  *
- * @param identity the identity of the log; index files that belong to another log are rejected
+ * @param identity a number that identifies the log; index files that belong to another log are
+ *     rejected
  * @param segmentEvents the number of events in a full segment; files with a different size are
  *     rejected and rebuilt
  * @param cacheBytes the size of the block cache
  * @param openFiles the maximum number of open files, each of which uses up to two file descriptors
- * @param recentBytes the size of the cache of recent commands, which serves live subscribers
+ * @param recentBytes the size of the cache of recent commands, which serves subscribers that have
+ *     caught up
  * @param hash the hash function for stream names, which is part of the file format
  */
 public record IndexConfig(

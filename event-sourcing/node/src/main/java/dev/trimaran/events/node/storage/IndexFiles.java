@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages the files of full index segments, and keeps only a limited number of them open. Each
- * segment is identified by the position of its first event. Thread-safe.
+ * segment is identified by the position of its first event. This class is thread-safe.
  */
 final class IndexFiles {
 
@@ -70,8 +70,8 @@ final class IndexFiles {
   }
 
   /**
-   * Opens the file of the segment that starts at a position, and reads its footer and directory.
-   * This method blocks.
+   * Opens the file of the segment that starts at a position. This method blocks while it reads the
+   * file's footer and table of contents.
    *
    * @throws DecodeException if the file is truncated or corrupt, or belongs to another log or
    *     position
@@ -119,8 +119,8 @@ final class IndexFiles {
 
   /**
    * Deletes a corrupt file, unless another reader has already done so. Several readers may detect
-   * the same corruption, and a slow reader may report it after a new file has replaced the corrupt
-   * one. The new file must not be deleted.
+   * the same corruption. By the time a slow reader reports it, a new file may have replaced the
+   * corrupt file, and the new file must not be deleted.
    */
   private void discard(long first, SharedFile opened) {
     synchronized (this) {

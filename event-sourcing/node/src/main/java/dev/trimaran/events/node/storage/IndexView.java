@@ -26,9 +26,8 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
   }
 
   /**
-   * Returns a position below which all events were created before the given time. The result is
-   * rounded down to a segment boundary, so some events after that position may also have been
-   * created before the given time.
+   * Returns a position such that all events before it were created before the given time. The
+   * result is rounded down to a segment boundary, so some later events may be just as old.
    *
    * @param oldest the time, in milliseconds since 1970
    */

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * An in-memory segment that can be read by several threads while one thread adds events. Each read
- * and each batch of additions holds the lock.
+ * An in-memory index segment that several threads can read while one thread adds events. Each read
+ * and each batch of additions synchronizes on this object.
  */
 final class MemorySegment implements Segment<IOException> {
 

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The signal on which readers at the end of the log wait for new events. Waiting readers are woken
+ * Lets readers that have reached the end of the log wait for new events. Waiting readers are woken
  * once for each batch of events, and no wakeup is lost.
  */
 final class NewEventsSignal {
@@ -38,7 +38,7 @@ final class NewEventsSignal {
     }
   }
 
-  /** Waits until there are events beyond a position; returns false after the timeout. */
+  /** Waits until the event at {@code position} exists. Returns false if the wait times out. */
   boolean awaitBeyond(long position, Duration timeout) throws IOException, InterruptedException {
     long remaining = timeout.compareTo(MAX_WAIT) > 0 ? MAX_WAIT.toNanos() : timeout.toNanos();
     lock.lockInterruptibly();

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A sink that rebuilds one index segment and ignores the events of all other segments. Not
- * thread-safe.
+ * Rebuilds one index segment while the log is replayed, ignoring the events of all other segments.
+ * This class is not thread-safe.
  */
 public final class SegmentRefill implements IndexSink {
 

@@ -41,8 +41,8 @@ final class SegmentSealer implements Poller {
   private final Loops.Loop loop;
 
   /**
-   * Whether a file is being written. Initially true, until any temporary file left by a crash has
-   * been deleted.
+   * Whether a file is being written. The field is initially true, which delays the first write
+   * until any temporary file left by a crash has been deleted.
    */
   private boolean writing = true;
 
@@ -78,13 +78,15 @@ final class SegmentSealer implements Poller {
     disk.delete(TEMPORARY, Disk.IoQueue.BULK, failure -> runOnLoop(failure, () -> writing = false));
   }
 
-  /** Queues a full segment. Thread-safe. */
+  /** Queues a full segment to be written to a file. This method is thread-safe. */
   void seal(MemorySegment segment) {
     pending.add(segment);
     loop.wake();
   }
 
-  /** Discards the queued segments because the index is being rebuilt. Thread-safe. */
+  /**
+   * Discards the queued segments because the index is being rebuilt. This method is thread-safe.
+   */
   void reset() {
     pending.clear();
   }

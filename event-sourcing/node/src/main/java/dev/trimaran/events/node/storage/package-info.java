@@ -1,14 +1,16 @@
 /**
- * Stores the index on disk. Segments grow in memory, are written to files in the background when
- * they are full, and are reopened when the node restarts.
+ * Stores the event index on disk. The index is divided into segments. A segment grows in memory, is
+ * written to a file in the background when it is full, and is reopened when the node restarts.
  *
  * <pre>{@code
- * applier -> EventIndex --(full)--> SegmentSealer -> index/<first position>.idx
- *                |                                  |
- * readers <- IndexView  <--------  IndexFiles, BlockCache
+ * new events --> EventIndex --full segment--> SegmentSealer --> index/<first position>.idx
  * }</pre>
  *
- * The index can always be rebuilt from the log, so corrupt files are never patched. If a corrupt
+ * <p>Readers obtain an {@code IndexView}, which covers both the segments in memory and those in
+ * files. The files are read through {@code IndexFiles}, which keeps recently used blocks in a
+ * {@code BlockCache}.
+ *
+ * <p>The index can always be rebuilt from the log, so corrupt files are never patched. If a corrupt
  * file is found at startup, the whole index is cleared, and the state machine rebuilds it by
  * replaying the log.
  *

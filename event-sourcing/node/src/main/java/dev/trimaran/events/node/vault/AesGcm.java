@@ -8,9 +8,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * AES-256-GCM (NIST SP 800-38D) with a random 96-bit nonce stored before the ciphertext. A nonce
- * must never be reused with the same key. If one key encrypts at most 2³² messages, the probability
- * that a random nonce repeats is below 2⁻³².
+ * Encrypts and decrypts with AES-256-GCM (NIST SP 800-38D). Each message has a random 96-bit nonce,
+ * which is stored before the ciphertext. A nonce must never be reused with the same key. If one key
+ * encrypts at most 2³² messages, the probability that a random nonce repeats is below 2⁻³².
  */
 final class AesGcm {
 

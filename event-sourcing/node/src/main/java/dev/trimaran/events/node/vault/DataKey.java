@@ -3,8 +3,8 @@ package dev.trimaran.events.node.vault;
 import javax.crypto.SecretKey;
 
 /**
- * The key that encrypts the personal data of one data subject (a person), in usable, decrypted
- * form.
+ * The key that encrypts the personal data of one person. Unlike its stored form ({@link
+ * WrappedKey}), this key is not itself encrypted.
  */
 record DataKey(KeyId id, SecretKey key) {
 

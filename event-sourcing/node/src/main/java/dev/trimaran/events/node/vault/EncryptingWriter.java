@@ -18,15 +18,17 @@ import org.jspecify.annotations.Nullable;
  * Encrypts events that contain personal data before they are written. An event is encrypted if its
  * metadata names a data subject (a person) in {@code $subject}; each subject has its own key.
  * Events in system streams, whose names start with {@code $}, are not encrypted, because the node
- * itself reads them. If an append needs a key, the caller is blocked while the key is obtained, so
- * that each caller's appends stay in order.
+ * itself reads them.
+ *
+ * <p>If an append needs a key, {@code write} blocks until it has obtained the key. Blocking keeps
+ * each caller's appends in order.
  */
 public final class EncryptingWriter implements EventWriter {
 
   private final EventWriter writer;
   private final @Nullable KeySource source;
 
-  /** Returns the key for a subject. Each call takes a round trip between nodes. */
+  /** A source of the subjects' encryption keys. Each call takes a round trip between nodes. */
   interface KeySource {
     DataKey keyFor(String subject) throws IOException;
   }

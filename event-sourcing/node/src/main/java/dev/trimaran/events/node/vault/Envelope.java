@@ -10,13 +10,14 @@ import java.security.GeneralSecurityException;
  * The format of an event's encrypted data in the log.
  *
  * <pre>
- *    0  u32  00 'T' 'S' '1'
- *    4   16  key id
- *   20   12  nonce
- *   32       ciphertext, followed by the 16-byte authentication tag
+ *   offset  bytes  content
+ *        0      4  magic number: 0x00 'T' 'S' '1'
+ *        4     16  key id
+ *       20     12  nonce
+ *       32   rest  ciphertext, followed by the 16-byte authentication tag
  * </pre>
  *
- * The event id and the name of the data subject (the person whom the event is about) are used as
+ * <p>The event id and the name of the data subject (the person whom the event is about) are used as
  * additional authenticated data. Decryption therefore fails if the ciphertext is copied to another
  * event.
  */

@@ -46,9 +46,9 @@ sealed interface KeyCommand {
   record Erase(String subject) implements KeyCommand {}
 
   /**
-   * Filler that does not change the state. The log is compacted only in whole segment files, so
-   * filler is appended to complete the current segment. Entries that contain deleted keys can then
-   * be removed from the disk.
+   * Filler that does not change the state. Deleted keys remain on disk in old log entries until the
+   * log is compacted, and compaction removes only whole segment files. Filler is appended to
+   * complete the current segment file, so that the file can be removed.
    */
   record Padding(int bytes) implements KeyCommand {}
 

@@ -48,7 +48,7 @@ final class KeyMachine implements StateMachine {
    */
   private final Set<String> erasedSubjects = ConcurrentHashMap.newKeySet();
 
-  /** The total number of keys. Accessed only by the applier thread. */
+  /** The total number of keys. Only the thread that applies commands accesses this field. */
   private int count;
 
   /**
@@ -63,14 +63,17 @@ final class KeyMachine implements StateMachine {
 
   /**
    * Returns the key that encrypts a subject's new events, or null if this node knows no key for the
-   * subject. Thread-safe.
+   * subject. This method is thread-safe.
    */
   @Nullable WrappedKey key(String subject) {
     List<WrappedKey> all = keys.get(subject);
     return all == null ? null : all.getFirst();
   }
 
-  /** Returns the subject's key with the given id, or null if there is none. Thread-safe. */
+  /**
+   * Returns the subject's key with the given id, or null if there is none. This method is
+   * thread-safe.
+   */
   @Nullable WrappedKey key(String subject, KeyId id) {
     for (WrappedKey key : keys.getOrDefault(subject, List.of())) {
       if (key.id().equals(id)) {
@@ -80,19 +83,19 @@ final class KeyMachine implements StateMachine {
     return null;
   }
 
-  /** Returns whether a key has been permanently deleted. Thread-safe. */
+  /** Returns whether a key has been permanently deleted. This method is thread-safe. */
   boolean isDeleted(KeyId id) {
     return deletedKeys.contains(id);
   }
 
-  /** Returns whether any key has ever been deleted. Thread-safe. */
+  /** Returns whether any key has ever been deleted. This method is thread-safe. */
   boolean hasDeletedKeys() {
     return !deletedKeys.isEmpty();
   }
 
   /**
-   * Returns all keys with their subjects. Each subject's encryption key precedes its other keys.
-   * Thread-safe.
+   * Returns all keys with their subjects. For each subject, the key that encrypts new events comes
+   * first. This method is thread-safe.
    */
   List<Map.Entry<String, WrappedKey>> all() {
     List<Map.Entry<String, WrappedKey>> all = new ArrayList<>();
@@ -101,7 +104,9 @@ final class KeyMachine implements StateMachine {
     return all;
   }
 
-  /** Returns all subjects that were ever erased in this cluster. Thread-safe. */
+  /**
+   * Returns all subjects whose data was ever erased in this cluster. This method is thread-safe.
+   */
   List<String> erasedSubjects() {
     return List.copyOf(erasedSubjects);
   }
@@ -176,7 +181,8 @@ final class KeyMachine implements StateMachine {
     return KeyOutcome.values()[encoded[0]];
   }
 
-  // ---- snapshot records: 1 subject and key, 2 deleted key id, 3 erased subject, 0 end marker
+  // ---- snapshots (record kinds: 1 = subject and key, 2 = deleted key, 3 = erased subject, 0 =
+  // end)
 
   @Override
   public Snapshot snapshot() {

@@ -4,7 +4,7 @@ import dev.trimaran.raft.node.StateMachine;
 
 /**
  * The result of a {@link KeyCommand}. A result never contains a key. Snapshots retain results for
- * some time, so a key in a result could outlast its deletion.
+ * some time, so a key in a result could remain on disk after it has been deleted.
  */
 enum KeyOutcome implements StateMachine.Result {
   DONE,
@@ -12,7 +12,9 @@ enum KeyOutcome implements StateMachine.Result {
   ABSENT,
   /** The maximum number of keys is reached. */
   FULL,
-  /** The key was deleted earlier, or the subject for which it is being imported was erased. */
+  /**
+   * The key cannot be added, because it was deleted earlier or its data subject has been erased.
+   */
   ERASED;
 
   @Override

@@ -9,10 +9,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Purges deleted encryption keys from this node's disk, where they still exist in old log entries
- * and snapshots. The log is truncated only in whole segments, so a purge fills the current segment
- * with padding commands and then takes a snapshot. Both steps are performed twice, because the two
- * most recent snapshots are retained. Each node purges its own disk independently. A node does not
- * record that it has finished a purge, so it repeats the purge after every restart.
+ * and snapshots. Taking a snapshot lets the node discard old log entries, but only in whole segment
+ * files. A purge therefore fills the current segment with padding commands and then takes a
+ * snapshot. Both steps are performed twice, because the node keeps its two most recent snapshots.
+ *
+ * <p>Each node purges its own disk independently. A node does not record that it has finished a
+ * purge, so it repeats the purge after every restart.
  */
 final class KeyPurge {
 
@@ -24,7 +26,7 @@ final class KeyPurge {
 
   private final Semaphore requests = new Semaphore(0);
 
-  /** Requests a purge and returns immediately. Thread-safe. */
+  /** Requests a purge and returns immediately. This method is thread-safe. */
   void request() {
     requests.release();
   }

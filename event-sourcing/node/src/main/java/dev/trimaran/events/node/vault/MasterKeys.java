@@ -14,10 +14,12 @@ import java.util.Map;
 import javax.crypto.SecretKey;
 
 /**
- * The master keys. A master key <em>wraps</em> (encrypts) the keys that encrypt personal data, of
- * which there is one for each data subject (person). Only the first master key in the list is used
- * for wrapping. The other master keys, whether older or newer, are used only for unwrapping. Master
- * keys are never stored or logged; messages identify them by fingerprint.
+ * The master keys. Each data subject (person) has a key that encrypts their personal data. Before
+ * such a key is stored, it is <em>wrapped</em> (encrypted) with a master key.
+ *
+ * <p>Only the first master key in the list is used for wrapping. The other master keys are used
+ * only for unwrapping. Master keys are never stored or logged; messages identify them by
+ * fingerprint.
  */
 public final class MasterKeys {
 

@@ -80,8 +80,8 @@ final class SubjectDocument {
   }
 
   /**
-   * Returns whether the metadata contains the string {@code "$subject"}. This quick check avoids
-   * parsing metadata that cannot name a subject.
+   * Returns whether the metadata contains the JSON string {@code "$subject"}. This quick check
+   * avoids parsing metadata that cannot name a subject.
    */
   private static boolean mentionsSubject(byte[] metadata) {
     for (int offset = 0; offset < metadata.length - SUBJECT.length(); offset++) {
