@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of several nodes inside this process, which lets an application's tests cover lagging
- * followers and leader changes. Do not use it in production, because all nodes would fail together.
+ * A cluster of several nodes inside this process. An application's tests can use it to exercise
+ * lagging followers and leader changes. Do not use it in production, because all nodes would fail
+ * together.
  */
 public final class EmbeddedCluster implements AutoCloseable {
 

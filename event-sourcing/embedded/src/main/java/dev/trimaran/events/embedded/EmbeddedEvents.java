@@ -29,7 +29,7 @@ import java.util.concurrent.CompletionException;
  */
 public final class EmbeddedEvents implements EventLog {
 
-  /** The timeout for calls, which only have to wait for the disk. */
+  /** The timeout for calls. With a single node, a call only has to wait for the disk. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final NodeId SELF = new NodeId(1);

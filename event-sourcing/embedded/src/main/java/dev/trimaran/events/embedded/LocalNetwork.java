@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Delivers frames between nodes in the same process. Delivery runs on the sender's thread, which is
- * safe because receivers only put frames into an inbox.
+ * Delivers network messages (frames) between nodes in the same process. Delivery runs on the
+ * sender's thread, which is safe because the receiver only queues the frame.
  */
 final class LocalNetwork {
 

@@ -12,8 +12,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backup directory, as of the time it was opened. A backup consists of numbered files called
- * <em>parts</em>, each of which continues the previous part.
+ * A backup directory, as it was when it was opened. A backup consists of numbered files called
+ * <em>parts</em>. Each part holds the log entries that follow those of the previous part.
  */
 public final class Backup {
 
@@ -34,11 +34,11 @@ public final class Backup {
 
   /**
    * Opens a backup. If the directory is missing or empty, the backup is empty. This method reads
-   * the header and footer of each part and verifies that the parts form a chain. The entries are
-   * verified by {@link #read}.
+   * the header and footer of each part and verifies that each part continues the previous one. The
+   * entries are verified later, by {@link #read}.
    *
-   * @throws BadBackupException if the directory contains other files, or the parts do not form a
-   *     chain
+   * @throws BadBackupException if the directory contains other files, or if a part is missing or
+   *     does not continue the previous part
    */
   public static Backup open(Path directory) throws IOException {
     List<BackupPart> parts = new ArrayList<>();

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class BackupReader implements AutoCloseable {
 
   /**
-   * The maximum entry size. No valid entry is this large, because the limit exceeds the size of a
-   * log segment. A larger length therefore indicates corruption.
+   * The maximum entry size. This limit exceeds the size of a log segment file, so no valid entry
+   * can reach it. A larger length therefore indicates corruption.
    */
   private static final int MAX_ENTRY_BYTES = 64 << 20;
 

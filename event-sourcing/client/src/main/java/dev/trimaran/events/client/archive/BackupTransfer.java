@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * Downloads the log entries that a backup does not have yet from a node. If the transfer is
- * interrupted, call {@link #run} again with the same writer, using the same node or a different
- * one. The transfer resumes after the last entry that was received.
+ * Brings a backup up to date by downloading the missing log entries from a node. If the transfer is
+ * interrupted, call {@link #run} again, with the same node or a different one. The transfer resumes
+ * after the last entry that was received.
  */
 public final class BackupTransfer {
 
@@ -47,7 +47,7 @@ public final class BackupTransfer {
     while (responses.hasNext()) {
       ReadLogResp response = responses.next();
       if (response.hasGoal()) {
-        goal = response.getGoal(); // a scavenge started during the backup, so more entries follow
+        goal = response.getGoal(); // the node extended the backup, so more entries follow
         continue;
       }
       Entries page = response.getEntries();

@@ -44,9 +44,10 @@ public final class BackupWriter implements AutoCloseable {
   }
 
   /**
-   * Adds entries.
+   * Appends entries to the backup.
    *
-   * @param next the resume point after these entries
+   * @param next the token from which the server can resume after these entries (see {@link
+   *     #resume})
    */
   public void add(long clusterId, List<ArchivedEntry> entries, byte[] next) throws IOException {
     PartWriter part = writing;
@@ -74,9 +75,9 @@ public final class BackupWriter implements AutoCloseable {
   }
 
   /**
-   * Completes the backup after the last entry.
+   * Marks the backup as complete. Call this method after adding the last entry.
    *
-   * @param nextPosition the position of the next event after the last entry
+   * @param nextPosition the log position that follows the last event in the backup
    */
   public void finish(long clusterId, long nextPosition) throws IOException {
     BackupPart previous = last;

@@ -7,15 +7,16 @@ import java.io.IOException;
 
 /**
  * The footer of a part, which is one file of a backup. The footer is 128 bytes, big-endian, and is
- * followed by the checksum of the whole part (u32).
+ * followed by the checksum of the whole part (4 bytes).
  *
  * <pre>
- *    0  u32  0xffffffff, which distinguishes the footer from an entry's length field
- *    4  u32  1 if this part completed a backup run, otherwise 0
- *    8  u64  index of the last entry
- *   16  u64  position after the last event, if the run completed
- *   24  u32  length of the resume point
- *   28  100  resume point for the server, padded with zeros
+ *   offset  bytes  content
+ *        0      4  0xffffffff, which distinguishes the footer from an entry's length field
+ *        4      4  1 if this part completed a backup run, otherwise 0
+ *        8      8  index of the last entry
+ *       16      8  position after the last event, if the run completed
+ *       24      4  length of the resume point
+ *       28    100  resume point, padded with zeros
  * </pre>
  *
  * @param complete whether this part completed a backup run

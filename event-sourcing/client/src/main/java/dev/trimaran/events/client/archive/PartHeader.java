@@ -8,13 +8,14 @@ import java.io.IOException;
  * The header of a part, which is one file of a backup. The header is 48 bytes, big-endian.
  *
  * <pre>
- *    0  u64  TRIMBKP1
- *    8  u32  version, 1
- *   12  u32  final checksum of the previous part, or 0 for the first part
- *   16  u64  cluster id
- *   24  u64  part number, starting at 1
- *   32  u64  index of the first entry
- *   40  u64  zero
+ *   offset  bytes  content
+ *        0      8  magic number: "TRIMBKP1"
+ *        8      4  format version (1)
+ *       12      4  final checksum of the previous part, or 0 for the first part
+ *       16      8  cluster id
+ *       24      8  part number, starting at 1
+ *       32      8  index of the first entry
+ *       40      8  zero
  * </pre>
  *
  * @param previousChecksum the final checksum of the previous part

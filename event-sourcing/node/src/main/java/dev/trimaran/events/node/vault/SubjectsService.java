@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The administrator-only gRPC service for data subjects, the people whose personal data is
- * encrypted with a key of their own. The service erases a subject's data by deleting that key. It
- * also exports and imports the keys for backups.
+ * The gRPC service that manages the encryption keys for personal data. Each data subject (a person)
+ * has a separate key. The service erases a subject's data by deleting that key. It also exports and
+ * imports the keys for backups. Only administrators may call it.
  */
 public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
 

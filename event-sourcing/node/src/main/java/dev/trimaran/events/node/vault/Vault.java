@@ -26,13 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The key store on this node. It holds one encryption key for each data subject, a person whose
- * personal data is stored in events. Deleting a subject's key makes that data unreadable. Keys are
- * stored <em>wrapped</em>, that is, encrypted with a master key.
+ * The key store on this node. It holds one encryption key for each <em>data subject</em>, meaning a
+ * person whose personal data is stored in events. Deleting a subject's key makes that data
+ * unreadable. Keys are stored <em>wrapped</em>, that is, encrypted with a master key.
  *
- * <p>The keys are replicated by a Raft group with a short log and small segments, so that deleted
- * keys quickly disappear from the disk. This class is thread-safe. Methods that block are
- * documented as such.
+ * <p>The keys are replicated by a Raft group that compacts its log frequently, so that deleted keys
+ * quickly disappear from the disk. This class is thread-safe. A method blocks only if its
+ * documentation says so.
  */
 public final class Vault implements AutoCloseable {
 
@@ -45,8 +45,8 @@ public final class Vault implements AutoCloseable {
   public static final int MAX_SUBJECT_BYTES = 1024;
 
   /**
-   * The maximum number of keys. Each subject has one key, or more after a restore. Each key uses
-   * about 300 bytes of memory.
+   * The maximum number of keys. Each subject normally has one key, but can have more after keys are
+   * imported from a backup. Each key uses about 300 bytes of memory.
    */
   public static final int MAX_KEYS = 2_000_000;
 
@@ -80,7 +80,9 @@ public final class Vault implements AutoCloseable {
     return new Vault(groups, base, masters);
   }
 
-  /** Returns whether the disk contains a key store. This method blocks. */
+  /**
+   * Returns whether the disk contains a key store. This method blocks while it lists the directory.
+   */
   public static boolean existsOn(Disk disk) throws IOException {
     return !disk.list(String.format(Locale.ROOT, "group-%016x/wal", GROUP)).isEmpty();
   }
@@ -104,9 +106,9 @@ public final class Vault implements AutoCloseable {
   }
 
   /**
-   * Returns the key that encrypts a subject's events, and creates the key if necessary. Never
-   * returns a key that was deleted before the call, even if the deletion was requested on another
-   * node. This method blocks.
+   * Returns the key that encrypts a subject's events, and creates the key if necessary. This method
+   * never returns a key that was deleted before the call, even if the deletion was requested on
+   * another node. To guarantee this, it blocks until this node has caught up with the leader.
    *
    * @throws IllegalArgumentException if the subject name is empty or too long
    * @throws IOException if there are too many subjects, or this node does not have the required
@@ -166,7 +168,10 @@ public final class Vault implements AutoCloseable {
         .thenApply(outcome -> outcome == KeyOutcome.DONE);
   }
 
-  /** Returns the current keys of all subjects. This method blocks. */
+  /**
+   * Returns the current keys of all subjects. This method blocks until this node has caught up with
+   * the leader.
+   */
   List<Map.Entry<String, WrappedKey>> export() {
     raft.readIndex().join();
     return machine.all();
@@ -200,7 +205,7 @@ public final class Vault implements AutoCloseable {
     return (KeyOutcome) raft.propose(command.encode()).join();
   }
 
-  /** Rewraps keys after a change of the master key. */
+  /** Re-encrypts the stored keys after the master key has been changed. */
   private void rewrap() {
     try {
       while (!rewrapAll()) {

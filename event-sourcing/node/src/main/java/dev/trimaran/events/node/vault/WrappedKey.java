@@ -1,8 +1,8 @@
 package dev.trimaran.events.node.vault;
 
 /**
- * The encryption key of a data subject (a person), itself encrypted with a master key. Keys are
- * replicated and stored only in this form.
+ * A person's data encryption key, in encrypted form. The key is encrypted with a master key. Keys
+ * are replicated and stored only in this form.
  *
  * @param bytes the result of {@link MasterKeys#wrap}
  */

@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Detects a retried append, however long ago the original was written, provided that the append has
- * an exact expected revision. The state machine remembers only recent event ids, so it rejects a
- * retry of an older append as a revision mismatch. After such a rejection, this writer compares the
- * append's event ids with the ids of the events stored after the expected revision, as KurrentDB
- * does. If they match, the writer returns the original result.
+ * Detects a retried append, no matter how long ago the original was written. This works only for
+ * appends that expect an exact revision or a new stream.
+ *
+ * <p>The state machine remembers only recent event ids, so it rejects a retry of an older append as
+ * a revision mismatch. After such a rejection, this writer compares the append's event ids with the
+ * ids of the events stored after the expected revision, as KurrentDB does. If they match, the
+ * writer returns the original result.
  */
 public final class IdempotentWriter implements EventWriter {
 
@@ -49,8 +51,8 @@ public final class IdempotentWriter implements EventWriter {
   }
 
   /**
-   * Returns whether a rejected append could be a retry. For that, every stream must have at least
-   * as many events after the expected revision as the append writes to that stream.
+   * Returns whether a rejected append could be a retry. It can be a retry only if each of its
+   * streams already contains enough events after the expected revision to account for the append.
    */
   private static boolean mayBeRetry(
       List<StreamAppend> writes, List<CommandResult.Violation> violations) {
@@ -81,7 +83,7 @@ public final class IdempotentWriter implements EventWriter {
     };
   }
 
-  /** Searches on a separate thread, because reading may block on the disk. */
+  /** Looks for the original append on a separate thread, because reading may block on the disk. */
   private CompletableFuture<CommandResult> search(
       List<StreamAppend> writes, CommandResult.Refused rejected) {
     var found = new CompletableFuture<CommandResult>();

@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Lets a stream that has metadata but no events satisfy the "stream exists" expectation, as in
- * KurrentDB. The state machine considers a stream to exist only if it has events. That rule cannot
- * be changed, because every release must apply the log identically.
+ * Lets an append that expects its stream to exist succeed if the stream has metadata but no events,
+ * as in KurrentDB. The state machine considers a stream to exist only if it has events. That rule
+ * cannot be changed, because every release must apply the log identically.
  *
- * <p>This writer therefore replaces the expectation with a <em>guard</em>: a write without events,
- * which checks that the stream's metadata is unchanged. A soft delete changes the metadata, so a
- * successful guard proves that the stream has not been soft-deleted since this writer looked it up.
+ * <p>For such a stream, this writer therefore removes the expectation and adds a <em>guard</em>: a
+ * write without events that checks that the stream's metadata is unchanged. A soft delete changes
+ * the metadata, so a successful guard proves that the stream has not been soft-deleted since this
+ * writer looked it up.
  */
 public final class MetadataOnlyWriter implements EventWriter {
 
@@ -86,8 +87,8 @@ public final class MetadataOnlyWriter implements EventWriter {
 
   /**
    * Returns whether the command was rejected because this node had outdated metadata when it
-   * proposed the command. If so, a retry is worthwhile: the node has since applied the rejected
-   * command, and therefore also the newer metadata.
+   * proposed the command. If so, a retry is worthwhile. By the time the node learns of the
+   * rejection, it has applied all earlier log entries and therefore has the newer metadata.
    */
   private boolean isOutdated(CommandResult.Refused rejected, int requestedWrites) {
     return rejected.violations().stream()
@@ -129,8 +130,9 @@ public final class MetadataOnlyWriter implements EventWriter {
   }
 
   /**
-   * Tombstones a stream. A tombstone command cannot carry a guard. A stream that has only metadata
-   * is therefore tombstoned unconditionally, regardless of concurrent appends.
+   * Permanently deletes (tombstones) a stream. Unlike an append, a tombstone command cannot include
+   * a check of the metadata. If the stream has only metadata, it is therefore deleted
+   * unconditionally, even if another client appends to it concurrently.
    */
   private CompletableFuture<CommandResult> tombstone(EventCommand.Tombstone requested) {
     var unconditional =

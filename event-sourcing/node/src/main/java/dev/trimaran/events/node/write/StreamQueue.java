@@ -9,7 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the commands for each stream in order. If the submission of a command is delayed, later
- * commands for the same stream wait until that command has been submitted. Thread-safe.
+ * commands for the same stream wait until that command has been submitted. This class is
+ * thread-safe.
  */
 final class StreamQueue {
 

@@ -21,8 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets {@code $tb} (truncate before) in a stream's metadata and preserves the other fields. The
- * write is rejected if another client changed the metadata concurrently.
+ * Truncates a stream by setting {@code $tb} (truncate before) in its metadata, which hides the
+ * events before that revision. The other metadata fields are preserved. The metadata is written
+ * only if no other client has changed it since it was read.
  */
 public final class Truncation {
 
@@ -41,12 +42,13 @@ public final class Truncation {
 
   /**
    * Truncates or soft-deletes a stream if it is at the expected revision, retrying if the metadata
-   * changes concurrently. This method blocks.
+   * changes concurrently. This method blocks until the write completes.
    *
    * @param guard the stream and its expected revision, without events
    * @param revision the first visible revision, or {@link StreamMetadata#DELETED} for a soft delete
    * @param created the current time, in milliseconds since 1970
-   * @return the result; any violation refers to the stream itself, never to its metadata stream
+   * @return the result. If the write is rejected, the result reports a conflict on the stream
+   *     itself, never on its metadata stream
    */
   public CommandResult write(EventWriter writer, StreamAppend guard, long revision, long created)
       throws IOException {
@@ -63,7 +65,8 @@ public final class Truncation {
   /**
    * Truncates a stream's events before a revision, without affecting events that are written later.
    * The truncation point only moves forward: events that are already truncated never become visible
-   * again, even if another call truncates or deletes the stream concurrently. This method blocks.
+   * again, even if another call truncates or deletes the stream concurrently. This method blocks
+   * until the write completes.
    *
    * @param created the current time, in milliseconds since 1970
    */
@@ -111,7 +114,8 @@ public final class Truncation {
   }
 
   /**
-   * Returns the write to the metadata stream that sets {@code $tb}. This method blocks.
+   * Builds the metadata write that sets {@code $tb}, without submitting it. This method blocks
+   * while it reads the current metadata.
    *
    * @param revision the first visible revision, or {@link StreamMetadata#DELETED} for a soft delete
    */

@@ -17,10 +17,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a soft-deleted stream when a client appends to it. This writer extends the append so
- * that it also updates the stream's metadata, setting {@code $tb} (truncate before) to the first
- * new revision. Without that update, the metadata would still mark the stream as deleted. A client
- * that edited the metadata and wrote it back would then delete the stream again.
+ * Restores a soft-deleted stream when a client appends to it. A soft delete is recorded in the
+ * {@code $tb} (truncate before) field of the stream's metadata. This writer extends the append so
+ * that it also sets {@code $tb} to the first new revision. Without that update, the metadata would
+ * still mark the stream as deleted. A client that edited the metadata and wrote it back would then
+ * delete the stream again.
  *
  * <p>While the extended append is being written, other commands for the stream wait, so that each
  * caller's commands stay in order.
