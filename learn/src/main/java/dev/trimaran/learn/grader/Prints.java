@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 
-/** Adds the output of the learner's code to the story, up to a limit. */
+/**
+ * Captures what the learner's code prints, and adds it to the trace of the current run ({@link
+ * Story}). The number and length of the lines are limited.
+ */
 final class Prints extends OutputStream {
 
   private static final int MAX_LINES = 2000;

@@ -19,7 +19,10 @@ public record Rule(String name, String statement, String question, String place,
     return List.of(question, place, source);
   }
 
-  /** Throws a {@link Violation} unless {@code holds} is true. The detail is a format string. */
+  /**
+   * Throws a {@link Violation} unless {@code holds} is true. The message is built from the format
+   * string {@code detail} and its arguments.
+   */
   public void require(boolean holds, String detail, @Nullable Object... arguments) {
     if (!holds) {
       throw new Violation(this, String.format(Locale.ROOT, detail, arguments));

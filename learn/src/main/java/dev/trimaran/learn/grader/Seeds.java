@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 
 /**
  * Runs a test with many random seeds. Each seed generates a plan, which is a list of actions such
- * as faults and requests. A plan that fails is shrunk by removing actions for as long as the same
- * rule is still violated. The shrunk plan is then replayed to record a {@link Story} for the
- * learner.
+ * as faults and requests. If a plan violates a rule, the plan is shortened by removing actions for
+ * as long as the same rule is still violated. The shortened plan is then replayed to record a
+ * readable trace ({@link Story}) for the learner.
  */
 public final class Seeds {
 
@@ -21,7 +21,10 @@ public final class Seeds {
 
   private static final int MAX_TRIALS = 400;
 
-  /** Executes a plan. Every subsequence of a plan must also be a valid plan. */
+  /**
+   * Executes a plan. The implementation must accept any plan from which some actions have been
+   * removed.
+   */
   @FunctionalInterface
   public interface Play<A> {
     void play(long seed, List<A> plan, Story story);
@@ -61,7 +64,10 @@ public final class Seeds {
     }
   }
 
-  /** Removes progressively smaller parts of a plan for as long as it still fails. */
+  /**
+   * Shortens a failing plan. Tries to remove blocks of actions, first large blocks and then smaller
+   * ones, and keeps each removal after which the plan still fails.
+   */
   private static <A> List<A> shrink(List<A> plan, Predicate<List<A>> fails) {
     List<A> best = plan;
     int trials = 0;

@@ -1,19 +1,19 @@
 package dev.trimaran.learn.grader;
 
 /**
- * One graded step of a week.
+ * One graded test in a week of the course.
  *
  * @param name a short name that is unique within the week
- * @param goal a description of what the class does once the step passes
+ * @param goal a description of the behavior that the step tests
  */
 public record Step(String name, Gate gate, String goal, Check check) {
 
-  /** Runs the learner's class. */
+  /** The test code of a step. */
   @FunctionalInterface
   public interface Check {
     /**
-     * Returns normally if the step passes. Otherwise throws a {@link Violation}, or the exception
-     * from the learner's class.
+     * Tests the learner's class, and returns normally if the step passes. Otherwise throws a {@link
+     * Violation}, or propagates the exception that the learner's class threw.
      */
     void run(Attempt attempt);
   }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The record of one run, as human-readable lines and, for Raft, as a trace for the viewer. */
+/**
+ * The record of one test run. It consists of human-readable lines that describe the events. For
+ * Raft runs, it also holds a machine-readable trace for {@code trimaran trace open}.
+ */
 public final class Story {
 
   private static final int ALWAYS_KEPT = 3;
@@ -27,7 +30,10 @@ public final class Story {
     return new Story(true);
   }
 
-  /** Returns a story that records nothing, for the many runs that pass and are never read. */
+  /**
+   * Returns a story that discards everything. It is used for random runs, which are recorded only
+   * when they are replayed after a failure.
+   */
   public static Story silent() {
     return new Story(false);
   }
@@ -44,15 +50,17 @@ public final class Story {
   }
 
   /**
-   * Marks the last line as one that changed no state. {@link #shortened} omits such lines first.
+   * Marks the last line as minor, meaning that its event changed no state. {@link #shortened} omits
+   * minor lines first.
    */
   public void markMinor() {
     minor.set(lines.size() - 1);
   }
 
   /**
-   * Returns at most {@code max} lines: the last few lines, preceded by the most recent lines that
-   * changed state.
+   * Returns at most {@code max} lines from the end of the story. The last three lines are always
+   * included. Earlier lines that are marked as minor are skipped to make room for more important
+   * lines.
    */
   public List<String> shortened(int max) {
     Deque<String> kept = new ArrayDeque<>();
@@ -64,7 +72,9 @@ public final class Story {
     return List.copyOf(kept);
   }
 
-  /** Adds a line in the viewer's trace format, with its virtual time. */
+  /**
+   * Adds a line to the machine-readable trace. {@code atMicros} is the simulated time of the line.
+   */
   public void trace(String line, long atMicros) {
     trace.add(line);
     micros = atMicros;
@@ -82,14 +92,14 @@ public final class Story {
   }
 
   /**
-   * Returns the lines of a file for {@code trimaran trace open}, or an empty list if the viewer
-   * cannot show this run.
+   * Returns the machine-readable trace, in the file format of {@code trimaran trace open}. The list
+   * is empty if no such trace was recorded.
    */
   public List<String> trace() {
     return List.copyOf(trace);
   }
 
-  /** Returns the virtual time of the trace's last line. */
+  /** Returns the simulated time of the last line of the machine-readable trace, in microseconds. */
   public long micros() {
     return micros;
   }

@@ -15,14 +15,15 @@ public sealed interface Verdict {
   record Passed(String note) implements Verdict {}
 
   /**
-   * A rule was violated. The story ends with the event that violated it.
+   * The step failed because a rule was violated.
    *
+   * @param story the trace of the run, which ends with the event that violated the rule
    * @param seed the failing seed, for a step of the kind {@link Gate#SEEDS}
    */
   record Failed(Rule rule, String detail, Story story, OptionalLong seed) implements Verdict {
 
     /**
-     * The maximum number of story lines that {@link #explain} shows unless the whole trace is
+     * The maximum number of trace lines that {@link #explain} shows unless the whole trace is
      * requested.
      */
     public static final int SHORT_TRACE = 15;

@@ -16,10 +16,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * One bug hunt.
+ * A puzzle in which the learner finds a deliberately planted bug by reading the trace of a Raft
+ * cluster.
  *
- * @param title describes the scenario without revealing the answer
- * @param explanation describes the bug and its consequences, and is shown once the puzzle is solved
+ * @param title a description of the scenario that does not reveal the answer
+ * @param explanation a description of the bug and its consequences, shown once the puzzle is solved
  * @param source the relevant section of the Raft paper
  */
 public record Hunt(

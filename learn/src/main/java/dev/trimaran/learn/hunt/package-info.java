@@ -1,5 +1,7 @@
 /**
- * Bug hunts: puzzles that run the production Raft core with one planted bug in a scripted scenario.
+ * Bug hunts, which are puzzles for learners. Each puzzle runs Trimaran's Raft implementation in a
+ * scripted scenario, with one bug deliberately enabled. The learner reads the trace and finds the
+ * first rule violation.
  */
 @NullMarked
 package dev.trimaran.learn.hunt;

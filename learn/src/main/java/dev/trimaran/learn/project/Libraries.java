@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /** The Trimaran libraries that are needed to compile and grade an exercise. */
 final class Libraries {
 
+  /** One class from each library, used to locate that library on the class path. */
   private static final List<Class<?>> ONE_OF_EACH =
       List.of(
           Libraries.class, NodeId.class, Consensus.class, ConsensusFactory.class, Decider.class);
@@ -42,8 +43,8 @@ final class Libraries {
   }
 
   /**
-   * Packs the libraries into one JAR file, so that Maven and IDEs do not depend on Trimaran's
-   * build.
+   * Packs the libraries into one JAR file for the learner's project. Maven and IDEs can then build
+   * the project without access to Trimaran's build output.
    */
   static void pack(Path jar) throws IOException {
     Files.createDirectories(jar.getParent());

@@ -3,9 +3,9 @@ package dev.trimaran.learn.quorum;
 import java.util.Optional;
 
 /**
- * Serves client requests by contacting a key's three replicas. There are several coordinators, and
- * they do not know about each other. Your class needs a public constructor that takes a {@link
- * Replicas} object.
+ * Serves client requests by contacting the three replicas of a key. Several coordinators run at the
+ * same time and do not communicate with each other. Your class needs a public constructor that
+ * takes a {@link Replicas} object.
  */
 public interface Coordinator {
 
@@ -23,8 +23,8 @@ public interface Coordinator {
   Optional<Versioned> get(String key);
 
   /**
-   * Called periodically. Delivers missed writes to the replicas that are reachable again (hinted
-   * handoff).
+   * Resends writes that a replica missed while it was unreachable (hinted handoff). Called
+   * periodically.
    */
   void handOff();
 }

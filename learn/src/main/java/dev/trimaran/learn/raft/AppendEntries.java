@@ -4,8 +4,8 @@ import dev.trimaran.raft.core.model.Entry;
 import java.util.List;
 
 /**
- * A leader's request to append the entries that follow {@code prevLogIndex} (figure 2). In a
- * heartbeat, the list of entries is empty.
+ * A leader's request to append the entries that follow {@code prevLogIndex} (figure 2 of the Raft
+ * paper). In a heartbeat, the list of entries is empty.
  */
 public record AppendEntries(
     long term, long prevLogIndex, long prevLogTerm, List<Entry> entries, long leaderCommit) {

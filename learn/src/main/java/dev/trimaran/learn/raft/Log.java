@@ -33,9 +33,9 @@ public interface Log {
   void append(Entry entry);
 
   /**
-   * Removes the entry at {@code index} and all after it.
+   * Removes the entry at {@code index} and all later entries.
    *
-   * @throws IllegalArgumentException if that entry is committed
+   * @throws IllegalArgumentException if the entry at {@code index} is committed
    */
   void truncateFrom(long index);
 

@@ -17,9 +17,7 @@ public interface Node {
   /** Returns the other nodes, always in the same order. */
   List<NodeId> peers();
 
-  /**
-   * Returns the number of nodes that form a majority. This node counts as a member of the cluster.
-   */
+  /** Returns the number of nodes that form a majority of the cluster, counting this node. */
   int majority();
 
   /** Returns the most recently saved term, or 0 on a new node. */

@@ -10,7 +10,7 @@ import dev.trimaran.base.NodeId;
  */
 public interface Raft {
 
-  /** Returns this node's current role, term and leader. It must not change any state. */
+  /** Returns this node's current role, term and leader. This method must not change any state. */
   Status status();
 
   /**
@@ -19,7 +19,10 @@ public interface Raft {
    */
   void onElectionTimeout();
 
-  /** Called several times per election timeout, in every role. */
+  /**
+   * Called several times per election timeout, whether this node is a follower, a candidate or the
+   * leader.
+   */
   void onHeartbeatTimer();
 
   /**

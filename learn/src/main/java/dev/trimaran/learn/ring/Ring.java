@@ -37,9 +37,9 @@ public interface Ring {
   List<String> replicas(String key, int count);
 
   /**
-   * Returns the data transfers that are needed after one member has joined or left, so that every
-   * current replica of the key has the data. Each sender must already have the data and must still
-   * be in the ring. You implement this method in week 6.
+   * Returns the data transfers that are needed after one member has joined or left. Afterwards,
+   * every member returned by {@link #replicas} must have the key's data. Each sender must already
+   * have the data and must still be in the ring. You implement this method in week 6.
    *
    * @param holders the members that stored the key before the change; at least one of them is still
    *     in the ring

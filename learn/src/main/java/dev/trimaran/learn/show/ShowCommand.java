@@ -1,9 +1,13 @@
 package dev.trimaran.learn.show;
 
 /**
- * A command for one show. To reject a command, throw {@link Refused}. Two rules apply to all
- * commands. Reject a command whose number of seats is less than one. Until the sale has been
- * opened, reject every command except {@link Open}.
+ * A command in the seat reservation system for one show, such as a concert. To reject a command,
+ * throw {@link Refused}. Two rules apply to all commands:
+ *
+ * <ul>
+ *   <li>Reject a command whose number of seats is less than one.
+ *   <li>Until the ticket sale has been opened, reject every command except {@link Open}.
+ * </ul>
  */
 public sealed interface ShowCommand {
 
@@ -11,10 +15,10 @@ public sealed interface ShowCommand {
   record Open(int seats) implements ShowCommand {}
 
   /**
-   * Reserves seats. The command is rejected if too few seats are free. If the ID was already used
-   * with the same number of seats, the command is a retry and produces no event, even if that
-   * reservation has been canceled. If the ID was used with a different number of seats, the command
-   * is rejected.
+   * Reserves seats under a reservation ID. The command is rejected if too few seats are free. If
+   * the ID was already used with the same number of seats, the command is a retry and produces no
+   * event, even if that reservation has been canceled. If the ID was used with a different number
+   * of seats, the command is rejected.
    */
   record Reserve(String id, int seats) implements ShowCommand {}
 

@@ -40,15 +40,18 @@ public final class Cluster {
 
   private static final int TICK_MILLIS = 10;
 
-  /** The maximum number of messages per node and tick. A healthy node sends one or two. */
+  /**
+   * The maximum number of messages per node and tick. A correct implementation sends one or two.
+   */
   private static final int MAX_MESSAGES = 100;
 
   private static final Input TICK = new Input.Tick();
 
   /**
-   * The first violation in a run.
+   * The first rule violation in a run.
    *
-   * @param line the number of the story line that shows the violation, starting at 1
+   * @param line the number of the line in the run's {@link Story} that shows the violation,
+   *     starting at 1
    */
   public record Finding(Violation violation, int line) {}
 
@@ -133,8 +136,8 @@ public final class Cluster {
   }
 
   /**
-   * Disables a rule that is taught in a later week. Use this only for a run in which violating the
-   * rule is harmless.
+   * Stops checking a rule that the course has not taught yet. Use this method only for a run in
+   * which violating the rule is harmless.
    */
   public Cluster allow(Rule rule) {
     invariants.allow(rule);
@@ -142,7 +145,8 @@ public final class Cluster {
   }
 
   /**
-   * Plants a bug outside the consensus core: writes are reported as durable before they are synced.
+   * Enables a deliberate bug in the simulated disks, which then report writes as durable before
+   * they are synced.
    */
   public void reportWritesEarly() {
     reportsEarly = true;
@@ -328,8 +332,9 @@ public final class Cluster {
   }
 
   /**
-   * Processes one input, together with any disk syncs that it causes and that complete immediately.
-   * The story shows all of this as one line.
+   * Processes one input (such as a message or a tick) on a node. If the input causes disk syncs
+   * that take no time, their completion is processed too. All of this appears as one line in the
+   * {@link Story}.
    */
   private void turn(Machine machine, Input input) {
     if (!machine.isUp() || (now < machine.pausedUntil && !(input instanceof Input.Persisted))) {
@@ -378,8 +383,8 @@ public final class Cluster {
   }
 
   /**
-   * Passes one input to a node's consensus. Returns the next input if a disk sync completes
-   * immediately, and null otherwise.
+   * Passes one input to a node's consensus implementation. If this causes a disk sync that
+   * completes immediately, returns the input that reports the completion. Otherwise returns null.
    */
   private @Nullable Input step(Machine machine, Input input, @Nullable List<Effect> recorded) {
     Consensus consensus = requireNonNull(machine.consensus);
@@ -393,7 +398,8 @@ public final class Cluster {
       } else if (effect instanceof Effect.Send send) {
         send(machine.number, send);
       } else if (effect instanceof Effect.Apply apply && recorded != null) {
-        consensus.step(new Input.Applied(apply.entries().getLast().index())); // for the viewer
+        // so that the trace viewer shows the entries as applied
+        consensus.step(new Input.Applied(apply.entries().getLast().index()));
       }
     }
     machine.view = consensus.view();

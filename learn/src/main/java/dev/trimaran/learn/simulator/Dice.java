@@ -6,8 +6,9 @@ import dev.trimaran.base.random.SeededRandomness;
 import java.util.function.IntSupplier;
 
 /**
- * A random number source that depends only on a seed, an owner and the current time, and not on
- * numbers drawn at earlier times.
+ * A source of random numbers for one simulated node or link. The numbers depend only on the seed,
+ * the ID of that node or link, and the current simulated time. They do not depend on numbers drawn
+ * at earlier times.
  */
 final class Dice implements Randomness {
 

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks every step of every node against the Raft invariants, and records the first violation. */
+/**
+ * Checks the Raft invariants each time a simulated node processes an event, and records the first
+ * violation.
+ */
 final class Invariants {
 
   private record Slot(long index, long term) {}
@@ -38,7 +41,7 @@ final class Invariants {
   private final Slot[] acknowledged;
   private final List<Entry> committed = new ArrayList<>();
 
-  /** For each committed entry, the term of the node that committed it first. */
+  /** For each committed entry, the term in which the entry was first committed. */
   private final List<Long> committedIn = new ArrayList<>();
 
   private final List<Rule> allowed = new ArrayList<>();
@@ -80,7 +83,10 @@ final class Invariants {
     written(node, node.log);
   }
 
-  /** Checks a step that a node has just taken. The node's log and view already reflect it. */
+  /**
+   * Checks the invariants after a node has processed {@code input}. The node's log and view have
+   * already been updated.
+   */
   void stepped(Machine node, View before, Input input, List<Effect> effects) {
     if (input instanceof Input.Received received) {
       received(node, before, received.from(), received.message());

@@ -71,7 +71,10 @@ public final class Links {
         "messages from n" + from + " to n" + to + (millis == 0 ? " are fast again" : " are slow"));
   }
 
-  /** Makes all links lose, duplicate and delay messages. The delays also reorder them. */
+  /**
+   * Makes all links lose, duplicate and delay messages. {@code loss} and {@code repeat} are
+   * percentages. The delays are random, so messages are also reordered.
+   */
   public void worsen(int loss, int repeat, int maxDelayMillis) {
     lossPercent = loss;
     repeatPercent = repeat;

@@ -31,7 +31,10 @@ final class Machine {
   @Nullable Consensus consensus;
   @Nullable View view;
 
-  /** The number of restarts, used to ignore disk completions from before a crash. */
+  /**
+   * The number of times that this node has crashed. It is used to ignore the completion of a disk
+   * sync that started before a crash.
+   */
   int incarnation;
 
   int syncMillis;
