@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Formats messages and node states for a story. {@code 3@2} means the entry at index 3 with term 2.
+ * Formats messages and node states for the readable trace of a run. In this trace, {@code 3@2}
+ * means the entry at index 3 with term 2.
  */
 final class Narration {
 
@@ -23,8 +24,8 @@ final class Narration {
   private Narration() {}
 
   /**
-   * Returns whether a step is worth showing to the learner. This is the case if the step changes
-   * the node's state or involves messages other than heartbeats.
+   * Returns whether a node's handling of one input is worth showing to the learner. This is the
+   * case if the node's state changed, or if messages other than heartbeats were involved.
    */
   static boolean isNoteworthy(View before, View after, Input input, List<Effect> effects) {
     boolean routine =
@@ -63,8 +64,8 @@ final class Narration {
   }
 
   /**
-   * Describes a node's input and its reaction. An AppendEntries request is shown only for the node
-   * that receives it, and not for the sender.
+   * Describes an event that a node received, and the node's reaction to it. Outgoing AppendEntries
+   * requests are omitted, because they are shown when they arrive.
    */
   static String turn(Input input, List<Effect> effects) {
     boolean startsElection =

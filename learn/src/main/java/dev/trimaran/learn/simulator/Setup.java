@@ -19,8 +19,8 @@ public record Setup(List<ConsensusFactory> nodes, RaftLimits limits, Judging jud
   public static final RaftLimits LIVELY = limits(10, 3);
 
   /**
-   * Limits with an election timeout of at least a minute, so that the script decides which node
-   * starts an election.
+   * Limits with an election timeout of at least a minute. Elections then never start on their own,
+   * so a test can decide which node starts one.
    */
   public static final RaftLimits SCRIPTED = limits(6000, 3);
 
@@ -34,8 +34,8 @@ public record Setup(List<ConsensusFactory> nodes, RaftLimits limits, Judging jud
     /** The run continues, and {@link Cluster#finding} returns the violation. */
     NOTED,
     /**
-     * Violations are ignored. The script acts as the other nodes and reads the replies from {@link
-     * Cluster#takeSent}.
+     * Violations are ignored, and messages are not delivered. The test plays the part of the other
+     * nodes, and reads the replies from {@link Cluster#takeSent}.
      */
     NONE
   }

@@ -15,11 +15,13 @@ public interface EventStorage {
   long ANY = -2;
 
   /**
-   * Appends events atomically. If events with these IDs are already stored, the call is a client's
-   * retry. The method must then write nothing and return the same result as the original call.
+   * Appends events atomically. If events with these IDs are already stored, a client is retrying an
+   * earlier call. The method must then write nothing and return the same result as the original
+   * call.
    *
-   * @param expected the revision of the stream's last event, {@link #NO_STREAM} or {@link #ANY}
-   * @param ids the events, at least one; in this exercise, an event consists only of its ID
+   * @param expected the revision that the stream's last event must have, or {@link #NO_STREAM} or
+   *     {@link #ANY}
+   * @param ids the IDs of one or more events; in this exercise, an event consists only of its ID
    */
   AppendOutcome append(String stream, long expected, List<String> ids);
 

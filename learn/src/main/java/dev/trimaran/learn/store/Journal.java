@@ -3,10 +3,12 @@ package dev.trimaran.learn.store;
 import java.util.List;
 
 /**
- * An append-only file. Each write appends one <em>frame</em>, which is a list of events. Every
- * synced frame survives a crash. Of the frames written after the last sync, the oldest few may also
- * survive. A frame always survives completely or not at all. The grader simulates a crash by
- * throwing an exception from these methods, so do not catch exceptions from them.
+ * An append-only file. Each write appends one <em>frame</em>, which is a list of events.
+ *
+ * <p>Every synced frame survives a crash. A frame written after the last sync may or may not
+ * survive. If it does, all earlier frames survive too. A frame is never partly saved. The grader
+ * simulates a crash by throwing an exception from these methods, so do not catch exceptions from
+ * them.
  */
 public interface Journal {
 

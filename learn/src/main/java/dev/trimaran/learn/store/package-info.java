@@ -1,4 +1,4 @@
-/** The interfaces for week 9: an event store on top of a journal. */
+/** The interfaces for week 9, in which you build an event store on top of an append-only file. */
 @NullMarked
 package dev.trimaran.learn.store;
 

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A read model that reports how many seats of a show are sold, and can rebuild its table while it
- * keeps serving queries (week 12).
+ * A read model that reports how many seats have been sold for a show, such as a concert (week 12).
+ * It keeps these counts in a database table, which it can rebuild while it continues to serve
+ * queries.
  *
  * <p>Store the counts in tables whose names start with {@code sold}, and everything else in other
  * tables. Your class needs a public constructor that takes a {@link Context}. After a crash, a new
@@ -25,9 +26,11 @@ public interface ReadSide {
   }
 
   /**
-   * The number of reserved seats of a show, as of a position in the event log.
+   * The result of a query.
    *
-   * @param position the position of the last event included, or -1 before the first event
+   * @param sold the number of seats that are reserved for the show
+   * @param position the position of the last event that this number includes, or -1 if it includes
+   *     no events
    */
   record Answer(long sold, long position) {}
 
@@ -46,8 +49,8 @@ public interface ReadSide {
   void rebuild();
 
   /**
-   * Returns the answer from the active table, or empty if that table has not yet reached the
-   * position {@code atLeast}.
+   * Returns the number of sold seats according to the table that currently serves queries. Returns
+   * empty if that table does not yet include the event at position {@code atLeast}.
    */
   Optional<Answer> query(String show, long atLeast);
 }

@@ -1,4 +1,7 @@
-/** The interfaces for weeks 11 and 12: read models that are built from the events of all shows. */
+/**
+ * The interfaces for weeks 11 and 12, in which you build read models from the events of a seat
+ * reservation system.
+ */
 @NullMarked
 package dev.trimaran.learn.views;
 

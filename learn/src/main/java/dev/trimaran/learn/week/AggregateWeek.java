@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Week 10: an aggregate, implemented as a toolkit decider. */
+/** Week 10: an event-sourced aggregate, which the learner implements as a {@link Decider}. */
 final class AggregateWeek {
 
   private static final String SOURCE = "J. Chassaing, \"Functional event sourcing decider\".";
@@ -58,7 +58,10 @@ final class AggregateWeek {
 
   private record Action(ShowCommand command, int lookBack) {}
 
-  /** A stream with the learner's state after each of its events. */
+  /**
+   * One test run. It holds the stored events, and the state that the learner's decider computed
+   * after each event.
+   */
   private static final class Run {
     private final Decider<ShowCommand, Object, ShowEvent> decider;
     private final Story story;
@@ -169,8 +172,8 @@ final class AggregateWeek {
   }
 
   /**
-   * Two writers decide on the same state. Ann's append wins, Bob's append conflicts, and Bob
-   * decides again.
+   * Tests two writers, Ann and Bob, whose commands are decided on the same state. Ann's events are
+   * stored first. Bob's command must then be decided again on the new state.
    */
   private static void race(Attempt attempt) {
     Run run = new Run(attempt, attempt.story()).handle(new Open(3), new Reserve("cy", 2));

@@ -97,7 +97,8 @@ final class Bench {
   }
 
   /**
-   * Delivers AppendEntries from n2 in the node's term. {@code terms} lists the term of each entry.
+   * Delivers an AppendEntries request from n2 to the learner's node, using that node's current
+   * term. {@code terms} lists the term of each entry in the request.
    */
   Message.AppendResponse append(long prevIndex, long prevTerm, long commit, long... terms) {
     List<Entry> entries = new ArrayList<>();

@@ -35,8 +35,9 @@ public final class Course {
   }
 
   /**
-   * Returns the steps that a check of this week runs: first the examples and stories of earlier
-   * weeks that use the same class, and then the week's own steps.
+   * Returns all steps that {@code trimaran learn check} runs for a week. If earlier weeks used the
+   * same learner class, their steps come first, except for the steps that run random seeds. The
+   * week's own steps follow.
    */
   public static List<Step> steps(Week week) {
     List<Step> steps = new ArrayList<>();

@@ -54,10 +54,10 @@ final class Database implements Tables {
   }
 
   /**
-   * Runs {@code call}, and makes the n-th commit in it throw an exception, where n is {@code
-   * commit}. If {@code afterwards} is true, that commit takes effect before the exception is
-   * thrown.
+   * Runs {@code call}, and makes one of its commits throw an exception.
    *
+   * @param commit the number of the commit that fails, starting at 1
+   * @param afterwards whether that commit takes effect before the exception is thrown
    * @return whether the call reached that commit
    */
   boolean runWithOutage(int commit, boolean afterwards, Runnable call) {

@@ -207,8 +207,8 @@ final class ElectionWeeks {
   }
 
   /**
-   * Forces a split vote. All nodes tick in lockstep here, so without random timeouts the vote would
-   * be split forever.
+   * Forces a split vote. In this simulation, the clocks of all nodes advance together, so without
+   * random timeouts every later vote would be split as well.
    */
   private static void splitVote(Attempt attempt) {
     Cluster cluster = RaftRuns.withoutDurability(attempt).startAll();
@@ -276,8 +276,8 @@ final class ElectionWeeks {
   }
 
   /**
-   * Checks votes with the logs in figure 7 of the Raft paper. The candidate has the leader's log,
-   * and the voters have the logs (a) to (f).
+   * Checks voting with the example logs in figure 7 of the Raft paper. The candidate has the log
+   * that the figure shows for the leader, and the voters have the logs (a) to (f).
    */
   private static void upToDate(Attempt attempt) {
     List<Boolean> grants = List.of(true, true, false, false, true, true);

@@ -2,7 +2,10 @@ package dev.trimaran.learn.week;
 
 import java.util.List;
 
-/** The logs of figure 7 in the Raft paper, as the term of each entry. */
+/**
+ * The example logs in figure 7 of the Raft paper. Each log is represented by the terms of its
+ * entries.
+ */
 final class Figure7 {
 
   static final int FOLLOWERS = 6;
@@ -16,7 +19,10 @@ final class Figure7 {
     return terms("1114455666");
   }
 
-  /** Returns a follower's log, from 0 for log (a) to 5 for log (f). */
+  /**
+   * Returns the log of one follower. The values 0 to 5 of {@code which} select the logs (a) to (f)
+   * in the figure.
+   */
   static long[] follower(int which) {
     return terms(LOGS.get(which));
   }

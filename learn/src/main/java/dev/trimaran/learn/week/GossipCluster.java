@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A simulated gossip cluster of members m1, m2, ... that runs one period at a time. Invariants are
- * checked after every call.
+ * A simulated gossip cluster with the members m1, m2 and so on. It advances one protocol period at
+ * a time, and checks the invariants after every call to the learner's code.
  */
 final class GossipCluster {
 
@@ -219,7 +219,10 @@ final class GossipCluster {
     return condition.getAsBoolean();
   }
 
-  /** Returns the first incorrect belief of any live member. */
+  /**
+   * Describes the first case in which a live member is wrong about another member's health. Returns
+   * empty if all live members are right.
+   */
   Optional<String> error() {
     for (int i = 0; i < size(); i++) {
       for (int j = 0; j < size() && !isCrashed(i); j++) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The grader's reference model of one show. The model computes every answer from the full event
- * history.
+ * The grader's reference model of the seat reservations for one show. The model computes every
+ * result from the full event history.
  */
 record Hall(List<ShowEvent> history) {
 

@@ -1,6 +1,7 @@
 /**
- * The steps of the twelve weeks, and the small simulations in which weeks 5 to 12 run. Learners are
- * welcome to read the steps, which specify the required behavior but not how to implement it.
+ * The graded tests (steps) for all twelve weeks of the course, and the small simulators that weeks
+ * 5 to 12 use. Learners are welcome to read the tests, which specify the required behavior but not
+ * how to implement it.
  */
 @NullMarked
 package dev.trimaran.learn.week;
