@@ -63,7 +63,7 @@ public final class RaftRules {
               + " later term?",
           "onRequestVote() must compare the last terms and the last indexes of the two logs. Which"
               + " comparison takes precedence?",
-          "Raft paper, section 5.4.1, its last paragraph.");
+          "Raft paper, the last paragraph of section 5.4.1.");
 
   public static final Rule LOG_MATCHING =
       new Rule(
@@ -126,7 +126,8 @@ public final class RaftRules {
       new Rule(
           "State Machine Safety",
           "No two nodes commit different entries at one index.",
-          "Had a request from the leader proven that the committed entry matches the leader's log?",
+          "Before the node committed this entry, did a request from the leader confirm that the"
+              + " entry matches the leader's log?",
           "In onAppendEntries(), remember that the follower's log may extend beyond the entries in"
               + " the request. Those extra entries may not match the leader's log.",
           "Raft paper, figure 2, AppendEntries RPC, step 5; section 5.4.3.");

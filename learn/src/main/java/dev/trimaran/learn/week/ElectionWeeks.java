@@ -284,7 +284,7 @@ final class ElectionWeeks {
     for (int i = 0; i < grants.size(); i++) {
       Bench bench = Bench.follower(attempt, 7, Figure7.follower(i));
       UP_TO_DATE.expect("the vote", grants.get(i), bench.requestVote(2, 8, 10, 6).granted());
-      TERMS.expect("the term, whether it votes or not", 8L, bench.view().term());
+      TERMS.expect("the term after the vote request", 8L, bench.view().term());
     }
     Bench bench = Bench.follower(attempt, 7, Figure7.leader());
     UP_TO_DATE.expect(
