@@ -84,8 +84,8 @@ final class QuorumWeek {
   private record Action(Kind kind, int side, String key, String node, int timestamp) {}
 
   /**
-   * One of the learner's coordinators, together with its simulated network links to the storage
-   * nodes. This class checks each result of the coordinator against the data that the nodes
+   * One instance of the learner's coordinator, together with its simulated network links to the
+   * storage nodes. This class checks each result of the coordinator against the data that the nodes
    * actually store.
    */
   private static final class CoordinatorHarness implements Replicas {

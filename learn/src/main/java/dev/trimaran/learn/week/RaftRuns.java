@@ -22,15 +22,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /**
- * Helpers for the steps of weeks 1 to 4 that run a whole cluster, either in a scripted scenario or
+ * Helpers for the tests of weeks 1 to 4 that run a whole cluster, either in a scripted scenario or
  * under random faults.
  */
 final class RaftRuns {
 
-  /** How long faults are injected in each seed. */
+  /** How long faults are injected in each random run, in simulated milliseconds. */
   private static final int FAULT_MILLIS = 1200;
 
-  /** The timeout for a fault-free cluster to make progress, which is fifty election timeouts. */
+  /**
+   * How long a cluster without faults may take to make progress, in simulated milliseconds. This is
+   * fifty election timeouts.
+   */
   private static final int TIMEOUT_MILLIS = 10_000;
 
   enum Kind {
@@ -45,7 +48,10 @@ final class RaftRuns {
     READ
   }
 
-  /** An action at a point in time. {@code dice} seeds the choice of nodes and parameters. */
+  /**
+   * An action that is performed at the simulated time {@code at}. {@code dice} is the random seed
+   * for choosing the action's nodes and parameters.
+   */
   private record Action(int at, Kind kind, long dice) {}
 
   private RaftRuns() {}
@@ -69,7 +75,7 @@ final class RaftRuns {
     return cluster(attempt, 3, Setup.LIVELY).allow(RaftRules.DURABLE);
   }
 
-  /** Waits until all running nodes follow one leader, and returns it. */
+  /** Waits until all running nodes follow the same leader, and returns the leader's node number. */
   static int awaitLeader(Cluster cluster) {
     if (!cluster.runUntil(TIMEOUT_MILLIS, () -> hasAgreedLeader(cluster))) {
       throw new Violation(

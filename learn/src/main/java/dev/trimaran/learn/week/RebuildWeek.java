@@ -77,7 +77,10 @@ final class RebuildWeek {
               + " tables.",
           SOURCE);
 
-  /** The amount that a simulated buggy release adds to every count. */
+  /**
+   * The error that the test adds to every count before a rebuild, to simulate a bug in an earlier
+   * release.
+   */
   private static final long DAMAGE = 1000;
 
   private static final int PAGE = 3;
@@ -154,7 +157,10 @@ final class RebuildWeek {
       side = factory.apply(this);
     }
 
-    /** Queries every show, and returns whether all answers are free of the injected error. */
+    /**
+     * Queries every show and checks the answers. Returns whether all counts are exact, that is,
+     * none of them still includes {@link #DAMAGE}.
+     */
     boolean queryAll() {
       boolean allCorrect = true;
       for (String show : Season.SHOWS) {
@@ -191,8 +197,8 @@ final class RebuildWeek {
     }
 
     /**
-     * Calls {@code work} often enough for two passes over the events, and checks that the read
-     * model has converged.
+     * Calls {@code work} until the read model has caught up and is correct. Fails if that takes
+     * more calls than two passes over all events should need.
      */
     void settle() {
       boolean done = false;

@@ -125,8 +125,9 @@ final class ReplicationWeeks {
   }
 
   /**
-   * Sends the first heartbeat of the leader in figure 7 of the Raft paper to each follower in that
-   * figure.
+   * Tests the log consistency check with the example logs in figure 7 of the Raft paper. For each
+   * follower in that figure, the learner's node starts with that follower's log and receives the
+   * leader's first heartbeat.
    */
   private static void check(Attempt attempt) {
     List<Boolean> shouldAccept = List.of(false, false, true, true, false, false);
@@ -258,7 +259,8 @@ final class ReplicationWeeks {
   }
 
   /**
-   * Plays the situations (c) and (e) in figure 8 of the Raft paper, with the learner's node as S1.
+   * Tests situations (c) and (e) in figure 8 of the Raft paper. The learner's node plays the server
+   * that the figure calls S1.
    */
   private static void ownTerm(Attempt attempt) {
     Bench bench = Bench.leader(attempt, 4, 1, 2);
@@ -271,8 +273,8 @@ final class ReplicationWeeks {
   }
 
   /**
-   * The node leads term 1, has its entries overwritten by the leader of term 2, and then leads term
-   * 3.
+   * Tests that a leader ignores replies from an earlier term. The learner's node is the leader in
+   * term 1, and its entries are overwritten in term 2. It then becomes the leader again in term 3.
    */
   private static void lateReplies(Attempt attempt) {
     Bench bench = Bench.leader(attempt, 1);
@@ -344,7 +346,8 @@ final class ReplicationWeeks {
   }
 
   /**
-   * Runs the finale in virtual time. n1 runs the learner's Raft with all of the adapter's features.
+   * Simulates a cluster in which n1 runs the learner's Raft, and n2 and n3 run Trimaran's own Raft.
+   * On n1, {@link LabConsensus} adds the features that the course omits, such as pre-vote.
    */
   private static void mixed(Attempt attempt) {
     var learner = new LabConsensus(attempt.factory(Raft.class, Node.class));

@@ -97,8 +97,8 @@ final class RingWeeks {
   private static final int COUNT = 3;
 
   /**
-   * Fixed positions for the examples. A key is the decimal number of its position. A member's name
-   * lists the member's positions, as in {@code a=10,70}.
+   * Fixed positions for the examples. Each key is its own position, written as a decimal number. A
+   * member's name lists the member's positions, as in {@code a=10,70}.
    */
   private static final Positions BY_HAND =
       new Positions() {
@@ -164,7 +164,10 @@ final class RingWeeks {
     return attempt.factory(Ring.class, Positions.class).apply(positions);
   }
 
-  /** Builds a ring from members such as {@code a=10,70}. A zone may follow after a space. */
+  /**
+   * Builds a ring from member descriptions such as {@code a=10,70}. A description may end with a
+   * space and a zone name, as in {@code a=10 east}.
+   */
   private static Ring ringOf(Attempt attempt, String... members) {
     attempt.story().clear();
     Ring ring = ring(attempt, BY_HAND);
@@ -294,7 +297,9 @@ final class RingWeeks {
     attempt.note("the tenth node receives %.1f%% of all replicas", part);
   }
 
-  /** Checks the transfers of a key, and returns their number. */
+  /**
+   * Checks the data transfers that the ring plans for a key, and returns the number of transfers.
+   */
   private static int checkTransfers(
       Ring ring, String key, List<String> holders, Set<String> members) {
     List<String> missing = new ArrayList<>(ring.replicas(key, COUNT));
@@ -381,8 +386,8 @@ final class RingWeeks {
    */
   private static List<String> nearest(Positions positions, Collection<Member> members, String key) {
     record Near(Member member, long distance) {}
-    // Adding Long.MIN_VALUE makes a signed comparison of the differences order them by clockwise
-    // distance.
+    // The clockwise distance is the unsigned difference between two positions. Offsetting the key's
+    // position by Long.MIN_VALUE lets a signed comparison sort these distances correctly.
     long from = positions.ofKey(key) + Long.MIN_VALUE;
     List<Near> sorted = new ArrayList<>();
     for (Member member : members) {

@@ -9,7 +9,10 @@ import dev.trimaran.learn.views.Recorded;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The events of three shows, in the order in which a single event store recorded them. */
+/**
+ * Test data for weeks 11 and 12: the seat reservation events of three shows, in the order in which
+ * an event store recorded them.
+ */
 final class Season {
 
   static final List<String> SHOWS = List.of("aida", "carmen", "tosca");
@@ -40,7 +43,7 @@ final class Season {
     return this;
   }
 
-  /** Appends {@code count} random events that obey the rules of a show. */
+  /** Appends {@code count} events, which are produced by random valid commands. */
   Season grow(int count) {
     for (int end = size() + count; size() < end; ) {
       String show = SHOWS.get(random.nextInt(SHOWS.size()));

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Week 9: an event store's append. */
+/** Week 9: appending events to an event store. */
 final class StoreWeek {
 
   private static final String SOURCE = "docs/internals/events.md, \"Deciding on an append\".";
@@ -202,8 +202,10 @@ final class StoreWeek {
     }
 
     /**
-     * Simulates a crash during a valid append, at the journal call with the number {@code call}.
-     * The append is then retried.
+     * Starts a valid append and simulates a crash during it. The append is then retried.
+     *
+     * @param call the number of the journal call that crashes, starting at 1
+     * @param survivors the number of unsynced frames that survive the crash
      */
     void crashDuring(Request request, int call, int survivors) {
       story.add("append %s to %s, but a crash prevents the reply", request.ids(), request.stream());
@@ -211,7 +213,8 @@ final class StoreWeek {
       try {
         store.append(request.stream(), request.expected(), request.ids());
       } catch (Outage _) {
-        // The client gets no reply, just as if the crash had happened right after the call.
+        // Expected. Whether or not the call finished, the client is assumed to have received no
+        // reply.
       }
       restart(survivors);
       int more = frames.stream().mapToInt(List::size).sum() - expectedEvents.size();
