@@ -181,8 +181,7 @@ final class KeyMachine implements StateMachine {
     return KeyOutcome.values()[encoded[0]];
   }
 
-  // ---- snapshots (record kinds: 1 = subject and key, 2 = deleted key, 3 = erased subject, 0 =
-  // end)
+  // ---- snapshots (record kinds: 1 = key, 2 = deleted key id, 3 = erased subject, 0 = end)
 
   @Override
   public Snapshot snapshot() {
