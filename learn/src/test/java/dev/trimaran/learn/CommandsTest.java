@@ -78,7 +78,7 @@ class CommandsTest {
     expect(0, "init", 1, scratch);
     String talks = "System.out.println(\"I time out\");";
     Files.writeString(source(1), Variant.edited(Variant.solution(1, "lab"), "term++;", talks));
-    assertThat(expect(1, "check", "--dir", scratch)).contains("you print: I time out");
+    assertThat(expect(1, "check", "--dir", scratch)).contains("your code printed: I time out");
   }
 
   @Test

@@ -29,7 +29,7 @@ final class Prints extends OutputStream {
     }
     if (b == '\n') {
       lines++;
-      attempt.story().add("          you print: %s", line.toString(UTF_8).strip());
+      attempt.story().add("          your code printed: %s", line.toString(UTF_8).strip());
       line.reset();
     } else if (line.size() < MAX_LINE_BYTES) {
       line.write(b);

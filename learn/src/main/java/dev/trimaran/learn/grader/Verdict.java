@@ -33,7 +33,8 @@ public sealed interface Verdict {
       List<String> text = new ArrayList<>();
       text.add(rule.name() + ": " + rule.statement());
       seed.ifPresentOrElse(
-          number -> text.add("Seed " + number + ": " + detail), () -> text.add("Here: " + detail));
+          number -> text.add("Seed " + number + ": " + detail),
+          () -> text.add("Observed: " + detail));
       int all = story.lines().size();
       List<String> lines = story.shortened(wholeTrace ? all : SHORT_TRACE);
       if (!lines.isEmpty()) {
