@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts clients and serves them on one event loop, which it shares with the {@link
- * RequestHandler}. Its non-public methods, and all methods of {@link Connection}, must be called on
- * that event loop.
+ * Accepts Redis client connections and performs their I/O. All connections are served by one event
+ * loop, which also runs the {@link RequestHandler}. The non-public methods of this class, and all
+ * methods of {@link Connection}, must be called on that event loop.
  */
 public final class CacheListener {
 
@@ -81,8 +81,8 @@ public final class CacheListener {
   }
 
   /**
-   * Starts accepting connections on an address. Port 0 selects a free port. Blocks, so it must not
-   * be called on the event loop.
+   * Starts accepting connections on an address. Port 0 selects a free port. This method blocks, so
+   * it must not be called on the event loop.
    *
    * @param tls the TLS context, or null for plain TCP
    * @return the bound address
@@ -95,7 +95,7 @@ public final class CacheListener {
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            // the Connection class closes the socket itself
+            // Keep the socket open after a half-close. Connection closes it later.
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, OUTPUT_MARKS)
             .childOption(
@@ -116,7 +116,8 @@ public final class CacheListener {
   }
 
   /**
-   * Stops accepting and closes all connections. Blocks, so it must not be called on the event loop.
+   * Stops accepting clients and closes all connections. This method blocks, so it must not be
+   * called on the event loop.
    */
   public void close() {
     synchronized (serverChannels) {
@@ -181,8 +182,9 @@ public final class CacheListener {
   }
 
   /**
-   * Resumes the connections that are no longer blocked, or that have a message to send that is not
-   * a reply, such as a Pub/Sub message. Call this only when no request is running.
+   * Resumes the connections that have pending work. A connection has pending work if it has just
+   * been unblocked, or if it has output to send, such as a Pub/Sub message. Call this method only
+   * when no request is running.
    */
   public void catchUp() {
     if (catchingUp) {
@@ -316,8 +318,8 @@ public final class CacheListener {
   }
 
   /**
-   * Prefetches the keys of a connection's upcoming requests, and returns the number of requests
-   * covered.
+   * Scans the requests that a connection has received but not executed, and prefetches the data of
+   * their keys. Returns the number of requests scanned.
    */
   int lookAhead(Connection connection, Input input) {
     int requests = lookahead.scan(input);

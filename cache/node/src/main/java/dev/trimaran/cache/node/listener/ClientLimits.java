@@ -49,7 +49,10 @@ public record ClientLimits(
           OutputLimit.NORMAL,
           OutputLimit.PUBSUB);
 
-  /** Returns these limits, reduced to fit the heap. */
+  /**
+   * Returns a copy in which the limits on memory are capped at the amount of heap that one client
+   * may use.
+   */
   public ClientLimits within(HeapShare heap) {
     long share = heap.forClient();
     return new ClientLimits(

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client connection, with its unexecuted requests and unsent replies. All methods must be called
- * on the listener's event loop.
+ * on the event loop of the {@link CacheListener} that accepted the connection.
  *
  * <p>Requests are executed in order. The requests from one socket read form a <em>burst</em>, and
  * their replies are sent together. Execution pauses while a reply has to wait (for a blocking
@@ -41,7 +41,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private @Nullable Input input;
   private @Nullable Object attachment;
 
-  /** The next request, if it was postponed until the event loop finishes its reads. */
+  /**
+   * A potentially long-running request, such as a script, that is postponed until the event loop
+   * has read all ready sockets. Null if there is none.
+   */
   private @Nullable Arguments postponed;
 
   /**
@@ -68,7 +71,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Returns the reply buffer. Code that writes to it outside a request must call {@link #wrote}.
+   * Returns the reply buffer. Code that writes to the buffer when it is not executing one of this
+   * connection's requests must call {@link #wrote} afterward.
    */
   public Reply reply() {
     return reply;
@@ -121,8 +125,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Signals that {@link #reply} was written to outside a request. The data is sent at the end of
-   * the burst.
+   * Signals that data was added to the {@linkplain #reply reply buffer} outside of this
+   * connection's own requests, for example a Pub/Sub message. The data is sent when the current
+   * burst ends.
    */
   public void wrote() {
     scheduleResume();
@@ -155,7 +160,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Runs the requests that may run now, and sends the written replies. */
+  /** Executes any buffered requests, unless execution is paused, and sends the buffered replies. */
   void catchUp() {
     resumeScheduled = false;
     if (!repliesHeld) {
@@ -399,7 +404,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Sends the written replies. */
+  /** Sends the contents of the reply buffer. */
   void send() {
     ChannelHandlerContext ctx = context;
     int length = reply.length();

@@ -4,13 +4,13 @@ import java.util.function.LongSupplier;
 
 /**
  * The share of the JVM's heap that the cache may use. Exhausting the heap would crash the process,
- * including everything else that runs in it. The cache's entries are therefore limited to three
- * quarters of the share, even if {@code maxmemory} is higher. No client can make the process
- * allocate more than the remaining quarter.
+ * including everything else that runs in it. The share is therefore divided into two budgets:
  *
- * <pre>
- *   | entries: up to 3/4          | request buffers, replies, temporary copies |
- * </pre>
+ * <ul>
+ *   <li>The cache's entries may use up to three quarters, even if {@code maxmemory} is higher.
+ *   <li>The remaining quarter is for request buffers, replies and temporary copies. No client can
+ *       make the process allocate more than this quarter.
+ * </ul>
  */
 public final class HeapShare {
 

@@ -12,7 +12,7 @@ final class InputPool {
 
   private static final int MAX_SPARE = 64;
 
-  /** Buffers up to this size are always granted, without checking the heap. */
+  /** A buffer may grow to this size without a check of the available heap memory. */
   private static final int LARGE_BYTES = 256 * 1024;
 
   private final HeapShare heap;
@@ -32,7 +32,8 @@ final class InputPool {
   }
 
   /**
-   * Makes room for the given number of bytes. Returns false if the heap has no room.
+   * Makes room in a buffer for the given number of additional bytes. Returns false if the buffer
+   * would have to grow and the heap has no room.
    *
    * @param expected see {@link Input#reserve(int, int)}
    */

@@ -21,17 +21,18 @@ public interface RequestHandler {
   boolean request(Connection connection, Arguments arguments);
 
   /**
-   * Returns whether a request may run for an unbounded time. Such a request is run from an event
-   * loop task instead of from a socket read, so that it can call {@link
-   * CacheListener#serveOtherClients}.
+   * Returns whether a request may run for an unbounded time, as a script can. Such a request calls
+   * {@link CacheListener#serveOtherClients} while it runs, which is not allowed during a socket
+   * read. It is therefore executed later, as a separate event loop task.
    */
   default boolean mayTakeLong(Connection connection, Arguments arguments) {
     return false;
   }
 
   /**
-   * Hints that upcoming requests will probably access the given keys, or the given members of a
-   * single key, so that the handler can prefetch their data.
+   * Lets the handler prefetch data for requests that have been received but not yet executed. Those
+   * requests will probably access the given keys, or the given members of the collection that is
+   * stored under a single key.
    */
   default void prefetch(Connection connection, Arguments keys, Arguments members) {}
 

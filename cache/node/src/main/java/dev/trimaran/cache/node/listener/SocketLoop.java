@@ -9,9 +9,9 @@ import java.util.concurrent.ThreadFactory;
 
 /**
  * The cache's event loop, which alternates between reading ready sockets and running tasks. A
- * long-running task can call {@link #runNestedIteration} to run a nested iteration. Code that runs
- * during a socket read must not call that method, because Netty is still iterating over its list of
- * ready sockets.
+ * long-running task can call {@link #runNestedIteration} to serve the sockets before it continues.
+ * Code that runs during a socket read must not call that method, because Netty is still iterating
+ * over its list of ready sockets.
  */
 public final class SocketLoop extends SingleThreadIoEventLoop {
 

@@ -8,9 +8,9 @@ import io.netty.channel.ChannelOutboundBuffer;
 
 /**
  * Tracks the replies that a client has not read yet. The server keeps executing the client's
- * requests, because a client may write a whole pipeline before it reads anything. Replies are
- * therefore buffered until the total across all clients exceeds its limit. Above that limit, a
- * client with many unsent replies is paused until it reads some of them.
+ * requests even if replies are waiting, because a client may send a whole pipeline before it reads
+ * anything. The replies are buffered, up to a limit on the total across all clients. Above that
+ * limit, a client with many unsent replies is paused until it reads some of them.
  */
 final class UnsentReplies {
 
@@ -47,7 +47,7 @@ final class UnsentReplies {
     ByteBuf out;
     try {
       out = ctx.alloc().directBuffer(reply.length());
-    } catch (OutOfMemoryError e) { // out of direct memory; nothing has been written
+    } catch (OutOfMemoryError e) { // Direct memory is exhausted. Nothing has been written.
       listener
           .log()
           .warn("closing a client because there is no memory for its reply: {}", e.toString());
@@ -57,7 +57,8 @@ final class UnsentReplies {
     }
     out.writeBytes(reply.array(), 0, reply.length());
     listener.traffic().wrote(reply.length());
-    // Clear first, because the write can trigger a writability event that sends more.
+    // Clear the buffer before writing. The write can trigger a writability event whose handler uses
+    // the same buffer.
     reply.clear();
     ctx.writeAndFlush(out, ctx.voidPromise());
     return true;
@@ -90,8 +91,8 @@ final class UnsentReplies {
 
   /**
    * Returns whether the client should be disconnected because it has read nothing for too long
-   * while its requests are paused. Without this check, the client and the server could wait for
-   * each other forever.
+   * while its requests are paused. Such a client may be blocked sending requests, while the server
+   * is waiting for it to read replies. Without this check, they would wait for each other forever.
    *
    * @param hasRequests whether the client has unexecuted requests
    */
@@ -117,15 +118,16 @@ final class UnsentReplies {
   }
 
   /**
-   * Resets the soft limit timer if the client's unsent replies are back within the soft limit. Call
-   * this before sending more replies.
+   * Resets the timer for the soft {@link OutputLimit} if the client's unsent replies are back
+   * within that limit. Call this before sending more replies.
    */
   void updateSoftLimit() {
     backlog.update(limit(), bytes());
   }
 
   /**
-   * Returns whether the client exceeds the hard limit, or has exceeded the soft limit for too long.
+   * Returns whether the client's unsent replies exceed the hard {@link OutputLimit}, or have
+   * exceeded the soft limit for too long.
    *
    * @param additionalBytes additional bytes that have not been written to the channel yet
    */

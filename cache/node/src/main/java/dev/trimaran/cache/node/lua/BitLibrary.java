@@ -7,7 +7,10 @@ import java.util.function.IntUnaryOperator;
 /** The {@code bit} library: 32-bit operations with the API of Lua BitOp 1.0. */
 final class BitLibrary {
 
-  /** Adding this constant leaves the rounded integer value in the low bits of the double. */
+  /**
+   * A constant for converting a double to a 32-bit integer. After it is added to a number, the low
+   * bits of the sum's binary representation hold that number, rounded to an integer.
+   */
   private static final double SHIFTER = 0x1.8p52;
 
   private BitLibrary() {}

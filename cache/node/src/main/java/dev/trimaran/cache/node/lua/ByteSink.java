@@ -4,8 +4,8 @@ import dev.trimaran.cache.core.text.Numbers;
 import java.util.Arrays;
 
 /**
- * A growable byte buffer for Lua library functions that are implemented in Java. Its growth counts
- * toward the script's memory and time limits.
+ * A growable byte buffer for Lua library functions that are implemented in Java. Each time the
+ * buffer grows, the new size is charged to the running script's memory and time limits.
  */
 final class ByteSink {
 

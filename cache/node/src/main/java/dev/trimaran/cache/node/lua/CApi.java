@@ -21,8 +21,9 @@ import java.util.Arrays;
  * Pointers are represented as {@code long}. This class may be used only after {@link
  * NativeLibrary#load} has succeeded.
  *
- * <p>Each method handle is a constant and is invoked through the helper method that matches its
- * signature. The JIT compiler inlines both the helper and the handle, so a call costs a few
+ * <p>Each C function has a constant method handle. To call the function, pass its handle to the
+ * overload of {@code run}, {@code integer}, {@code number} or {@code pointer} that matches its
+ * signature. The JIT compiler inlines both that method and the handle, so a call costs a few
  * nanoseconds.
  */
 final class CApi {
@@ -33,8 +34,8 @@ final class CApi {
   /** The entire address space of the process. */
   static final MemorySegment MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
 
-  // These functions never allocate Lua memory, so they never call the allocator, which is written
-  // in Java.
+  // These functions never allocate Lua memory. They therefore never call back into Java, where the
+  // allocator is implemented, and can be linked as faster "critical" calls.
   static final MethodHandle GET_TOP = leaf("lua_gettop", "p>i");
   static final MethodHandle SET_TOP = leaf("lua_settop", "pi>");
   static final MethodHandle PUSH_VALUE = leaf("lua_pushvalue", "pi>");

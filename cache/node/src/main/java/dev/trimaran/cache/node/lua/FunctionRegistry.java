@@ -13,10 +13,16 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code redis.register_function}: collects the functions of the library that is being loaded. */
+/**
+ * Implements {@code redis.register_function}, which a Lua library calls during {@code FUNCTION
+ * LOAD}. This class collects the functions that the library registers.
+ */
 final class FunctionRegistry {
 
-  /** Creates the routine for a function that is stored in Lua's registry. */
+  /**
+   * Creates a callable {@link Interpreter.Routine} for a Lua function, given the function's
+   * reference in the Lua registry.
+   */
   interface Routines {
     Interpreter.Routine of(String name, int reference);
   }
@@ -74,8 +80,9 @@ final class FunctionRegistry {
   }
 
   /**
-   * Reads the named arguments, leaves the name and callback at stack indexes 1 and 2, and returns
-   * the description.
+   * Parses the table form of the call, {@code redis.register_function{function_name=...,
+   * callback=...}}. Leaves the function's name and callback at Lua stack indexes 1 and 2, and
+   * returns its description.
    */
   private static @Nullable String readNamed(Lua lua, Set<ScriptFlag> flags) {
     if (lua.type(1) != Lua.TABLE) {

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 final class JsonDecoder {
 
   /**
-   * The characters that may follow a backslash. {@link #ESCAPED} holds the bytes that they
-   * represent.
+   * The characters that may follow a backslash in a JSON string. The character at the same index in
+   * {@link #ESCAPED} is the meaning of that escape sequence.
    */
   static final String ESCAPES = "\"\\/bfnrt";
 
@@ -264,7 +264,10 @@ final class JsonDecoder {
     position += 2;
   }
 
-  /** Returns the UTF-16 code unit escaped at the index, or -1 if there is no valid escape. */
+  /**
+   * Parses the six-character Unicode escape sequence that starts at the index. Returns its UTF-16
+   * code unit, or -1 if there is no valid escape sequence.
+   */
   private int unit(int index) {
     boolean present =
         index + 6 <= text.length()

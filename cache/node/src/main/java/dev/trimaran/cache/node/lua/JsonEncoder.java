@@ -93,8 +93,9 @@ final class JsonEncoder {
   }
 
   /**
-   * Returns the highest key if all keys are positive integers, or 0 if the table is encoded as an
-   * object.
+   * Returns the length of the JSON array for a Lua table, which is the table's highest key. Returns
+   * 0 if the table must be encoded as a JSON object instead, for example because a key is not a
+   * positive integer.
    */
   private int arrayLength(int table) {
     long count = 0;

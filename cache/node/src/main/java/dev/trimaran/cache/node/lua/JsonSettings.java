@@ -92,8 +92,9 @@ final class JsonSettings {
   }
 
   /**
-   * Defines a Lua function for a group of settings. The function takes one argument per setting,
-   * updates the settings whose argument is not nil, and returns the current values of the group.
+   * Defines a Lua function that reads and changes one or more related settings. The function takes
+   * one argument per setting, updates the settings whose argument is not nil, and returns the
+   * current values of all of them.
    */
   private static void setting(Lua table, String name, int values, Consumer<Lua> change) {
     table.define(
