@@ -14,14 +14,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Lua state, including its stack, its memory and the calls from Lua to Java (<em>host
- * functions</em>). Stack indexes follow the C API: 1 is the bottom and -1 is the top. Java strings
- * hold one byte per character. The <em>watchdog</em> is a callback that can abort a script.
+ * Wraps one state of the native Lua interpreter: its stack, its memory, and the Java functions that
+ * scripts can call (<em>host functions</em>). Stack indexes follow the C API: 1 is the bottom and
+ * -1 is the top. Lua strings are converted to Java strings with one character per byte. While a
+ * script runs, a callback called the <em>watchdog</em> is polled and can abort the script.
  *
- * <p>Only C code may raise a Lua error, and this project has no C code. As a workaround, the C
- * function {@code lua_error} is installed as a debug hook. To fail, a host function pushes its
- * error and installs that hook to run on return. To abort a script, the hook is installed to run on
- * every instruction.
+ * <p>Lua errors use {@code longjmp}, so Java code must not raise them. Instead, this class installs
+ * the C function {@code lua_error} as a debug hook, and the interpreter calls it. A host function
+ * that fails pushes its error and sets this hook to run when the function returns. To abort a
+ * script, the hook is set to run on every instruction.
  */
 final class Lua implements AutoCloseable {
 
@@ -56,7 +57,10 @@ final class Lua implements AutoCloseable {
   private static final int DEFAULT_STEP = 200;
   private static final int WHOLE_CYCLE = 0;
 
-  /** The watchdog is checked after this many instructions, or after {@link #ALLOCATED_BYTES}. */
+  /**
+   * The watchdog is polled after this many instructions, or after {@link #ALLOCATED_BYTES} bytes
+   * have been allocated.
+   */
   private static final int INSTRUCTIONS = 20_000;
 
   private static final long ALLOCATED_BYTES = 1 << 20;
@@ -140,10 +144,11 @@ final class Lua implements AutoCloseable {
   }
 
   /**
-   * Requests a garbage collection, which cannot run inside the allocator. The hook performs it
-   * before the main coroutine's next instruction. A C function or another coroutine may allocate
-   * much more before then, so continued growth also makes Lua's own collector run a full cycle. The
-   * calls made here are safe in the allocator because they only set fields of the Lua state.
+   * Requests a garbage collection, which cannot run inside the allocator. The instruction hook will
+   * collect before the main coroutine's next instruction. Until then, a C function or another
+   * coroutine may keep allocating. In that case, Lua's own collector is also told to run a full
+   * cycle. These C API calls are safe in the allocator because they only set fields of the Lua
+   * state.
    */
   private void requestCollection(long more) {
     if (overdueBytes < 0) {
@@ -175,8 +180,9 @@ final class Lua implements AutoCloseable {
   }
 
   /**
-   * Polls the watchdog after enough allocation, because counting instructions misses the work done
-   * in C calls and coroutines. Returns whether the script may continue.
+   * Counts allocated bytes, and polls the watchdog once there are enough of them. Counting
+   * instructions alone would miss work done in C functions and coroutines. Returns whether the
+   * script may continue.
    */
   private boolean mayRunAfter(long bytes) {
     unwatchedBytes += bytes;
@@ -232,7 +238,10 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  /** Aborts the script. An exception must not reach C, so {@link #call} rethrows it later. */
+  /**
+   * Aborts the script after a Java exception. The exception must not propagate into C code, so it
+   * is saved, and {@link #call} throws it later.
+   */
   private void failed(Throwable cause) {
     bug = bug == null ? cause : bug;
     aborted = true;
@@ -251,7 +260,7 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  /** Restores the normal hook. Any code that catches an error must call this. */
+  /** Removes the hook that raised an error. Code that catches a Lua error must call this. */
   void caught() {
     hook(thread);
   }
@@ -276,7 +285,8 @@ final class Lua implements AutoCloseable {
   }
 
   /**
-   * Calls the function below the arguments on the stack, and leaves its results or error there.
+   * Calls a Lua function. Push the function and then its arguments first. They are replaced on the
+   * stack by the results or the error.
    *
    * @param handler the stack index of the error handler, or 0 for none
    * @param mayRun polled periodically; returning false aborts the call
@@ -409,7 +419,7 @@ final class Lua implements AutoCloseable {
     return new String(bytes(index), ISO_8859_1);
   }
 
-  /** Returns the size of an array that Java is about to allocate, or throws if it is too large. */
+  /** Checks that a Java array of this size may be allocated, and returns the size. */
   int mayHold(long bytes) {
     if (bytes > SCRATCH_BYTES && !memory.mayHold(bytes)) {
       throw LuaError.of(NO_MEMORY);
@@ -465,14 +475,14 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  /** Enforces the memory limit, which the allocator never enforces for calls from Java. */
+  /** Throws if the bytes would exceed the memory limit. The allocator skips this check for Java. */
   void checkRoom(long bytes) {
     if (!makeRoom(bytes)) {
       throw LuaError.of(NO_MEMORY);
     }
   }
 
-  /** Pushes one of a few constant names, faster than {@link #push(String)}. */
+  /** Pushes a constant string. It is cached, so this is faster than {@link #push(String)}. */
   void pushName(String name) {
     Integer reference = names.get(name);
     if (reference == null) {

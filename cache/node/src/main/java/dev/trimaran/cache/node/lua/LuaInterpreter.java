@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Lua interpreter of one cache. Scripts and functions run in separate {@link Sandbox}es, so
- * they cannot see each other's values. The native library is loaded only when the first script or
- * function is compiled.
+ * The Lua interpreter of one cache. {@code EVAL} scripts run in one {@link Sandbox} and functions
+ * ({@code FCALL}) in another, so they cannot see each other's values. The native library is loaded
+ * only when the first script or function is compiled.
  */
 public final class LuaInterpreter implements Interpreter, AutoCloseable {
 

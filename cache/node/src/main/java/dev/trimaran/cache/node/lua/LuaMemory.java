@@ -11,7 +11,7 @@ import java.util.function.LongPredicate;
  */
 final class LuaMemory {
 
-  /** The limit is divided by this to get the minimum growth between two full collections. */
+  /** The minimum growth between two full collections is the memory limit divided by this number. */
   private static final int STEPS = 16;
 
   private final LongPredicate hasHeap;
@@ -72,7 +72,8 @@ final class LuaMemory {
   /** Collects all garbage, and returns whether {@code extra} bytes then fit within the limit. */
   boolean fits(long extra) {
     long before;
-    // Repeat, because each collection only halves Lua's concatenation buffer and its string table.
+    // One collection may not be enough. Each collection shrinks Lua's string concatenation buffer
+    // and its string table by at most half.
     do {
       before = usedBytes;
       collectAll.run();

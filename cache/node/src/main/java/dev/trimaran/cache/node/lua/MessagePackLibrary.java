@@ -1,12 +1,15 @@
 package dev.trimaran.cache.node.lua;
 
 /**
- * The {@code cmsgpack} library: MessagePack encoding with the API of lua-cmsgpack 0.4. Like the
- * original, it does not support the binary and extension types.
+ * The {@code cmsgpack} library: MessagePack encoding with the API of lua-cmsgpack 0.4. Like
+ * lua-cmsgpack, it does not support MessagePack's binary and extension types.
  */
 final class MessagePackLibrary {
 
-  /** Tables nested deeper than this are packed as nil, which makes cyclic tables safe. */
+  /**
+   * Tables nested deeper than this are packed as nil. This prevents endless recursion on a table
+   * that contains itself.
+   */
   private static final int MAX_DEPTH = 16;
 
   private static final int NIL = 0xC0;
@@ -79,7 +82,10 @@ final class MessagePackLibrary {
     }
   }
 
-  /** Writes a length header. The 32-bit type code is the 16-bit type code plus one. */
+  /**
+   * Writes the type code and length of a string, array or map. In MessagePack, the type code for a
+   * 32-bit length is the code for a 16-bit length plus one.
+   */
   private void packHead(long count, boolean isShort, int shortType, int type16) {
     if (isShort) {
       out.add(shortType | (int) count);

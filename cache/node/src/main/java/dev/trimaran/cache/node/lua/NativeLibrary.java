@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads Lua's native library from the class path, once per process. The dynamic linker can only
- * load a file, so the library is first copied to the temporary directory. That directory may be
- * read-only or mounted {@code noexec}. The fallbacks are an in-memory file (Linux only) and the
- * user's home directory.
+ * load a file, so the library is first copied to the temporary directory. This fails if that
+ * directory is read-only or mounted {@code noexec}. In that case, an in-memory file (Linux only) is
+ * tried next, and then the user's home directory.
  */
 final class NativeLibrary {
 
@@ -81,8 +81,8 @@ final class NativeLibrary {
   }
 
   /**
-   * Returns the library's file name. Windows is unsupported, because its library does not export
-   * the C API.
+   * Returns the library's file name for this platform. Windows is unsupported, because the Windows
+   * build of the library does not export Lua's C API.
    */
   private static String name() {
     String system = System.getProperty("os.name");
@@ -115,8 +115,8 @@ final class NativeLibrary {
   }
 
   /**
-   * Returns a location that uses a temporary file under a directory, and deletes the file after
-   * loading.
+   * Returns a {@link Location} that writes the library to a temporary file under the given
+   * directory, loads it, and deletes the file.
    */
   static Location directory(String parent) {
     return (name, library) -> {

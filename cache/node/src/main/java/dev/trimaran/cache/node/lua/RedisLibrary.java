@@ -223,9 +223,9 @@ final class RedisLibrary {
   }
 
   /**
-   * Implements {@code redis.set_repl}, which only validates its argument. The setting is ignored,
-   * because omitting a script's changes from the append-only log would make a replay produce a
-   * different state.
+   * Implements {@code redis.set_repl}. In Redis, this function controls whether a script's writes
+   * are logged and replicated. Here it only validates its argument, because omitting writes from
+   * the append-only log would make a replay produce a different state.
    */
   private static int setTargets(Lua lua) {
     if (lua.top() != 1) {

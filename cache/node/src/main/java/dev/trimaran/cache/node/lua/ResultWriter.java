@@ -11,8 +11,8 @@ final class ResultWriter {
   private static final int FORMAT_BYTES = 3;
 
   /**
-   * The work that converting one table counts as, in bytes. Reporting work lets an overlong
-   * conversion be aborted.
+   * The amount of work, measured in bytes, that is reported to {@link Lua#addWork} for each
+   * converted table. Reporting work makes it possible to abort a conversion that takes too long.
    */
   private static final int TABLE_WORK = 64;
 
@@ -78,7 +78,8 @@ final class ResultWriter {
   private void table(Reply reply, int table) {
     lua.addWork(TABLE_WORK);
     if (reply.hasOverflowed()) {
-      return; // Stop early, because a table that contains itself twice would take exponential time.
+      // Stop here. Otherwise a table with two references to itself would take exponential time.
+      return;
     }
     if (!lua.reserve(12)) {
       reply.error("ERR reached lua stack limit");

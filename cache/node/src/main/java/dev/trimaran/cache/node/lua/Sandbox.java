@@ -28,10 +28,13 @@ final class Sandbox implements AutoCloseable {
   private static final List<String> NATIVE_LIBRARIES =
       List.of("base", "table", "string", "math", "debug");
 
-  /** The first byte of precompiled Lua bytecode, which Lua 5.1 would run without verification. */
+  /**
+   * The first byte of precompiled Lua bytecode. Bytecode is rejected, because Lua 5.1 would run it
+   * without verification.
+   */
   private static final byte COMPILED = 0x1B;
 
-  /** The stack index of the error handler during a run. */
+  /** The Lua stack index of the error handler while a script is running. */
   private static final int HANDLER = 1;
 
   private final LuaMemory memory;
@@ -150,7 +153,10 @@ final class Sandbox implements AutoCloseable {
     return functions;
   }
 
-  /** Switches between the globals for loading a library and the normal globals. */
+  /**
+   * Selects which globals Lua code sees: the restricted set that is available during {@code
+   * FUNCTION LOAD}, or the normal set.
+   */
   private void setLoading(boolean enabled) {
     lua.pushRef(scope);
     lua.pushRef(enabled ? libraryGlobals : globals);
@@ -200,7 +206,8 @@ final class Sandbox implements AutoCloseable {
     }
 
     /**
-     * Passes the keys and arguments: as parameters to a function, or as KEYS and ARGV to a script.
+     * Makes the request's keys and arguments available to the Lua code. A function receives them as
+     * parameters, and a script reads them from the globals KEYS and ARGV.
      */
     private void pushArguments(Arguments request, int keys) {
       if (isFunction) {
@@ -242,8 +249,8 @@ final class Sandbox implements AutoCloseable {
   }
 
   /**
-   * Returns the error reply for the error on top of the stack. Returns {@code killed} if the call
-   * was aborted by a timeout or a kill command.
+   * Returns the error reply for the Lua error on top of the stack. If the call was aborted by a
+   * timeout or a kill command, returns the message passed as {@code killed}.
    */
   private String error(int status, String killed) {
     if (lua.isAborted()) {
@@ -270,8 +277,8 @@ final class Sandbox implements AutoCloseable {
   }
 
   /**
-   * Empties the stack, and collects garbage if it could reduce the memory available to the next
-   * script.
+   * Empties the Lua stack after a script. Also collects garbage if there may be enough of it to
+   * reduce the memory available to the next script.
    */
   private void clean() {
     lua.top(0);

@@ -18,7 +18,7 @@ final class StructLibrary {
     lua.define("size", StructLibrary::size);
   }
 
-  /** Reads a format, one value at a time. */
+  /** Parses the format string that is passed to a {@code struct} function, one option at a time. */
   private static final class Format {
     private final Lua lua;
     private final byte[] text;
@@ -176,8 +176,8 @@ final class StructLibrary {
   }
 
   /**
-   * Unpacks a fixed-length string. For the format {@code c0}, the previously unpacked value is the
-   * length, and the string replaces that value in the results.
+   * Unpacks a fixed-length string. With the format option {@code c0}, the length is the value that
+   * was unpacked just before. That length is then removed from the results.
    */
   private static int unpackCounted(Lua lua, Format format, byte[] data, int at) {
     long size = format.size;

@@ -1,14 +1,16 @@
 /**
  * Persists a cache with an append-only log of requests and with snapshots. A snapshot is itself a
  * list of requests that rebuilds the state from an empty cache. Both kinds of file consist of
- * checksummed frames, and each frame holds the requests of one disk write. Files are numbered by
- * <em>generation</em>, and each snapshot starts a new generation.
+ * checksummed frames, and each frame holds the requests of one disk write.
+ *
+ * <p>Files are numbered by <em>generation</em>, and each snapshot starts a new generation. While
+ * the snapshot for generation 8 is being written, the directory contains these files:
  *
  * <pre>
  *   cache-0000000000000007.snapshot   the state at the start of generation 7
- *   cache-0000000000000007.log        the changes since then
- *   cache-0000000000000008.log        the changes made while the next snapshot is written
- *   cache-0000000000000008.tmp        that snapshot: the state at the start of generation 8
+ *   cache-0000000000000007.log        the changes made during generation 7
+ *   cache-0000000000000008.tmp        the unfinished snapshot of the start of generation 8
+ *   cache-0000000000000008.log        the changes made since generation 8 started
  * </pre>
  *
  * <p>A snapshot gets its final name only when it is complete and durable, and only then are the
