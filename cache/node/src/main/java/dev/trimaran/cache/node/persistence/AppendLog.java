@@ -17,17 +17,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the append-only log, which consists of files that are numbered by <em>generation</em>.
- * Disk operations are grouped into <em>steps</em>, which run one at a time. With {@link
- * SyncPolicy#ALWAYS}, a step is a write followed by a sync. All requests appended during one step
- * are written by the next step, so they share a sync (group commit).
+ * Writes the cache's append-only log. The log is a sequence of files, and each file's sequence
+ * number is called its <em>generation</em>. Disk operations are grouped into <em>steps</em>, which
+ * run one at a time. With {@link SyncPolicy#ALWAYS}, a step is a write followed by a sync. All
+ * requests that are appended while one step is running are written together by the next step, so
+ * they share a sync (group commit).
  *
- * <p>A finished file is <em>sealed</em> with a final frame that marks it as complete. Nothing is
- * written to a file until all earlier files are sealed and durable, so only the last file can be
- * unsealed.
+ * <p>A finished file is <em>sealed</em>: a final frame (a checksummed block) marks it as complete.
+ * Nothing is written to a file until all earlier files are sealed and durable, so only the last
+ * file can be unsealed.
  *
  * <p>A step that fails because the disk is full is retried every second, and its requests stay in
- * memory until it succeeds. All methods and completions run on the cache's event loop.
+ * memory until it succeeds. All methods and I/O callbacks run on the cache's event loop.
  */
 final class AppendLog {
 
@@ -41,7 +42,7 @@ final class AppendLog {
   private long generation;
   private Batch filling = new Batch();
 
-  /** The number of pending steps that still need the files read at startup. */
+  /** The number of pending steps that operate on the log files found at startup. */
   private int pendingRecoverySteps;
 
   private long lastTimeMs;
@@ -101,8 +102,8 @@ final class AppendLog {
   }
 
   /**
-   * Returns the number of requests appended so far. A call to {@link #rewriteUnsynced} counts as
-   * one request.
+   * Returns the number of requests appended so far. A call to {@link #rewriteUnsynced} also adds
+   * one to this number, so that replies can wait for the rewrite as they would for a request.
    */
   long appended() {
     return appended;
@@ -121,9 +122,9 @@ final class AppendLog {
    * Syncing again is not enough: after a failed sync, a second sync can succeed without storing
    * anything. This method therefore rewrites all data that is not known to be durable.
    *
-   * <p>The rewrite counts as an appended request. If the sync policy makes replies wait for the
-   * log, they therefore also wait for the rewrite. Call this method before {@link #resume} and
-   * {@link #begin}.
+   * <p>The rewrite is counted in {@link #appended}. A reply that must wait until the log is durable
+   * therefore also waits for the rewrite. Call this method before {@link #resume} and {@link
+   * #begin}.
    */
   void rewriteUnsynced(List<Recovery.Log> found) {
     if (found.isEmpty()) {
@@ -146,7 +147,10 @@ final class AppendLog {
     steps.runNext();
   }
 
-  /** Reopens a recovered log for appending, and truncates it after its last valid frame. Blocks. */
+  /**
+   * Reopens a log file that was read at startup, so that more requests can be appended. The file is
+   * truncated after its last valid frame. This method blocks while it opens the file.
+   */
   void resume(Recovery.Log last) throws IOException {
     long end = last.end();
     LogFile resumed = new LogFile(disk, last.generation());
@@ -174,8 +178,8 @@ final class AppendLog {
   }
 
   /**
-   * Seals the current file, if any, and starts a new file for later requests. Blocks while the file
-   * is created.
+   * Seals the current file, if any, and starts a new file for later requests. This method blocks
+   * while it creates the file.
    *
    * @param continued identifies the log or snapshot that precedes the new file; see {@link
    *     Layout.FileHeader}
@@ -202,8 +206,8 @@ final class AppendLog {
   }
 
   /**
-   * Runs a task once no pending step needs the files that were read at startup, so that the task
-   * can delete them.
+   * Runs a task as soon as the pending steps no longer need the log files that were found at
+   * startup. The task can then safely delete those files.
    */
   void afterStart(Runnable task) {
     if (pendingRecoverySteps == 0) {
@@ -267,7 +271,10 @@ final class AppendLog {
     filling.rewind();
   }
 
-  /** Returns whether replies are waiting for requests appended before {@link #mark}. */
+  /**
+   * Returns whether any reply is still waiting for the sync of a request that was appended before
+   * the last call to {@link #mark}.
+   */
   boolean isAwaited() {
     return policy == SyncPolicy.ALWAYS && durable < marked;
   }
@@ -284,16 +291,21 @@ final class AppendLog {
     appended++;
   }
 
-  /** Appends a replication record of a cache cluster. The record carries its own timestamp. */
+  /**
+   * Appends a record that a cache cluster uses to replicate a change. Unlike a request, a record
+   * contains its own timestamp.
+   */
   void appendRecord(byte[] record, int offset, int length) {
     StoredRecords.write(record, offset, length, filling);
     appended++;
   }
 
   /**
-   * Starts writing the appended requests, unless a step is already running. While the disk is full,
-   * replies are sent without waiting for the log. The cache rejects new writes in that state, but
-   * clients may read data that would be lost in a crash.
+   * Starts writing the appended requests, unless a step is already running, and returns whether
+   * their replies may be sent.
+   *
+   * <p>While the disk is full, replies are sent without waiting for the log. The cache rejects new
+   * writes in that state, but clients may read data that would be lost in a crash.
    *
    * @return true if replies may be sent now, or false if they must wait until {@link #durable}
    *     reaches the current value of {@link #appended}
@@ -305,7 +317,7 @@ final class AppendLog {
         || (policy == SyncPolicy.ALWAYS ? durable == appended : filling.length() < BACKLOG_BYTES);
   }
 
-  /** Writes and syncs all appended requests. Blocks. */
+  /** Writes and syncs all appended requests, and blocks until they are durable. */
   void flush() throws IOException {
     LogFile log = file;
     if (log == null) {
@@ -317,8 +329,8 @@ final class AppendLog {
   }
 
   /**
-   * Syncs the file if a sync is due, and retries a step that found the disk full. Must be called
-   * once per second.
+   * Syncs the file if a sync is due. Also retries a step that failed because the disk was full.
+   * This method must be called once per second.
    */
   void everySecond() {
     steps.retry();

@@ -8,8 +8,8 @@ import java.util.Arrays;
 
 /**
  * Collects the requests of one frame (a checksummed block of a log or snapshot file) in a reusable
- * array. A request is added either with {@link #add}, or piecewise by calling {@link #begin} and
- * then {@link #argument} for each argument.
+ * array. To add a whole request, call {@link #add}. To build a request one argument at a time, call
+ * {@link #begin} and then {@link #argument} for each argument.
  */
 final class Batch implements EntryRequests.Sink {
 
@@ -48,7 +48,10 @@ final class Batch implements EntryRequests.Sink {
     }
   }
 
-  /** Records that the following requests ran the given number of milliseconds later. */
+  /**
+   * Adds a time entry. It states that the requests added after it were executed the given number of
+   * milliseconds later than the preceding requests.
+   */
   void advanceTime(int milliseconds) {
     begin(milliseconds, 0);
   }

@@ -10,8 +10,8 @@ import dev.trimaran.cache.core.replication.StoredRecords;
 import dev.trimaran.cache.core.store.VNodeStore;
 
 /**
- * The snapshot source for a cluster node. Each entry is written as a record that includes the
- * entry's virtual node (its shard) and version.
+ * Provides the data that a cluster node writes to a snapshot. Each cache entry is written as a
+ * record that includes the entry's version and the virtual node (shard) that it belongs to.
  */
 public final class ClusterSource implements SnapshotSource {
 
@@ -42,9 +42,9 @@ public final class ClusterSource implements SnapshotSource {
   }
 
   /**
-   * Starts the snapshot and writes the function libraries. The node does not need them for a
-   * restart, because the cluster's shared table stores them. They are included so that the snapshot
-   * also works as a backup.
+   * Starts the snapshot and writes the Lua function libraries to it. A restarting node does not
+   * need this copy, because it gets the libraries from the cluster. They are included so that the
+   * snapshot also works as a backup.
    */
   @Override
   public Moment begin(EntryRequests.Sink sink) {

@@ -5,7 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines several disk operations into one completion, which reports the first failure. The
+ * Combines the results of several disk operations and passes them to one {@link Completion}
+ * callback. The callback is called after the last operation, with the first failure, if any. The
  * operations must be on the same {@link Disk.IoQueue I/O queue}, so that they complete in order.
  */
 final class CombinedCompletion {

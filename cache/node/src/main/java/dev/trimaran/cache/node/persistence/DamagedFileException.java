@@ -4,8 +4,8 @@ import dev.trimaran.base.port.Disk;
 import java.io.IOException;
 
 /**
- * Thrown when a file is corrupt in a part that had already been synced, so that truncating it there
- * would lose acknowledged changes.
+ * Thrown when a log or snapshot file is corrupt in a part that had already been synced to disk.
+ * Such a file cannot be repaired by truncating it, because that would lose acknowledged changes.
  */
 public final class DamagedFileException extends IOException {
 

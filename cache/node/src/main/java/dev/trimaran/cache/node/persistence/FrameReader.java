@@ -73,10 +73,12 @@ final class FrameReader {
 
   /**
    * Determines whether an unreadable frame is corruption or just a torn write at the end of the
-   * file. Searches the rest of the file for an intact frame which records that the unreadable
-   * offset had already been synced. Such a frame proves corruption.
+   * file. Every frame records how much of the file had been synced when it was written. This method
+   * searches the rest of the file for an intact frame whose synced length is greater than the
+   * offset of the unreadable frame. Such a frame proves that the unreadable data had been durable,
+   * and is therefore corrupt.
    *
-   * @return the offset of that frame, or -1 if there is none
+   * @return the offset of the intact frame, or -1 if there is none
    */
   long laterDurableFrame(long unreadable) throws IOException {
     for (long at = unreadable + 1; at <= size - Layout.FRAME_HEADER_BYTES; at++) {

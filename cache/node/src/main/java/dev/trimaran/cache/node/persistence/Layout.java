@@ -8,24 +8,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * The format of log and snapshot files. A file consists of a header followed by frames, and each
  * frame holds requests. Files are numbered by <em>generation</em>, and each snapshot starts a new
- * generation. Sizes are in bytes, and numbers are big-endian.
+ * generation.
+ *
+ * <p>Each line below lists the fields of one structure, with the size of each field in bytes.
+ * Numbers are big-endian, except for varints. {@link FileHeader} describes the fields of the
+ * header.
  *
  * <pre>
- *   file    magic 8 | version 4 | kind 4 | generation 8 | continued 8 | created ms 8 | crc 4
+ *   header  magic 8 | version 4 | kind 4 | generation 8 | continued 8 | created ms 8 | crc 4
  *   frame   magic 4 | length 4 | crc 4 | kind 4 | time ms 8 | synced 8 | requests
- *   request varint database | varint arguments | (varint length | bytes)*
+ *   request varint database | varint argument count | (varint length | bytes)*
  *   time    varint milliseconds | varint 0
  * </pre>
  *
- * <p>A frame's time is the time of its first request. A {@code time} entry, which looks like a
- * request without arguments, advances the time for the requests that follow.
+ * <p>A frame's time is the time of its first request. A {@code time} entry can appear between
+ * requests, and advances the time for the requests that follow. It is encoded like a request
+ * without arguments.
  *
- * <p>Checksums are CRC-32C. The file checksum covers the preceding header fields. A frame checksum
- * covers the length and everything after the checksum, including the requests.
+ * <p>Checksums are CRC-32C. The header's checksum covers the preceding header fields. A frame's
+ * checksum covers the length and everything after the checksum, including the requests.
  *
  * <p>{@code synced} is the number of bytes of the file that were durable when the frame was
- * written. If a frame is unreadable although a later frame's {@code synced} value covers it, the
- * file is corrupt. Otherwise the file merely ends in a torn write.
+ * written. Recovery uses it to classify an unreadable frame. If a later frame's {@code synced}
+ * value is greater than the offset of the unreadable frame, the file is corrupt. Otherwise the file
+ * merely ends in a torn write.
  */
 final class Layout {
 
@@ -40,18 +46,18 @@ final class Layout {
   static final int FRAME_TIME = 16;
   static final int FRAME_SYNCED = 24;
 
-  /** A frame of requests. */
+  /** The {@code kind} of a frame that contains requests. */
   static final int REQUESTS = 1;
 
-  /** The frame that marks a file as complete. */
+  /** The {@code kind} of the final frame, which marks a file as complete. */
   static final int SEAL = 2;
 
-  /** The {@code continued} value of a log that has no predecessor, because the cache was empty. */
+  /** The {@link FileHeader#continued} value of a log that starts from an empty cache. */
   static final long FROM_NOTHING = -1;
 
   /**
-   * The {@code continued} value of a log that was started together with a snapshot and is unusable
-   * without that snapshot.
+   * The {@link FileHeader#continued} value of a log that was started together with a snapshot of
+   * the existing data. The log cannot be replayed without that snapshot.
    */
   static final long WITH_SNAPSHOT = 0;
 
@@ -78,7 +84,10 @@ final class Layout {
     return String.format(Locale.ROOT, "cache-%016x.tmp", generation);
   }
 
-  /** Returns the {@code continued} value for a log that continues an earlier snapshot. */
+  /**
+   * Returns the {@link FileHeader#continued} value for a log that holds the changes made after the
+   * snapshot of the given earlier generation.
+   */
   static long afterSnapshot(long generation) {
     return -1 - generation;
   }

@@ -5,7 +5,8 @@ import dev.trimaran.base.port.DiskFile;
 import java.io.IOException;
 
 /**
- * A file of the append-only log. It must be reopened after a write fails because the disk is full.
+ * An open file of the append-only log. If a write fails because the disk is full, call {@link
+ * #reopen} before writing again.
  */
 final class LogFile {
 
@@ -13,7 +14,7 @@ final class LogFile {
   private final long generation;
   private DiskFile current;
 
-  /** Opens the file. Blocks. */
+  /** Opens the file, and blocks until it is open. */
   LogFile(Disk disk, long generation) throws IOException {
     this.disk = disk;
     this.generation = generation;

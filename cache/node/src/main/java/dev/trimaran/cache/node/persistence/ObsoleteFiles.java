@@ -11,10 +11,7 @@ record ObsoleteFiles(Disk disk) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ObsoleteFiles.class);
 
-  /**
-   * Deletes the log and snapshot files whose generation (sequence number) is lower than the given
-   * one.
-   */
+  /** Deletes the log and snapshot files that are numbered lower than the given generation. */
   void deleteBefore(long generation) {
     try {
       for (String name : disk.list("")) {

@@ -18,18 +18,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Persists the cache: writes the append-only log, writes snapshots in the background, and reads
- * both at startup. Files are numbered by <em>generation</em>, and each snapshot starts a new
- * generation. A log's <em>base snapshot</em> holds the data from before the log was started. All
- * methods must be called on the cache's event loop.
+ * both at startup. Each snapshot starts a new set of files, and the sequence number of that set is
+ * called its <em>generation</em>. When the log is turned on, the data that already exists is saved
+ * in a <em>base snapshot</em>. All methods must be called on the cache's event loop.
  */
 public final class Persistence {
 
   private static final Logger LOG = LoggerFactory.getLogger(Persistence.class);
 
   /**
-   * Writes are rejected when free disk space falls below this reserve. The reserve leaves room to
-   * log the requests that arrive before the next check, and the expiration of keys, which continues
-   * while writes are rejected.
+   * Writes are rejected when free disk space falls below this reserve. The reserve leaves room for
+   * two kinds of log entry: writes that arrive before the free space is next checked, and key
+   * expirations, which continue even while writes are rejected.
    */
   private static final long RESERVE_BYTES = 64L << 20;
 
@@ -85,8 +85,8 @@ public final class Persistence {
   }
 
   /**
-   * Replays the stored files and starts logging. Blocks. Must be called once, before any other
-   * method.
+   * Replays the stored files and starts logging. This method blocks until the files have been read.
+   * It must be called once, before any other method.
    *
    * @throws IOException if a file is corrupt or has an unsupported format, or the disk fails
    */
@@ -110,13 +110,17 @@ public final class Persistence {
     if (durability.appendOnly() && !imported) {
       continueLog(found);
     } else if (durability.appendOnly() || found.log() != null) {
-      // Take a snapshot, because the next startup would otherwise replay the old log over later
-      // changes.
+      // Either the data was imported and is in none of the cache's own files, or a log exists but
+      // logging is now off. In the second case, the snapshot supersedes the log, so that the next
+      // startup does not replay it.
       snapshot();
     }
   }
 
-  /** Flushes the log and replays the stored files, including all changes so far. Blocks. */
+  /**
+   * Flushes the log and then replays the stored files, which include all changes so far. This
+   * method blocks until the replay is complete.
+   */
   public void read(Replayer replayer) throws IOException {
     log.flush();
     Recovery.read(disk, replayer);
@@ -146,7 +150,7 @@ public final class Persistence {
     }
   }
 
-  /** Appends a cluster record to the log, if logging is enabled. */
+  /** Appends a cache cluster's replication record to the log, if logging is enabled. */
   public void appendRecord(byte[] record, int offset, int length) {
     if (log.isOpen()) {
       log.appendRecord(record, offset, length);
@@ -158,14 +162,17 @@ public final class Persistence {
     log.mark();
   }
 
-  /** Discards the requests of a script that is aborted by a shutdown. */
+  /**
+   * Discards the requests that were appended since {@link #beginUnit}. Called when a shutdown
+   * aborts a script.
+   */
   public void dropUnit() {
     log.rewind();
   }
 
   /**
-   * Returns whether replies from before the last call to {@link #beginUnit} are still waiting for
-   * the log to be synced.
+   * Returns whether any reply is still waiting for the sync of a request that was appended before
+   * the last call to {@link #beginUnit}.
    */
   public boolean holdsReplies() {
     return log.isOpen() && log.isAwaited();
@@ -187,7 +194,10 @@ public final class Persistence {
     return run.isWalking();
   }
 
-  /** Signals that a whole database was flushed or swapped, which restarts a running snapshot. */
+  /**
+   * Signals that a whole database was cleared ({@code FLUSHDB}) or swapped ({@code SWAPDB}). A
+   * running snapshot is then restarted.
+   */
   public void databasesReplaced() {
     run.databasesReplaced();
   }
@@ -334,7 +344,7 @@ public final class Persistence {
     schedule.growth(limit);
   }
 
-  /** Returns whether save points are configured and the last snapshot failed. */
+  /** Returns whether automatic snapshots are configured and the last snapshot failed. */
   public boolean isFailing() {
     return saved.failedMs() != 0 && !durability.savePoints().isEmpty();
   }
@@ -380,8 +390,8 @@ public final class Persistence {
   }
 
   /**
-   * Syncs the log, checks the free disk space, and starts a snapshot if one is due. Must be called
-   * once per second.
+   * Syncs the log, checks the free disk space, and starts a snapshot if one is due. This method
+   * must be called once per second.
    */
   public void everySecond() {
     log.everySecond();

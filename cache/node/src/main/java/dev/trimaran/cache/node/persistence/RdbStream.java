@@ -205,7 +205,10 @@ final class RdbStream {
     }
   }
 
-  /** Skips a metadata section. Returns false if the code introduces a key instead. */
+  /**
+   * If the code that was just read introduces a metadata section, skips that section and returns
+   * true. Returns false if the code is the type of a key's value.
+   */
   boolean skipMetadata(int code) throws IOException {
     switch (code) {
       case INFORMATION -> skipStrings(2);
@@ -286,7 +289,8 @@ final class RdbStream {
         skip(8);
       } else {
         int size = readByte();
-        skip(size < 253 ? size : 0); // 253 and above encode NaN and the infinities
+        // The sizes 253 to 255 stand for NaN and the infinities, and have no data.
+        skip(size < 253 ? size : 0);
       }
     }
   }

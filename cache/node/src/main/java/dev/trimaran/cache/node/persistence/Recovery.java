@@ -13,11 +13,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the latest snapshot and the logs that follow it at startup. Detects a torn write at the end
- * of the last log, and rejects corrupt files. All methods block.
+ * Restores the cache at startup by reading the latest snapshot and the logs that follow it. A torn
+ * write at the end of the last log is tolerated, but a corrupt file is rejected. All methods block
+ * while they read.
  *
- * <p>Files are numbered by <em>generation</em> and consist of checksummed <em>frames</em>. A
- * complete file is <em>sealed</em> with a final frame. See {@link Layout} for the format.
+ * <p>Each file has a sequence number called its <em>generation</em>, and consists of checksummed
+ * blocks called <em>frames</em>. A complete file is <em>sealed</em>: it ends with a special final
+ * frame. See {@link Layout} for the format.
  */
 final class Recovery {
 
@@ -206,8 +208,8 @@ final class Recovery {
       return true;
     }
     if (header.continued() == Layout.WITH_SNAPSHOT) {
-      // The snapshot that this log was started with was never completed, so the log never took
-      // effect.
+      // This log was started together with a snapshot that was never completed. Without that
+      // snapshot, the log cannot be replayed.
       return false;
     }
     long expected =
@@ -243,8 +245,8 @@ final class Recovery {
       if (frame == null) {
         return new Log(generation, synced, position, false);
       }
-      // Do not assume that the file header is durable, because its sync may have failed. It counts
-      // as durable only once a frame records a sync beyond the header.
+      // Every frame's synced value includes at least the file header, even if the header's sync
+      // later failed. Trust the value only if it extends beyond the header.
       synced = frame.synced() > Layout.FILE_HEADER_BYTES ? frame.synced() : 0;
       if (frame.kind() == Layout.SEAL) {
         return new Log(generation, synced, frame.end(), true);

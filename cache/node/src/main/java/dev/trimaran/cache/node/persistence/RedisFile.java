@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Imports a Redis {@code dump.rdb} from the cache's directory if the cache has no files of its own.
- * The file {@code dump.rdb} may also be a renamed copy of one of the cache's own snapshots. The
- * file is never modified.
+ * Imports the file {@code dump.rdb} from the cache's data directory at startup. The file is
+ * imported only if the directory contains no Trimaran logs or snapshots. It can be a Redis
+ * snapshot, or a Trimaran snapshot that has been copied to that name. The file is never modified.
  */
 final class RedisFile {
 
@@ -43,7 +43,8 @@ final class RedisFile {
   }
 
   /**
-   * Replays the file as requests that create its keys. Blocks.
+   * Reads the file and passes {@code target} the requests that recreate its keys. This method
+   * blocks until the whole file has been read.
    *
    * @param shouldImport whether the cache has no files of its own; if false, this method only logs
    *     that the file is ignored

@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a snapshot file, which has a temporary name until it is complete and durable. All methods
- * and completions run on the cache's event loop.
+ * Writes a snapshot file. The file has a temporary name until it is complete and durable. All
+ * methods and I/O callbacks run on the cache's event loop.
  */
 final class SnapshotFile {
 
@@ -31,7 +31,7 @@ final class SnapshotFile {
   private boolean ended;
 
   /**
-   * Creates the file. Blocks.
+   * Creates the file, and blocks until it is open.
    *
    * @param onProgress called when more data can be written
    * @param done called on the event loop with the failure, or with null once the snapshot has been
@@ -53,8 +53,10 @@ final class SnapshotFile {
   }
 
   /**
-   * The sequence number of a snapshot, which is part of its file name, and the point in time that
-   * the snapshot captures.
+   * Identifies a snapshot.
+   *
+   * @param number the snapshot's sequence number, which is part of its file name
+   * @param nowMs the point in time that the snapshot captures, in milliseconds since the epoch
    */
   record Generation(long number, long nowMs) {}
 

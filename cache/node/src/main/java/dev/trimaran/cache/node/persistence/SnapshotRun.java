@@ -31,8 +31,8 @@ final class SnapshotRun {
   interface Listener {
 
     /**
-     * Called when the snapshot was aborted because a whole database was flushed or swapped. A new
-     * snapshot must be started.
+     * Called when the snapshot was aborted because a whole database was cleared or swapped with
+     * another database. A new snapshot must be started.
      */
     void invalidated();
 
@@ -60,7 +60,10 @@ final class SnapshotRun {
     return file != null;
   }
 
-  /** Returns whether the scan is in progress, in which case {@link #changing} must be called. */
+  /**
+   * Returns whether the keys are being scanned. During the scan, {@link #changing} must be called
+   * before every change to a key.
+   */
   boolean isWalking() {
     return walk != null;
   }
@@ -94,8 +97,8 @@ final class SnapshotRun {
   }
 
   /**
-   * Aborts the scan if a whole database was flushed or swapped, because the scan can no longer
-   * continue.
+   * Aborts the snapshot if a whole database was cleared or swapped with another database. The scan
+   * cannot continue after such a change.
    */
   void settle() {
     boolean due = invalidated && walk != null;

@@ -27,7 +27,7 @@ final class SnapshotSchedule {
   }
 
   /**
-   * Returns whether a save point has been reached.
+   * Returns whether one of the {@code save} rules calls for a snapshot now.
    *
    * @param changes the number of changes since the last snapshot
    */

@@ -7,14 +7,15 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import java.util.stream.IntStream;
 
 /**
- * The state that a snapshot is taken from. All methods must be called on the cache's event loop.
+ * Provides the data that is written to a snapshot. All methods must be called on the cache's event
+ * loop.
  */
 public interface SnapshotSource {
 
   /** The point in time at which a snapshot started. */
   interface Moment {
 
-    /** Returns whether an entry is unchanged since that point. */
+    /** Returns whether the entry at the given location is unchanged since the snapshot started. */
     boolean isUnchanged(Keyspace keys, long place);
   }
 
@@ -30,14 +31,14 @@ public interface SnapshotSource {
   long changes();
 
   /**
-   * Starts a snapshot, and emits the requests for state that is not stored in keys, such as
-   * function libraries.
+   * Starts a snapshot. A snapshot consists of requests that recreate the cache. This method passes
+   * {@code sink} the requests for data that is not stored under a key, such as function libraries.
    */
   Moment begin(EntryRequests.Sink sink);
 
   /**
-   * Returns the location of a key's entry, or {@link Keyspace#ABSENT}, without counting as an
-   * access.
+   * Returns the location of a key's entry, or {@link Keyspace#ABSENT} if the key does not exist.
+   * The lookup does not count as an access for eviction or statistics.
    */
   default long peek(Keyspace keys, byte[] key, int offset, int length) {
     return keys.find(key, offset, length, Access.PEEK);
