@@ -7,23 +7,24 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Writes a point-in-time snapshot while the cache continues to change. Every entry has a version
- * that increases when the entry changes. If an entry's version is not newer than the start of the
- * snapshot, the entry still has its original value and must be written. Normally the scan writes
- * the entry. If a command is about to modify the entry first, {@link #changing} writes it. Writing
- * an entry twice is harmless, because the requests are identical. Entries created or changed after
- * the start are skipped, because the append-only log records those changes.
+ * Writes a point-in-time snapshot while the cache continues to change. The snapshot must contain
+ * each entry as it was when the snapshot started. Later changes are recorded in the append-only
+ * log, and a logged request such as {@code INCR} replays correctly only on top of that original
+ * state. Redis gets such a view by calling {@code fork}, which a JVM cannot do.
  *
- * <p>Redis gets a consistent view by calling {@code fork}, which a JVM cannot do. Simply writing
- * each entry as the scan finds it would be wrong: the log starts at one point in time, and requests
- * such as {@code INCR} replay correctly only on the state at that point.
+ * <p>This class uses versions instead. Every entry has a version that increases when the entry
+ * changes, so the version shows whether the entry has changed since the snapshot started. A scan
+ * writes all unchanged entries and skips the others. If a command is about to modify an unchanged
+ * entry, {@link #changing} writes the entry first. An entry may therefore be written twice, which
+ * is harmless because both copies are identical.
  */
 final class SnapshotWalk {
 
   private static final int ENTRIES = 64;
 
   /**
-   * Entries above this size are tracked, so that {@link #changing} writes each of them only once.
+   * The size above which {@link #changing} remembers that it has written an entry, to avoid writing
+   * a large entry repeatedly.
    */
   private static final long LARGE_BYTES = 4096;
 

@@ -21,7 +21,10 @@ final class Steps {
 
   private static final Logger LOG = LoggerFactory.getLogger(Steps.class);
 
-  /** A group of disk operations that calls the completion when all of them have finished. */
+  /**
+   * A group of disk operations. It calls the given {@link Completion} when all of them have
+   * finished.
+   */
   interface Action {
     void begin(Completion completion) throws IOException;
   }
@@ -63,7 +66,9 @@ final class Steps {
     waiting.add(new Step(file, action, onSuccess));
   }
 
-  /** Returns whether a step has found the disk full and is waiting for {@link #retry}. */
+  /**
+   * Returns whether a step has failed because the disk is full, and is waiting for {@link #retry}.
+   */
   boolean isFull() {
     return blockedByFullDisk != null;
   }
@@ -82,7 +87,7 @@ final class Steps {
     }
   }
 
-  /** Retries the step that found the disk full. */
+  /** Retries the step that failed because the disk was full, if there is one. */
   void retry() {
     Step retry = blockedByFullDisk;
     if (retry != null && running == null && !failed) {
@@ -90,7 +95,7 @@ final class Steps {
     }
   }
 
-  /** Runs all steps. Blocks. */
+  /** Runs all queued steps, and blocks until they have finished. */
   void finish() throws IOException {
     runNext();
     for (Step step = running; step != null; step = running) {
@@ -102,7 +107,10 @@ final class Steps {
     }
   }
 
-  /** Runs all steps and reports the result. From this point, a full disk counts as a failure. */
+  /**
+   * Runs all remaining steps and reports the result to {@code done}. After this call, a step that
+   * fails because the disk is full is not retried again.
+   */
   void close(Completion done) {
     if (failed) {
       done.done(null); // The failure has already been reported through onFailure.
@@ -157,7 +165,9 @@ final class Steps {
     }
   }
 
-  /** Stops the log permanently, because nothing may be written after a lost write. */
+  /**
+   * Stops the log permanently. Writing more data after a failed write would leave a gap in the log.
+   */
   private void failed(IOException failure) {
     failed = true;
     Completion completion = closing;

@@ -10,8 +10,8 @@ import dev.trimaran.cache.core.script.Library;
 import java.util.function.LongSupplier;
 
 /**
- * The snapshot source for a standalone node. Entries are written as the requests that recreate
- * them.
+ * Provides the data that a standalone (non-cluster) node writes to a snapshot. Each cache entry is
+ * written as the requests that recreate it.
  */
 public final class StoreSource implements SnapshotSource {
 

@@ -288,7 +288,7 @@ final class TableGenerations {
           }
           context.registry().renew(db, taken);
           if (!ProjectionRegistry.lockIfOwned(
-              db, next)) { // another rebuild may have removed the new generation
+              db, next)) { // Another rebuild may have removed the new generation.
             throw new FencedException(next);
           }
           Database.update(
