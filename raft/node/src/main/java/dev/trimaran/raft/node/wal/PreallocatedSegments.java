@@ -12,9 +12,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares the next segment file of the log in advance. The file is fully allocated, so later syncs
- * do not have to write file system metadata. A segment that compaction has freed is reused if
- * possible. Otherwise a new file is filled with zeros.
+ * Prepares the next segment file of the write-ahead log in advance. The file is fully allocated, so
+ * later syncs do not have to write file system metadata. If possible, this class reuses a spare
+ * segment, which is a file that log compaction has made obsolete. Otherwise it creates a new file
+ * and fills it with zeros.
  *
  * <p>The first segment is small, so that a new log is ready quickly. The second segment is not
  * prepared until the first segment starts to fill up. This class runs on the node's main event loop
@@ -56,8 +57,9 @@ final class PreallocatedSegments {
   }
 
   /**
-   * Starts preparing segment {@code nextNumber}. First collects the spare segments that a previous
-   * process has left, and deletes its temporary files. This method blocks.
+   * Starts preparing the segment with the number {@code nextNumber}. Before that, this method finds
+   * the spare segments that a previous process left behind, and deletes that process's temporary
+   * files. This method blocks.
    */
   void open(long nextNumber) throws IOException {
     number = nextNumber;
@@ -105,7 +107,7 @@ final class PreallocatedSegments {
     return blocked;
   }
 
-  /** Tries again after the disk was full. */
+  /** Retries preparing the next segment if the last attempt was postponed. */
   void retry() {
     if (blocked) {
       prepare();

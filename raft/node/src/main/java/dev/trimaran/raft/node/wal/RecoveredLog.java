@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param hardState the latest term and vote
  * @param entries the consecutive entries of the log, excluding entries that have been overwritten
  * @param base the index after which the log starts; earlier entries exist only in a snapshot
- * @param shorter an error if {@code wal/end} shows that durable entries are missing from the end of
- *     the log, otherwise null
+ * @param truncation an error if the log ends before the position that the file {@code wal/end}
+ *     records as durable, otherwise null
  * @param tail the position at which writing continues
  * @param indexSampler the object that selects entries for the sparse index of the current segment
- * @param kept the map from entry indexes to segments, or null if the log is compacted
+ * @param kept the mapping from log indexes to segments for a log that is never compacted, otherwise
+ *     null
  */
 public record RecoveredLog(
     HardState hardState,

@@ -33,7 +33,7 @@ public final class Recovery {
   /** The summary and sparse index of a full segment, rebuilt by reading the segment. */
   record Reindexed(SegmentSeal seal, OffsetIndex index) {}
 
-  /** A read size that is large enough for a header or a seal. */
+  /** The number of bytes to read when only a segment's header or seal is needed. */
   private static final int SMALL_BYTES = 32 << 10;
 
   private final Disk disk;
@@ -59,7 +59,7 @@ public final class Recovery {
   }
 
   /**
-   * Reads a compacted log.
+   * Reads a log that uses compaction ({@code Retention.COMPACT}).
    *
    * @throws DamagedFileException if acknowledged data is unreadable
    * @throws WrongDirectoryException if the files belong to another node
@@ -70,11 +70,12 @@ public final class Recovery {
   }
 
   /**
-   * Reads a log that is never compacted. Segments with entries at or after {@code from} are read in
-   * full. For earlier segments, only the header and the seal are read, unless the index file is
-   * missing or corrupt and must be rebuilt.
+   * Reads a log that is never compacted. Segments with entries at or after {@code from} are read
+   * completely. For an earlier segment, only the header and the seal are read. The exception is a
+   * segment whose index file is missing or corrupt, which is read completely in order to rebuild
+   * that file.
    *
-   * @param from the first index that is needed
+   * @param from the index of the first entry that the caller needs
    * @throws IOException in the same cases as {@link #read}, or if the directory contains a
    *     compacted log
    */
@@ -153,8 +154,9 @@ public final class Recovery {
   }
 
   /**
-   * Registers the segments that end before index {@code from} without reading their entries; only
-   * their seals are checked. Returns the number of these segments.
+   * Skips the segments that end before the entry at {@code from}, and returns how many were
+   * skipped. Their seals are checked and they are added to {@code log}, but their entries are not
+   * read.
    */
   private int skip(KeptLog log, List<UsedSegment> used, long from) throws IOException {
     List<SegmentSeal> seals = new ArrayList<>();
@@ -324,8 +326,9 @@ public final class Recovery {
   }
 
   /**
-   * Restores the expected sequence number and CRC after a rewritten segment. Rewriting changes a
-   * segment's batches, but the next segment still refers to the last batch of the original file.
+   * Restores the sequence number and CRC that the next segment is expected to start with, if the
+   * segment just read was rewritten (see {@link SegmentRewriter}). Rewriting changes a segment's
+   * batches, but the next segment still refers to the last batch of the original file.
    */
   private void applyContinuation(SegmentHeader header) {
     SegmentHeader.Continuation continuation = header.continuation();

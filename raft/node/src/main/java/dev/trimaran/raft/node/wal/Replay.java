@@ -23,7 +23,10 @@ final class Replay {
   private final ArrayList<Entry> entries = new ArrayList<>();
   private HardState hardState = HardState.INITIAL;
 
-  /** The index at which the log was last reset. Entries up to it are obsolete. */
+  /**
+   * The last index of the most recent snapshot that replaced the log, or 0 if there is none.
+   * Entries up to this index are obsolete.
+   */
   private long base;
 
   private final IndexSampler indexSampler = new IndexSampler();
@@ -31,10 +34,7 @@ final class Replay {
   private boolean sealed;
   private boolean fromNewerRelease;
 
-  /**
-   * Sets the term and vote that were in effect at the end of the segments that recovery has
-   * skipped.
-   */
+  /** Sets the term and vote after recovery has skipped a segment instead of replaying it. */
   void resume(HardState state) {
     hardState = state;
   }
@@ -66,7 +66,10 @@ final class Replay {
     return segmentMaxIndex;
   }
 
-  /** Returns whether the last error was caused by an intact frame from a newer release. */
+  /**
+   * Returns whether the last error from {@link #batch} was caused by a frame that is intact but was
+   * written by a newer release.
+   */
   boolean isFromNewerRelease() {
     return fromNewerRelease;
   }

@@ -10,8 +10,8 @@ import java.util.List;
  * Encodes a replacement for a full log segment. The new file consists of the header, the batches of
  * entries, and the seal, which is the final batch that marks a segment as full.
  *
- * <p>The term and vote are written only once, at the start of the first batch, using the values
- * that were in effect at the end of the original segment. Writing them early is safe because
+ * <p>The original segment may record several changes of term and vote. The new file records only
+ * their final values, at the start of the first batch. The position does not matter, because
  * recovery always replays a whole segment.
  */
 final class SegmentBuilder {

@@ -112,8 +112,8 @@ final class SegmentFiles {
   }
 
   /**
-   * Looks up an entry index in the sparse index of a full segment, and returns the run of entries
-   * that contains it.
+   * Returns the block of consecutive entries that contains the entry at {@code index}, by
+   * consulting the sparse index of a full segment.
    */
   EntryBlock block(CachedSegment segment, long index) throws IOException {
     synchronized (segment) {

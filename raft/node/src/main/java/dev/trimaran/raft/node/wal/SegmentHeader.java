@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The format is big-endian: magic u64, version u32, CRC u32 (computed with this field zeroed),
  * cluster ID u64, group ID u64, node ID u64, segment number u64, salt u64, first sequence number
- * u64, previous CRC u32, flags u32 (1 if the log is never compacted), and zero padding. A rewritten
- * segment has version 2 and two more fields after the flags: the sequence number u64 and the CRC
- * u32 of its {@link Continuation}.
+ * u64, previous CRC u32, flags u32 (1 if the log is never compacted), and zero padding.
+ *
+ * <p>A segment may later be rewritten to erase or repair entries. A rewritten segment has version 2
+ * and two more fields after the flags, which hold its {@link Continuation}: sequence number u64 and
+ * CRC u32.
  *
  * @param number the position of the segment in the log, starting at 1
  * @param salt a random number with which every batch in the segment starts. It prevents user data,

@@ -88,17 +88,21 @@ final class SegmentReader {
         && view(position, Layout.BATCH_HEADER_BYTES).getLong() == salt;
   }
 
-  /** Returns the previous batch's CRC as recorded in the batch at {@code position}. */
+  /**
+   * Reads the header of the batch at {@code position} and returns the CRC that it records for the
+   * preceding batch.
+   */
   int previousCrc(long position) throws IOException {
     ByteBuffer header = view(position, Layout.BATCH_HEADER_BYTES);
     return header.getInt(header.position() + Layout.BATCH_PREVIOUS_CRC);
   }
 
   /**
-   * Searches from {@code position} for a later valid batch whose header shows that the batch with
-   * the given sequence number had already been synced.
+   * Searches for proof that the batch with the given sequence number was once durable. Each batch
+   * header records the sequence number of the last batch that had been synced, so any later valid
+   * batch can provide this proof. The search starts at {@code position}.
    *
-   * @return the position of the later batch, or -1 if there is none
+   * @return the position of the batch that provides the proof, or -1 if there is none
    */
   long findProofOfDurability(long position, long salt, long sequence) throws IOException {
     for (long at = position; at + Layout.BATCH_HEADER_BYTES <= size; ) {

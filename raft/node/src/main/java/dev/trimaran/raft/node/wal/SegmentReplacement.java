@@ -15,22 +15,27 @@ import org.jspecify.annotations.Nullable;
  * Replaces one full segment file of the log with a rewritten copy. Each step starts after the
  * previous step has succeeded:
  *
- * <pre>
- *   write the segment and its index file under temporary names
- *   sync both
- *   rename the segment, then its index file
- *   sync the directory
- *   let readers open the new file
- * </pre>
+ * <ol>
+ *   <li>Write the new segment and its index file under temporary names.
+ *   <li>Sync both files.
+ *   <li>Rename the segment, and then its index file.
+ *   <li>Sync the directory.
+ *   <li>Let readers open the new segment.
+ * </ol>
  *
  * <p>The replacement can be abandoned at any time before the first rename. A crash between the two
- * renames is harmless: each version of a segment has a random salt that is also stored in its index
- * file, so the old index file is recognized as stale and treated as missing. The old segment file
- * stays open throughout, so that no reader opens the new file before the rename is durable.
+ * renames is harmless. Each version of a segment has a random number (its salt) that is also stored
+ * in its index file, so the old index file is recognized as stale and treated as missing.
+ *
+ * <p>Readers share the open file of the old segment until the last step. No reader can therefore
+ * see the new file before the rename is durable.
  */
 final class SegmentReplacement {
 
-  /** The maximum number of pending batch writes in a blocking rewrite. */
+  /**
+   * The maximum number of batch writes that may be pending before a blocking rewrite waits for the
+   * disk.
+   */
   private static final int WRITES_AHEAD = 2;
 
   private final SegmentRewriter.Context context;
@@ -91,7 +96,9 @@ final class SegmentReplacement {
     return done;
   }
 
-  /** Returns the index at which the log ended when the original segment became full. */
+  /**
+   * Returns the index of the log's last entry at the time when the original segment became full.
+   */
   long lastSealed() {
     return seal.lastIndex();
   }

@@ -20,8 +20,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Replaces full segment files with copies that contain different data. The log must be one that is
- * never compacted. Any thread may call these methods, but only one rewrite can run at a time.
+ * Rewrites full segment files of a log in order to erase or repair the data of entries. Only a log
+ * that is never compacted can be rewritten. Any thread may call these methods, but only one rewrite
+ * can run at a time.
  *
  * <p>Invariant: a segment's path always refers to a complete, durable segment, and that segment's
  * sequence numbers and CRCs link it to the previous and the next segment.
@@ -80,7 +81,8 @@ public final class SegmentRewriter {
   }
 
   /**
-   * Returns the last index in the segments that {@link #segments} returns, or 0 if there are none.
+   * Returns the index of the last entry in the last full segment that ends at or before {@code
+   * applied}, or 0 if there is no such segment.
    */
   public long lastFull(long applied) {
     return log.lastFull(applied);

@@ -35,8 +35,8 @@ final class Segments {
 
   /**
    * The segment before the active segment, or null once the active segment has a durable batch.
-   * Until that batch is durable, the previous segment holds the only durable copy of the term and
-   * vote and must not be deleted.
+   * Each segment repeats the current term and vote in its first batch. Until that batch is durable,
+   * the previous segment holds the only durable copy of these values and must not be deleted.
    */
   private @Nullable Segment last;
 
@@ -129,8 +129,8 @@ final class Segments {
     }
     long start = Math.max(position, Layout.SEGMENT_HEADER_BYTES);
     long end = start + Layout.aligned(Layout.BATCH_HEADER_BYTES + bytes);
-    // The first segment is smaller than the others. If the log's first entry does not fit, let that
-    // segment grow to the normal size.
+    // The first segment is smaller than the others. If the very first batch does not fit, allow
+    // that segment to grow to the normal size.
     int size = isActiveEmpty() ? config.segmentBytes() : config.bytesOf(number);
     return end <= size - Layout.indexReserve(config.segmentBytes());
   }
@@ -190,7 +190,9 @@ final class Segments {
     }
   }
 
-  /** Writes the index file after the active segment's seal has become durable. */
+  /**
+   * Writes the index file of the active segment. Called once the segment's final batch is durable.
+   */
   void sealed(HardState state, long sequence, int crc) {
     KeptLog log = kept;
     if (log == null) {
@@ -223,7 +225,7 @@ final class Segments {
     }
   }
 
-  /** Drops all full segments after the log has been reset. */
+  /** Drops all full segments. Called after a snapshot from the leader has replaced the log. */
   void dropSealed() {
     Checks.that(kept == null, "a log that is never compacted must not be reset");
     drop(Long.MAX_VALUE);

@@ -57,7 +57,10 @@ public final class Wal {
   private final BatchEncoder encoder = new BatchEncoder();
   private final Deque<Item> queue = new ArrayDeque<>();
 
-  /** The number of entries of the first queued item that have already been added to a batch. */
+  /**
+   * How many entries of the item at the head of the queue have already been added to a batch. A
+   * large item may be split across several batches.
+   */
   private int encodedEntries;
 
   private HardState hardState;
@@ -65,8 +68,8 @@ public final class Wal {
   private int lastCrc;
 
   /**
-   * Whether the batch being encoded already contains an entry. Only the first entry of a batch may
-   * exceed the batch size limit.
+   * Whether the batch being encoded already contains an entry. The first entry is added even if it
+   * exceeds the batch size limit, but later entries are not.
    */
   private boolean batchHasEntry;
 
@@ -119,8 +122,8 @@ public final class Wal {
   }
 
   /**
-   * Queues a record that invalidates all earlier entries. The callback runs once the record is
-   * durable.
+   * Queues a record that discards all earlier entries, because a snapshot has replaced them. The
+   * callback runs once the record is durable.
    */
   public void reset(SnapshotMeta meta, Runnable onDurable) {
     queue.add(new Reset(meta, onDurable));
@@ -204,9 +207,8 @@ public final class Wal {
 
   /**
    * Switches to the next segment, or returns false if the switch is not possible yet. The current
-   * segment's seal must be durable before the next segment is used. Otherwise a crash could leave
-   * an incomplete batch in a segment that is not the last, and recovery would report that batch as
-   * corruption.
+   * segment must first be sealed, and its final batch must be durable. Otherwise a crash could
+   * leave an incomplete batch in the middle of the log, which recovery would report as corruption.
    */
   private boolean roll() {
     DiskFile old = segments.current();
