@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Holds one channel per endpoint and selects the endpoint for each attempt. This class is
- * thread-safe.
+ * Holds one gRPC channel per server address (endpoint) and selects the endpoint for each attempt of
+ * a call. This class is thread-safe.
  */
 final class Endpoints implements AutoCloseable {
 
@@ -44,8 +44,8 @@ final class Endpoints implements AutoCloseable {
   }
 
   /**
-   * Returns the endpoint to try after the endpoint {@code failed} has failed. With the {@code
-   * STICKY} policy, new calls also switch to the returned endpoint.
+   * Returns the index of the endpoint to try next, given the index of an endpoint that has just
+   * failed. With the {@code STICKY} policy, new calls also switch to the returned endpoint.
    */
   int nextAfter(int failed) {
     int next = (failed + 1) % channels.size();
@@ -56,8 +56,8 @@ final class Endpoints implements AutoCloseable {
   }
 
   /**
-   * Returns the channel of an endpoint. If the channel is waiting to reconnect, it is made to
-   * reconnect immediately.
+   * Returns the channel of an endpoint. If the channel is waiting before its next connection
+   * attempt, this method cancels the wait.
    */
   ManagedChannel channel(int index) {
     ManagedChannel channel = channels.get(index);

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class GrpcFailures {
 
   /**
-   * The {@code UNAVAILABLE} messages that guarantee that the server did not execute the request.
+   * The error messages which, in a status with the code {@code UNAVAILABLE}, guarantee that the
+   * server did not execute the request.
    */
   private static final Set<String> NOT_EXECUTED_MESSAGES =
       Set.of("etcdserver: no leader", "etcdserver: not capable");

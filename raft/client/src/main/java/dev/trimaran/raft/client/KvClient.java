@@ -45,11 +45,11 @@ import java.util.concurrent.CompletionException;
  * }
  * }</pre>
  *
- * <p>Futures fail with {@link KvException}. They complete on network threads, so their
- * continuations must not block. Use {@link #join} to wait on your own thread.
+ * <p>Futures fail with {@link KvException}. They complete on network threads, so callbacks attached
+ * to them must not block. Use {@link #join} to wait on your own thread.
  *
  * <p>If an endpoint does not respond, a read is retried at the next endpoint. A write is retried
- * only if it definitely had no effect.
+ * only if the failed attempt definitely had no effect.
  */
 public final class KvClient implements AutoCloseable {
 
@@ -149,7 +149,7 @@ public final class KvClient implements AutoCloseable {
     return call(TXN, request);
   }
 
-  /** Discards the key history before a revision. */
+  /** Discards the history of all keys before the revision given in the request. */
   public CompletableFuture<CompactionResponse> compact(CompactionRequest request) {
     return call(COMPACT, request);
   }

@@ -33,9 +33,10 @@ final class UnaryCall<Q, R> {
    * Records whether an attempt was actually sent on an established connection. If it was not, the
    * request cannot have been executed and is safe to retry.
    *
-   * <p>The gRPC status alone does not reveal this. A starting node, or a proxy in front of a
-   * stopped node, accepts a connection and then closes it before the handshake. That produces the
-   * same status as a connection that is lost in the middle of a call.
+   * <p>The gRPC status alone does not reveal this. A node that is still starting may accept a
+   * connection and close it before any request is sent, and so may a proxy in front of a stopped
+   * node. The resulting status is the same as for a connection that is lost in the middle of a
+   * call.
    */
   private static final class Transmission extends ClientStreamTracer.Factory {
 

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * A running watch. It uses one gRPC stream at a time and tracks the next revision that the listener
  * needs. If the stream breaks, the watch resumes from that revision at the next endpoint.
  *
- * <p>If the watch requests fragmentation, the server may split a large response into fragments. The
- * fragments share one revision, so the tracked revision advances only with the last fragment. If
- * the stream breaks between fragments, the earlier fragments are delivered again. This is the only
- * case in which the listener receives an event twice.
+ * <p>If the watch request sets the {@code fragment} option, the server may split a large response
+ * into several fragments. The tracked revision advances only when the last fragment arrives. If the
+ * stream breaks between fragments, the earlier fragments are therefore delivered again. This is the
+ * only case in which the listener receives an event twice.
  */
 public final class Watch implements AutoCloseable {
 
@@ -90,8 +90,9 @@ public final class Watch implements AutoCloseable {
     if (events > 0) {
       nextRevision = response.getEvents(events - 1).getKv().getModRevision() + 1;
     } else if (nextRevision == 0 || !response.getCreated()) {
-      // This is a progress notification, or it confirms the creation of a watch that has no start
-      // revision. In both cases, no events up to the header's revision remain to be delivered.
+      // The response is either a progress notification or the confirmation of a watch without a
+      // start revision. In both cases, the watch can resume after the revision in the response
+      // header without missing any events.
       nextRevision = Math.max(nextRevision, response.getHeader().getRevision() + 1);
     }
   }

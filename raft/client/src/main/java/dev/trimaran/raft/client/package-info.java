@@ -1,5 +1,6 @@
 /**
- * A lightweight client for the etcd v3 protocol. It works with both Trimaran and etcd.
+ * A lightweight client for the etcd v3 protocol. It works with both Trimaran and etcd. {@code
+ * KvClient} is the entry point, and delegates to the classes shown below it:
  *
  * <pre>
  *   KvClient          the public API
@@ -9,7 +10,7 @@
  *     └ GrpcFailures  decides whether a failed request may have been executed
  * </pre>
  *
- * <p>The protobuf messages and gRPC stubs are generated into {@code dev.trimaran.raft.client.etcd}
+ * <p>The generated protobuf messages and gRPC stubs are in {@code dev.trimaran.raft.client.etcd}
  * and {@code dev.trimaran.raft.client.mvcc}. On top of the stubs, the client adds timeouts,
  * failover between endpoints, and retries where they are safe. Its errors indicate whether a write
  * may have taken effect.

@@ -3,12 +3,12 @@ package dev.trimaran.raft.node.wal;
 import dev.trimaran.base.Checks;
 
 /**
- * The size limits of the write-ahead log.
+ * The size limits of the write-ahead log, which is stored in a sequence of segment files.
  *
  * @param segmentBytes the size of a segment file
  * @param maxBatchBytes the maximum size of one write; a single entry may exceed this limit
- * @param spareSegments the number of segment files to keep for reuse after compaction has freed
- *     them
+ * @param spareSegments the number of segment files to keep for reuse after log compaction has made
+ *     them obsolete
  * @param lowWaterBytes the minimum free disk space; with less free space, the node rejects new
  *     proposals
  */
@@ -44,7 +44,7 @@ public record WalConfig(
     return segment == 1 ? Math.min(FIRST_SEGMENT_BYTES, segmentBytes) : segmentBytes;
   }
 
-  /** Returns the maximum size of an entry's data that fits into one segment. */
+  /** Returns the maximum size of an entry's data. A larger entry would not fit into a segment. */
   public int maxEntryBytes() {
     return segmentBytes
         - Layout.SEGMENT_HEADER_BYTES

@@ -6,12 +6,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Combines several frames for the same peer into one frame, called a bundle. The frames may belong
- * to different Raft groups.
+ * Combines several network frames for the same peer into one frame, called a bundle. The frames may
+ * belong to different Raft groups.
  *
- * <p>The format is big-endian: version u8, kind u8 (always 5), frame count u16, and a u64 that is
- * zero (an ordinary frame has its group ID there). Each frame follows, prefixed with its u32
- * length.
+ * <p>The header is big-endian: version u8, kind u8 (always 5), frame count u16, and group ID u64
+ * (always 0). The frames follow the header, each prefixed with its length as a u32.
  */
 public final class Bundle {
 

@@ -13,7 +13,9 @@ public sealed interface Frame {
   /** Raft messages, in order. */
   record Messages(List<Message> messages) implements Frame {}
 
-  /** An application request that bypasses the log. */
+  /**
+   * A request that the application sends directly to a peer, without going through the Raft log.
+   */
   record Ask(long id, byte[] question) implements Frame {}
 
   /** The response to an {@link Ask}, or an error message if {@code failed} is true. */
@@ -32,8 +34,8 @@ public sealed interface Frame {
   record EntriesFound(long id, long first, List<Entry> entries) implements Frame {}
 
   /**
-   * The handshake with which a node announces a new data directory. The node repeats it to all
-   * voters until they have admitted the node to the group.
+   * The handshake with which a node announces a new data directory. The node sends it repeatedly to
+   * all voters until it has been admitted to the group.
    *
    * @param rejoining true if the node was a member before and has lost its data, false if the node
    *     is new
@@ -41,20 +43,21 @@ public sealed interface Frame {
   record Handshake(boolean rejoining) implements Frame {}
 
   /**
-   * The response to a {@link Handshake}. The responder accepts a storage ID only after durably
-   * recording it.
+   * The response to a {@link Handshake}. It either confirms that the responder has durably recorded
+   * the storage ID, or rejects that ID. A rejection is also sent in response to other frames with
+   * an unexpected storage ID.
    *
-   * @param storageId the storage ID that this response refers to
-   * @param refused whether the responder has recorded a different storage ID for the sender of the
-   *     handshake
+   * @param storageId the storage ID that is confirmed or rejected
+   * @param refused whether the ID is rejected, because the responder has recorded a different
+   *     storage ID for the same node
    * @param newborn whether the responder itself started with an empty directory
    */
   record HandshakeResponse(long storageId, boolean refused, boolean newborn) implements Frame {}
 
   /**
-   * The startup check, which detects a data directory that was restored from an older copy. Before
-   * sending any other frame, a starting node reports the term and the last log index that it found
-   * on its disk.
+   * A request that checks whether the sender's data directory was restored from an older copy.
+   * Before it participates in Raft, a starting node sends its peers the term and the last log index
+   * that it found on its disk.
    *
    * @param startId a random ID for this startup
    */

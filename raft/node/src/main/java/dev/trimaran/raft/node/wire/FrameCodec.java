@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes and decodes the network frames of one Raft group. A frame contains either Raft messages
- * or a single request or response of another kind.
+ * Encodes and decodes the network frames of one Raft group. A frame contains either a list of Raft
+ * messages or a single non-Raft request or response, such as a handshake. {@link Frame} lists all
+ * types.
  *
  * <p>The header is big-endian: version u8, kind u8, message count u16 (0 unless the frame contains
  * Raft messages), group ID u64, and the sender's storage ID u64. The storage ID is a random number
@@ -134,7 +135,7 @@ public final class FrameCodec {
         .toBuffer();
   }
 
-  /** Encodes the check that a node sends at startup to find out whether it has lost data. */
+  /** Encodes a startup check, which a node sends to find out whether it has lost data. */
   public ByteBuffer encode(Frame.StartCheck found) {
     return header(START_CHECK, SMALL_BYTES)
         .i64(found.startId())

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Decodes messages. */
+/** Decodes the Raft messages that {@link MessageEncoder} has encoded. */
 final class MessageDecoder {
 
   private static final EntryKind[] KINDS = EntryKind.values();

@@ -105,8 +105,8 @@ final class MessageEncoder {
   }
 
   /**
-   * Encodes consecutive entries without their indexes, which the decoder derives from the first
-   * index.
+   * Encodes consecutive entries. Their log indexes are omitted, because the decoder can compute
+   * them from the index of the first entry, which the caller encodes separately.
    */
   static void entries(List<Entry> entries, WireEncoder out) {
     out.i32(entries.size());
