@@ -110,7 +110,7 @@ final class FileImage {
    * written again. This models Linux, which reports the failure once and then treats the unwritten
    * pages as clean.
    */
-  void syncFailed() {
+  void markSyncFailed() {
     shadows.values().forEach(shadow -> shadow.syncFailed = true);
   }
 

@@ -188,7 +188,7 @@ final class SimulatedDisk implements Disk {
           Trace.Kind.SYNC,
           () -> {
             if (image.shouldFailSync(path)) {
-              file.syncFailed();
+              file.markSyncFailed();
               throw markBroken(new IOException("injected failure to sync " + path));
             }
             file.sync();
