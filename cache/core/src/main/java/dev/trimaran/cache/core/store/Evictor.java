@@ -11,17 +11,18 @@ import org.jspecify.annotations.Nullable;
  * Keeps the store within its memory limit by evicting entries.
  *
  * <p>Entries are stored as records in slabs (large byte arrays), and memory is freed only when a
- * whole slab is empty. Evicting a single entry therefore usually frees no memory. To avoid having
- * to empty a whole slab in one call, eviction starts when memory usage comes within two slabs of
- * the limit. From then on, each call to {@link #makeRoom} evicts about as many bytes as were
- * written since the previous call. If the store exceeds the limit nevertheless, the call keeps
- * evicting until the store is within the limit.
+ * whole slab is empty. Evicting a single entry therefore usually frees no memory. If eviction
+ * started only at the limit, one request would have to wait until a whole slab had been emptied.
+ * Instead, eviction starts early, when the remaining memory falls below the size of two slabs. From
+ * then on, each call to {@link #makeRoom} evicts about as many bytes as were written since the
+ * previous call. If the store still exceeds the limit, the call keeps evicting until the store is
+ * within the limit.
  */
 final class Evictor {
 
   /**
-   * The fixed cost of examining one record, in bytes. It is added to the bytes freed when the work
-   * done is measured.
+   * The fixed overhead of examining one record, expressed as an equivalent number of bytes. Each
+   * record counts this much toward the work limit, in addition to the bytes freed.
    */
   private static final int RECORD_COST = 16;
 
@@ -29,9 +30,9 @@ final class Evictor {
   private static final int RECLAIM_BYTES = 64 << 10;
 
   /**
-   * The maximum number of consecutive records that S3-FIFO requeues instead of evicting them
-   * because they were accessed. After that many, the next record is evicted even if it was
-   * accessed.
+   * The maximum number of records that may be spared in a row. The S3-FIFO policy spares a recently
+   * accessed record by moving it to the end of the main queue instead of evicting it. Once this
+   * limit is reached, the next record is evicted even if it was accessed.
    */
   private static final int MAX_SPARED = 256;
 
@@ -47,7 +48,7 @@ final class Evictor {
    */
   private boolean mayShrink;
 
-  /** The number of bytes freed by the last step. */
+  /** The number of bytes freed by the last eviction step. */
   private long released;
 
   Evictor(StoreState state, @Nullable Database[] databases, PromotionScan promotions) {
@@ -84,10 +85,10 @@ final class Evictor {
 
   boolean makeRoom(long extraBytes) {
     if (extraBytes > state.memory) {
-      return false; // No eviction would be enough.
+      return false; // The request would not fit even in an empty store.
     }
-    // The next write may exceed the limit, so allow background eviction. This does not apply in a
-    // cluster, where the primaries decide what to evict.
+    // The next write may exceed the limit, so enable eviction in the background. Background
+    // eviction is not enabled in a cluster, where the primaries decide what to evict.
     mayShrink |= !state.isClustered && state.policy.ranking() != Policy.Ranking.NONE;
     long max = Math.min(limit(), state.memory - extraBytes);
     if (state.usedBytes() <= max - 3L * Slab.MAX_LENGTH) {
@@ -108,8 +109,8 @@ final class Evictor {
   }
 
   /**
-   * Evicts about {@code bytes} bytes regardless of the limit. Returns false if there was nothing to
-   * evict.
+   * Evicts about {@code bytes} bytes of entries, even if the store is within its memory limit.
+   * Returns false if there was nothing to evict.
    */
   boolean evictBytes(long bytes) {
     long remaining = bytes;
@@ -123,7 +124,10 @@ final class Evictor {
     return state.maxBytes == 0 ? Long.MAX_VALUE : state.maxBytes;
   }
 
-  /** Returns the distance from the limit, in bytes, at which eviction starts. */
+  /**
+   * Returns the safety margin in bytes: eviction starts when memory usage is this far below the
+   * limit.
+   */
   private long headroom(long limit) {
     return 2L * Slab.footprint(state.slabs.nextLength(limit, 0));
   }
@@ -157,8 +161,8 @@ final class Evictor {
   }
 
   /**
-   * Performs one eviction step, which either evicts an entry or requeues an entry that was
-   * accessed. Returns false if there is no entry to process.
+   * Performs one eviction step. The step either evicts an entry, or spares a recently accessed
+   * entry by moving it to the end of the main queue. Returns false if there is no entry to process.
    */
   private boolean evict() {
     released = 0;
@@ -176,9 +180,9 @@ final class Evictor {
   }
 
   /**
-   * Evicts the entry with this key if the entry would not fit even in an empty store. Such an entry
-   * has just been written, so the policy would select it last, after needlessly evicting all other
-   * entries.
+   * Evicts the entry with this key if it is too large to fit even in an empty store. The entry has
+   * just been written, so the eviction policy would otherwise evict all other entries first, to no
+   * avail.
    */
   private boolean evictOversized(DatabaseKey key) {
     state.oversized = null;

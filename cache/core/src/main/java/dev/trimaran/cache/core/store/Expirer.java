@@ -8,15 +8,16 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
  * are divided into pages, and each page has one timer. When a timer fires, this class scans the
  * page and removes its expired entries.
  *
- * <p>A page's timer is due no later than the earliest expiry time in the page. The timer may fire
- * too early if the entry that expires first was removed or given a longer TTL. The scan then finds
- * nothing to remove, and the timer is rearmed for the actual earliest expiry time.
+ * <p>A page's timer is due no later than the earliest expiry time in the page. The timer is not
+ * updated when an entry is removed or given a longer TTL, so it may fire too early. The scan then
+ * finds nothing to remove, and the timer is rearmed for the actual earliest expiry time.
  */
 final class Expirer {
 
   /**
-   * The divisor for catching up. If a timer is processed with a delay, the scan also removes
-   * entries that expired within {@code delay / CATCH_UP} after the timer was due.
+   * Controls how expiry catches up when it has fallen behind. If a timer is processed with a delay,
+   * the scan of its page also removes the entries that expired up to 1/{@value} of that delay after
+   * the timer's due time.
    */
   private static final int CATCH_UP = 16;
 
@@ -69,7 +70,8 @@ final class Expirer {
         continue;
       }
       if (expiryTime < horizon && !state.owns(records, handle)) {
-        // Only the primary removes the entry. If this node is promoted, the timer is rearmed.
+        // Only the primary removes expired entries. If this node later becomes the primary,
+        // PromotionScan rearms the timer.
         continue;
       }
       if (expiryTime < horizon && removed < max) {

@@ -10,17 +10,17 @@ import java.util.Arrays;
  * which the key's entry is stored.
  *
  * <p>The index uses extendible hashing (Fagin et al. 1979). It is divided into segments, each of
- * which is a small hash table, and a directory selects a segment by the high bits of the hash. A
- * full segment grows until it reaches its maximum size, and then splits in two. Two small
- * neighboring segments are merged. A resize therefore moves only a few hundred entries, never all
- * entries of the index.
+ * which is a small hash table. A directory uses the high bits of a key's hash to select the
+ * segment. A full segment grows until it reaches its maximum size, and then splits in two. When two
+ * neighboring segments have both become small, they are merged. A resize therefore moves only a few
+ * hundred entries, never all entries of the index.
  *
  * <p>A segment does not store keys. With each handle it stores a <i>tag</i>, 24 bits of the key's
  * hash. A lookup compares the key itself only if the tag matches.
  *
- * <p>The entries of each segment are sorted by hash, and so are the segments. A scan can therefore
- * use a hash value as its cursor: all entries with a lower hash have been visited. Such a cursor
- * stays valid when segments split or merge.
+ * <p>The segments are ordered by hash, and so are the entries within each segment. A scan can
+ * therefore use a hash value as its cursor, meaning that all entries with a lower hash have been
+ * visited. Such a cursor stays valid when segments split or merge.
  */
 final class Index {
 
@@ -132,8 +132,8 @@ final class Index {
   }
 
   /**
-   * Loads into the CPU cache the slot at which a lookup of this hash starts. The return value has
-   * no meaning; it only prevents the compiler from optimizing the read away.
+   * Prefetches the slot at which a lookup of this hash starts into the CPU cache. The return value
+   * has no meaning; it only prevents the compiler from optimizing the read away.
    */
   long prefetch(long hash) {
     IndexSegment segment = segment(hash);
@@ -178,8 +178,8 @@ final class Index {
   }
 
   /**
-   * Visits at least {@code count} entries in hash order, or fewer if the scan reaches {@code end}
-   * or passes through many empty segments.
+   * Visits the next batch of about {@code count} entries in hash order. The batch is smaller if the
+   * scan reaches {@code end} or passes through many empty segments.
    *
    * @param end the cursor at which to stop, exclusive; {@link #END} scans everything
    * @return the next cursor, or 0 if the scan is complete

@@ -8,14 +8,14 @@ import java.util.Arrays;
  * by hash.
  *
  * <p>An empty slot is 0. A used slot contains a tag followed by a handle. The <i>tag</i> is the
- * {@value #TAG_BITS} hash bits that follow the common prefix. The <i>handle</i> is the 40-bit
- * address of the entry's record.
+ * next {@value #TAG_BITS} bits of the hash after the first {@code depth} bits. The <i>handle</i> is
+ * the 40-bit address of the entry's record.
  *
  * <p>Probing for a tag starts at its <i>home slot</i>, which is tag * capacity / 2^{@value
- * #TAG_BITS}. With this formula, a higher tag never has a lower home slot, and the capacity need
- * not be a power of two. An entry is stored in its home slot or in one of the consecutive used
- * slots after it. Probing does not wrap around; instead, the array has extra slots after the last
- * home slot. The last slot of the array is always empty.
+ * #TAG_BITS}. With this formula, home slots increase with the tag, and the capacity need not be a
+ * power of two. An entry is stored in its home slot or, if that slot is taken, in a later slot with
+ * no empty slots in between. Probing does not wrap around; instead, the array has extra slots after
+ * the last home slot. The last slot of the array is always empty.
  */
 final class IndexSegment {
 

@@ -8,11 +8,13 @@ import org.jspecify.annotations.Nullable;
  * linked list of slabs (large byte arrays), oldest first, and records are appended to the newest
  * slab.
  *
- * <p>A record becomes <i>dead</i> when its entry is removed or moved to another record. A slab
- * without live records is freed immediately. In all other slabs, dead records waste space until the
- * {@link Cleaner} compacts the slab. The amount of compaction work is proportional to the write
- * rate: while more than a sixteenth of the log is wasted, each record that is appended or marked
- * dead increases {@code debt}, the number of bytes that the cleaner must process.
+ * <p>A record is <i>live</i> until its entry is removed or moved to another record, and <i>dead</i>
+ * afterward. A slab without live records is freed immediately. In all other slabs, dead records
+ * waste space until the {@link Cleaner} compacts the slab.
+ *
+ * <p>The field {@code debt} is the number of bytes that the cleaner still has to process. While
+ * more than a sixteenth of the log is wasted, the debt grows each time a record is appended or
+ * marked dead. The amount of compaction work is therefore proportional to the write rate.
  */
 final class Log {
 
@@ -153,8 +155,8 @@ final class Log {
   }
 
   /**
-   * Subtracts up to {@code max} bytes from the debt, and returns the amount subtracted. The cleaner
-   * must now process that many bytes.
+   * Subtracts up to {@code max} bytes from the pending compaction work, and returns the amount
+   * subtracted. The caller must have the cleaner process that many bytes.
    */
   int takeDebt(int max) {
     int paid = (int) Math.min(debt, max);

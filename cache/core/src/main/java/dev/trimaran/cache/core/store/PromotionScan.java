@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enables eviction and expiry for the entries of a virtual node (a shard of the keys) after this
- * node has become the primary of that virtual node. A replica neither evicts nor expires entries.
- * It keeps the entries outside the eviction queues, and ignores their expiry timers. After a
- * promotion, this class therefore moves the entries into the main eviction queue and rearms their
- * timers. The work is done in small batches.
+ * server has been promoted from replica to primary for that shard. A replica neither evicts nor
+ * expires entries: it keeps them outside the eviction queues, and ignores their expiry timers.
+ * After a promotion, this class therefore moves the entries into the main eviction queue and rearms
+ * their timers. The work is done in small batches.
  */
 final class PromotionScan {
 

@@ -24,13 +24,14 @@ final class RecordAllocator {
   }
 
   /**
-   * Selects the log (the eviction queue) and the access statistics for the next record to be
-   * allocated. If the record replaces {@code old}, it goes into the same log as {@code old} and
-   * inherits its statistics.
+   * Prepares the next allocation by choosing the new record's log and initial access statistics.
+   * Each database has a small log and a main log, which are the two queues of the S3-FIFO eviction
+   * policy.
    *
-   * <p>A new key is placed according to the S3-FIFO policy. It starts in the small log, or in the
-   * main log if the key was evicted recently. If this node is only a replica for the key, the
-   * record goes into the separate log for replicated entries.
+   * <p>If the new record replaces the record {@code old}, it goes into the same log and inherits
+   * the statistics. If {@code old} is {@code ABSENT}, the key is new and goes into the small log,
+   * or into the main log if it was evicted recently. A new key that this node stores only as a
+   * replica goes into a third log, which is reserved for such entries.
    */
   RecordAllocator replacing(long hash, long old) {
     if (old == Keyspace.ABSENT) {
@@ -50,8 +51,8 @@ final class RecordAllocator {
   }
 
   /**
-   * Allocates a record and copies the key into it. The record has room for a value of {@code value}
-   * bytes, plus {@code slack} spare bytes.
+   * Allocates a record and copies the key into it. {@code value} is the number of bytes to reserve
+   * for the value, and {@code slack} is the number of spare bytes to reserve after it.
    */
   long inline(byte[] key, int offset, int length, int value, int slack) {
     long handle = entries.allocate(log, length, value, slack, stats);
@@ -73,7 +74,10 @@ final class RecordAllocator {
     return handle;
   }
 
-  /** Returns the record flag for a key of this length. */
+  /**
+   * Returns {@link Records#KEY_OVERFLOW} if a key of this length is too long to be stored in a
+   * record, and 0 otherwise.
+   */
   static int keyFlag(int length) {
     return length > Records.MAX_INLINE_KEY ? Records.KEY_OVERFLOW : 0;
   }

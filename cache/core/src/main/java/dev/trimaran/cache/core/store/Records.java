@@ -6,17 +6,17 @@ import java.util.Arrays;
 /**
  * Accessors for the fields of records. A <i>record</i> is the range of bytes in which one entry of
  * a database is stored. It is identified by its <i>handle</i>, which combines the number of a byte
- * array (a slab) with an offset in that array. A record starts with three 64-bit words:
+ * array (a slab) with an offset in that array. A record consists of three 64-bit words, followed by
+ * the key, the value, and the <i>slack</i>, which is spare space into which the value can grow:
  *
  * <pre>
- *   0         8               16                         24
- *   | version | expiry, flags | value, key, slack, usage | key ... | value ... | slack |
- *     64 bits   56      8       12     12   8      32
+ *   offset  name     contents
+ *   0       version  the version of the entry's last change
+ *   8       meta     expiry time (56 bits), flags (8 bits)
+ *   16      shape    value length (12 bits), key length (12 bits),
+ *                    slack length (8 bits), access statistics (32 bits)
+ *   24               key bytes, value bytes, slack
  * </pre>
- *
- * <p>The second word, called {@code meta} in this class, holds the expiry time and the flags. The
- * third word, called {@code shape}, holds the lengths of the value, key and slack, and the access
- * statistics. The <i>slack</i> is spare space into which the value can grow.
  *
  * <p>A short string is stored <i>inline</i>, in the record itself. For any other value, the record
  * contains the four-byte ID of an {@link OverflowValue} instead.

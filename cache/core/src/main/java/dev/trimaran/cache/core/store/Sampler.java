@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class Sampler {
 
   /**
-   * The threshold for finding entries with a TTL through the timer wheel. If fewer than one in
-   * {@value} entries has a TTL, the timer wheel is faster than random sampling.
+   * Determines how entries with a TTL are found. If fewer than one in {@value} entries has a TTL,
+   * random sampling would rarely hit such an entry, so the expiry timers are searched instead.
    */
   private static final int RARE = 16;
 

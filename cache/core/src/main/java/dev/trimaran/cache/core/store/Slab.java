@@ -24,7 +24,10 @@ final class Slab {
   @Nullable Slab older;
   @Nullable Slab newer;
 
-  /** The offset of the next record. Invariant: {@code 0 <= live <= end <= bytes.length}. */
+  /**
+   * The offset at which the next record will be written. Invariant: {@code 0 <= live <= end <=
+   * bytes.length}.
+   */
   int end;
 
   /** The total size of the live records, which are the records that still belong to an entry. */
@@ -34,8 +37,8 @@ final class Slab {
   boolean scanning;
 
   /**
-   * The offset of each page's first record. For every page except page 0, an offset of 0 means that
-   * no record starts in the page.
+   * The offset of the first record that starts in each page. If no record starts in a page, the
+   * value is 0. Page 0 is an exception, because its first record really is at offset 0.
    */
   private final int[] firstOffsets;
 

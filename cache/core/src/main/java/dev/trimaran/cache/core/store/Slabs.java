@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * #OFFSET_BITS} bits for the offset within the slab.
  *
  * <p>While the store is small, new slabs are small too. This keeps the memory usage of a nearly
- * empty database low, and makes it possible to enforce a low memory limit. The most recently freed
- * array is kept for reuse.
+ * empty database low, and makes it possible to enforce a low memory limit. The array of the most
+ * recently freed slab is kept for reuse.
  */
 final class Slabs {
 
@@ -64,9 +64,9 @@ final class Slabs {
   }
 
   /**
-   * Returns the length for the next slab. The length increases with the store's size and memory
-   * limit. The slab also has room for at least eight records of {@code size} bytes, so that little
-   * space is wasted at its end.
+   * Returns the length for the next slab. The length grows with the amount of data in the store,
+   * but is kept small relative to the memory limit. The slab also has room for at least eight
+   * records of {@code size} bytes, so that little space is wasted at its end.
    */
   int nextLength(long maxBytes, int size) {
     long base = maxBytes > 0 ? Math.min(bytes / 16, maxBytes / 128) : bytes / 16;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Store implements MaintainedDatabases {
 
-  /** The maximum number of bytes of each {@link Log} that one call to {@link #now} compacts. */
+  /** The maximum number of bytes to compact in each {@link Log} during one call to {@link #now}. */
   private static final int CLEANING_STEP = 16 << 10;
 
   private final StoreState state;
@@ -160,7 +160,10 @@ public final class Store implements MaintainedDatabases {
     return state.samples;
   }
 
-  /** Sets how many entries a sampling policy compares for each eviction, 1 to 64. */
+  /**
+   * Sets the number of entries that the LRU and LFU policies sample for each eviction, from 1 to
+   * 64.
+   */
   @Override
   public void samples(int samples) {
     Checks.argument(

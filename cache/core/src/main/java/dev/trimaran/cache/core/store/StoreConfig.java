@@ -6,14 +6,16 @@ import dev.trimaran.cache.core.ring.Slots;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a store. The limit, policy and sample count can be changed at run time.
+ * The configuration of a store. The memory limit, eviction policy and sample count can be changed
+ * at run time.
  *
  * @param databases the number of databases, from 1 to {@link #MAX_DATABASES}
  * @param maxBytes the memory limit in bytes, or 0 for no limit
  * @param policy the eviction policy
- * @param samples the number of entries that a sampling policy compares for each eviction, from 1 to
- *     64
- * @param sharing how keys are partitioned in a cluster, or null for a standalone node
+ * @param samples the number of entries that the LRU and LFU policies sample for each eviction, from
+ *     1 to 64
+ * @param sharing the settings that all nodes of a cluster have in common, or null for a standalone
+ *     node
  */
 public record StoreConfig(
     int databases, long maxBytes, Policy policy, int samples, @Nullable Sharing sharing) {
