@@ -28,28 +28,29 @@ final class StoreState {
   final boolean isClustered;
 
   /**
-   * For each virtual node (a shard of the keys), whether this node is its primary. Only the primary
-   * expires or evicts entries.
+   * For each virtual node (a shard of the keys), whether this server is its primary. Only the
+   * primary expires or evicts entries.
    */
   final boolean[] owned;
 
   /**
-   * The virtual node to which whole-database commands such as {@code DBSIZE} apply. The value
-   * {@link VNodeStore#OWNED} selects all virtual nodes of which this node is the primary.
+   * The virtual node to which commands that cover a whole database, such as {@code DBSIZE}, are
+   * currently restricted. The special value {@link VNodeStore#OWNED} selects all virtual nodes for
+   * which this server is the primary.
    */
   int scope = VNodeStore.OWNED;
 
   /** A counter that increases whenever entries are removed. */
   long removals;
 
-  /** Whether another node that replicates the virtual node in {@link #scope} is out of memory. */
+  /** Whether any replica of the virtual node selected by {@link #scope} is out of memory. */
   boolean replicaFull;
 
   long now;
   int clock;
   long maxBytes;
 
-  /** The heap budget for all databases, in bytes. */
+  /** The heap budget: the number of bytes of Java heap that all databases together may use. */
   long memory = Long.MAX_VALUE;
 
   Policy policy;
@@ -59,18 +60,18 @@ final class StoreState {
   long expired;
   long evicted;
 
-  /** The size in bytes at which the listener is notified of a large entry. */
+  /** The size in bytes from which an entry counts as large and is reported to the listener. */
   long largeEntryThreshold = Long.MAX_VALUE;
 
   /** Whether lookups and writes update the access statistics of entries. */
   boolean tracksAccesses = true;
 
-  /** See {@link Store#frozen(boolean)}. */
+  /** Whether removing entries is currently forbidden; see {@link Store#frozen(boolean)}. */
   boolean frozen;
 
   /**
-   * The key of the most recent entry that grew so large that it may exceed the memory limit on its
-   * own.
+   * The key of the entry that most recently grew beyond half of the memory limit, or null. The
+   * evictor checks whether this entry is too large to keep.
    */
   @Nullable DatabaseKey oversized;
 
@@ -133,8 +134,8 @@ final class StoreState {
   }
 
   /**
-   * Arms the expiry timer of the slab page that contains the entry. Does nothing if that timer is
-   * already due earlier.
+   * Arms the expiry timer that covers an entry. One timer is shared by all entries in the same page
+   * of a {@link Slab}. Does nothing if that timer is already due earlier.
    */
   void armTimer(long handle, long expiryMs) {
     int timer = slabs.of(handle).timer(Records.offset(handle));

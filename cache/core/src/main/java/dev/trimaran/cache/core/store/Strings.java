@@ -76,8 +76,8 @@ final class Strings {
       long shape = records.shape(handle);
       int capacity = Records.valueBytes(shape) + Records.slack(shape);
       int slack = capacity - length;
-      // The value and the slack together may be longer than the length field can represent, so
-      // check the maximum length separately.
+      // The value and its spare room together may exceed MAX_INLINE_VALUE, the largest length that
+      // a record can store, so check that limit separately.
       if (length > Records.MAX_INLINE_VALUE
           || slack < 0
           || slack > Math.min(Math.max(NARROW_SLACK, capacity / 4), Records.MAX_SLACK)) {

@@ -11,23 +11,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's view of the store. In a cluster, the keys are sharded into <i>virtual nodes</i>.
- * This node is the primary of some virtual nodes, which it is said to <i>own</i>, and holds
- * replicas of others. Each virtual node is further divided into ranges of key hashes. Two nodes
- * compare their data one range at a time.
+ * The cluster's view of the store. In a cluster, the keys are divided into shards, called
+ * <i>virtual nodes</i>. This server is the primary of some virtual nodes, which it is said to
+ * <i>own</i>, and holds replicas of others. Each virtual node is further divided into <i>ranges</i>
+ * of key hashes, so that two servers can compare their data one range at a time.
  *
  * <p>Except for {@link #evictBytes}, the methods of this class do not expire entries, update access
  * statistics or notify the store's listener.
  */
 public final class VNodeStore {
 
-  /** The argument for {@link #scope} that selects all virtual nodes that this node owns. */
+  /** The argument for {@link #scope} that selects all virtual nodes that this server owns. */
   public static final int OWNED = -1;
 
   /**
    * The number of low hash bits that are omitted from a {@code SCAN} cursor. A cursor consists of
-   * the virtual node number followed by the high bits of the hash. Omitting these bits keeps
-   * cursors below 2^53, which is necessary because JavaScript clients store a cursor in a double.
+   * the virtual node number followed by the high bits of a key hash. Omitting the low bits keeps
+   * cursors below 2^53. JavaScript clients store a cursor in a double, which cannot represent
+   * larger integers exactly.
    */
   static final int DROPPED_BITS = 4;
 
@@ -55,8 +56,8 @@ public final class VNodeStore {
   }
 
   /**
-   * Returns the virtual node to which a {@code SCAN} cursor of a sharded cluster points. The caller
-   * must check that the result is a valid virtual node number.
+   * Returns the number of the virtual node that is encoded in a {@code SCAN} cursor of a sharded
+   * cluster. The caller must check that the number is valid.
    */
   public static int vnodeOfCursor(long cursor) {
     return (int) (cursor >>> HASH_BITS);
@@ -74,7 +75,7 @@ public final class VNodeStore {
     return state.slots;
   }
 
-  /** Sets whether this node is the primary of a virtual node. */
+  /** Sets whether this server is the primary of a virtual node. */
   public void setOwned(int vnode, boolean flag) {
     if (state.owned[vnode] == flag) {
       return;
@@ -87,8 +88,8 @@ public final class VNodeStore {
   }
 
   /**
-   * Sets the keys that whole-database commands such as {@code DBSIZE}, {@code SCAN} and {@code
-   * FLUSHDB} apply to.
+   * Selects the keys that are visible to commands that cover a whole database, such as {@code
+   * DBSIZE}, {@code SCAN} and {@code FLUSHDB}.
    *
    * @param vnode a virtual node, or {@link #OWNED}
    * @param replicaFull whether a replica of that virtual node is out of memory; if so, this store
@@ -100,8 +101,8 @@ public final class VNodeStore {
   }
 
   /**
-   * Overrides the store's current time while a replicated write is applied, and returns the
-   * previous time. Expiry timers are not affected.
+   * Sets the store's current time without affecting the expiry timers, and returns the previous
+   * time. This is used to change the time temporarily while a replicated write is applied.
    */
   public long overrideTime(long nowMs) {
     long before = state.now;
@@ -226,9 +227,9 @@ public final class VNodeStore {
   }
 
   /**
-   * Returns whether the store is too far over its limit to accept more replicated data. The store
-   * may exceed its memory limit by a quarter, or by 4 MiB if that is more. It may exceed its heap
-   * budget by an eighth.
+   * Returns whether the store is too far over its limits to accept more replicated data. The store
+   * may exceed {@code maxmemory} by a quarter or by 4 MiB, whichever is more. It may exceed the
+   * limit on its Java heap usage by an eighth.
    */
   public boolean isFarOverLimit() {
     long used = state.usedBytes();

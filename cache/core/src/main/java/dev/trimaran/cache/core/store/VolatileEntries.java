@@ -4,13 +4,13 @@ import dev.trimaran.cache.core.expiry.TimerWheel;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
 /**
- * Finds entries that have a TTL, which Redis calls volatile keys. Entries are stored in pages, and
- * each page that contains such entries has a timer. This class uses the timer wheel to find those
- * pages, and then scans them.
+ * Finds entries that have a TTL, which Redis calls volatile keys. The store's memory is divided
+ * into pages, and each page that contains such entries has an expiry timer. This class looks at the
+ * armed timers to find those pages, and then scans the pages.
  */
 final class VolatileEntries {
 
-  /** The maximum number of pages whose timers are compared within one slot of the timer wheel. */
+  /** The maximum number of timers to compare within one slot of the {@link TimerWheel}. */
   private static final int MAX_COMPARED = 64;
 
   private final StoreState state;
@@ -21,8 +21,8 @@ final class VolatileEntries {
 
   /**
    * Returns the handle of the entry that expires next, or {@link Keyspace#ABSENT} if there is none.
-   * At most {@value #MAX_COMPARED} pages of a timer wheel slot are compared, so the result is
-   * approximate if the slot has more pages.
+   * The result is approximate if the earliest slot of the {@link TimerWheel} holds more than
+   * {@value #MAX_COMPARED} timers, because only that many are compared.
    */
   long nextToExpire() {
     TimerWheel wheel = state.wheel;

@@ -80,9 +80,9 @@ final class ChunkReader {
   }
 
   /**
-   * Validates an entry that was read from a {@code RESTORE} payload. The entry's field and element
-   * counts must be consistent. Its flags must be encoded in a single byte, so that they can be
-   * updated in place.
+   * Returns whether the current entry is valid. This check is needed for data from a {@code
+   * RESTORE} payload. The stored element count must match the entry's number of fields, and the
+   * flags must be encoded in a single byte, so that they can be updated in place.
    */
   boolean isWellFormed() {
     ListpackReader first = chunk.elements(entryAt);

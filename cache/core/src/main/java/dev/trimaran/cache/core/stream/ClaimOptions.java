@@ -8,14 +8,14 @@ import dev.trimaran.cache.core.model.Word;
 /**
  * The options of {@code XCLAIM}.
  *
- * <p>{@code DELIVEREDAT} is a Trimaran extension that is used in the append-only log. Like {@code
- * TIME}, it sets the delivery time. Unlike {@code TIME}, it does not replace a future time with the
- * current time. The difference matters when the log is replayed, because the clock may then be
- * behind the original delivery time.
+ * <p>{@code DELIVEREDAT} is an option that Trimaran adds for use in the append-only log. Like
+ * {@code TIME}, it sets the delivery time. However, {@code TIME} replaces a time in the future with
+ * the current time, whereas {@code DELIVEREDAT} keeps it. The difference matters when the log is
+ * replayed, because the clock may then be behind the original delivery time.
  *
  * @param deliveries the new delivery count, or a negative value if none is given
- * @param force whether to claim an entry that is not pending
- * @param lastId the ID to advance the group to, unless the group is already past it
+ * @param force whether to claim an entry even if it is not pending (delivered but unacknowledged)
+ * @param lastId the group's new last delivered ID; ignored if it is not higher than the current one
  */
 record ClaimOptions(
     long deliveredMs, long deliveries, boolean force, boolean idsOnly, StreamId lastId) {

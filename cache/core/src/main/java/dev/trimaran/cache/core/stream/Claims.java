@@ -12,8 +12,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code XCLAIM} and {@code XAUTOCLAIM}, which transfer pending (delivered but unacknowledged)
- * entries to another consumer.
+ * Implements {@code XCLAIM} and {@code XAUTOCLAIM}, which transfer pending (delivered but
+ * unacknowledged) entries to another consumer.
  */
 final class Claims {
 
@@ -29,8 +29,8 @@ final class Claims {
   private static final long MAX_COUNT = Long.MAX_VALUE / 16;
 
   /**
-   * The number of pending entries that {@code XAUTOCLAIM} may examine for each entry requested with
-   * {@code COUNT}.
+   * Limits the work of {@code XAUTOCLAIM}: the command examines at most {@code COUNT} times this
+   * many pending entries.
    */
   private static final long ATTEMPTS_PER_CLAIM = 10;
 

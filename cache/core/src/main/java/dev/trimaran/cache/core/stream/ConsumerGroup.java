@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer group: its position in the stream, its consumers, and its pending entries. An entry is
- * <i>pending</i> if it has been delivered but not yet acknowledged. Each pending entry is listed in
- * the group's table and in the table of exactly one consumer.
+ * <i>pending</i> if it has been delivered but not yet acknowledged. Each pending entry is recorded
+ * twice: in the group's table of all pending entries, and in the table of the consumer that it was
+ * delivered to.
  */
 final class ConsumerGroup {
 
@@ -63,8 +64,9 @@ final class ConsumerGroup {
   }
 
   /**
-   * Returns the number of entries that were ever added to the stream with an ID up to {@link
-   * #lastId}. Returns {@link #UNKNOWN} if that number cannot be determined.
+   * Returns how many entries have ever been added to the stream up to and including {@link
+   * #lastId}, counting entries that were later deleted. Returns {@link #UNKNOWN} if that number
+   * cannot be determined.
    */
   long entriesRead() {
     return entriesRead;
@@ -103,7 +105,7 @@ final class ConsumerGroup {
     return consumer;
   }
 
-  /** Removes a consumer with its pending entries. */
+  /** Removes a consumer and discards its pending entries. */
   void removeConsumer(GroupConsumer consumer) {
     consumer.pending().walk(StreamId.MIN, (rows, at) -> pending.remove(IdTable.id(rows, at)));
     release(consumer);
@@ -145,8 +147,8 @@ final class ConsumerGroup {
   }
 
   /**
-   * Returns up to {@code max} pending entries of {@code owner} at or after an ID. If {@code owner}
-   * is null, returns the entries of all consumers.
+   * Returns up to {@code max} pending entries whose IDs are at least {@code from}. Only the entries
+   * of the consumer {@code owner} are returned, unless {@code owner} is null.
    */
   List<PendingEntry> pending(@Nullable GroupConsumer owner, StreamId from, long max) {
     List<PendingEntry> found = new ArrayList<>();

@@ -6,9 +6,9 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Name;
 
 /**
- * A consumer group named by a call, together with its stream.
+ * A consumer group that a request refers to, together with the group's stream.
  *
- * @param key the index of the stream's key argument
+ * @param key the index of the request argument that holds the stream's key
  */
 record GroupAtKey(int key, StreamValue stream, ConsumerGroup group) {
 

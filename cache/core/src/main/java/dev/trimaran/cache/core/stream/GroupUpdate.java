@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The changes that one command makes to one consumer group on behalf of one consumer. Commands that
- * read or claim entries modify a group only through this class. The class ensures that every change
- * is <i>journaled</i>, that is, written to the append-only log and to replicas. Consecutive
- * deliveries with the same time and delivery count are journaled as one request.
+ * The changes that one command makes to a consumer group on behalf of a consumer. Commands that
+ * read or claim entries modify a group only through this class, which ensures that every change is
+ * <i>journaled</i>, that is, written to the append-only log and to replicas. Consecutive deliveries
+ * with the same time and delivery count are journaled as one request.
  */
 final class GroupUpdate {
 
@@ -24,7 +24,10 @@ final class GroupUpdate {
   private final Name consumerName;
   private final StreamId lastIdBefore;
 
-  /** Deliveries that have not been journaled yet. They differ only in their IDs. */
+  /**
+   * Deliveries that have not been journaled yet. They all have the same consumer, delivery time and
+   * delivery count.
+   */
   private final List<PendingEntry> delivered = new ArrayList<>();
 
   private final GroupConsumer consumer;
@@ -57,7 +60,10 @@ final class GroupUpdate {
     return consumer;
   }
 
-  /** Makes an existing stream entry pending for the consumer. */
+  /**
+   * Records that an existing stream entry was delivered to the consumer. The entry stays pending
+   * until it is acknowledged.
+   */
   void deliver(StreamId id, long deliveredMs, long deliveries) {
     PendingEntry entry = new PendingEntry(id, consumer, deliveredMs, deliveries);
     group.assign(entry);
@@ -80,8 +86,8 @@ final class GroupUpdate {
   }
 
   /**
-   * Journals the remaining deliveries and any change of the group's position, and updates the key's
-   * version.
+   * Completes the update. Journals the remaining deliveries and any change to the group's last
+   * delivered ID, and updates the version of the stream's key.
    */
   void finish() {
     journalDeliveries();
@@ -96,9 +102,9 @@ final class GroupUpdate {
   }
 
   /**
-   * Publishes the keyspace events. This method must be called after the reply is complete. The
-   * client may itself subscribe to the events, and a message must not appear in the middle of its
-   * reply.
+   * Publishes the keyspace events. This method must be called after the reply is complete, because
+   * the client may itself subscribe to the events, and an event message must not appear in the
+   * middle of its reply.
    */
   void publishEvents() {
     if (createdConsumer) {

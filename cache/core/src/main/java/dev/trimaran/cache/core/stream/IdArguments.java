@@ -52,7 +52,10 @@ final class IdArguments {
     return ids;
   }
 
-  /** Parses an argument such as {@code 17-*} as the ID 17-0. Returns null for any other form. */
+  /**
+   * Parses an ID whose sequence number is to be generated, such as {@code 17-*}, and returns it
+   * with sequence number 0. Returns null if the argument has any other form.
+   */
   static @Nullable StreamId withOpenSequence(Call call, int index) {
     String text = text(call, index, 0);
     boolean isOpen = text.endsWith("-*") && text.indexOf('-') == text.length() - 2;
@@ -81,7 +84,10 @@ final class IdArguments {
     return before.next();
   }
 
-  /** Parses the end of a range. An ID without a sequence number includes the whole millisecond. */
+  /**
+   * Parses the end of a range. If the ID has no sequence number, the range includes all entries of
+   * that millisecond.
+   */
   static StreamId end(Call call, int index) {
     if (!isExclusive(call, index)) {
       return idOrEdge(call, index, -1);
@@ -133,9 +139,9 @@ final class IdArguments {
 
   /**
    * Parses a number like C's {@code strtoull}. Leading whitespace, a sign and leading zeros are
-   * allowed. As in Redis, a negative number in its usual form, such as {@code -5}, is rejected. A
-   * negative number with leading whitespace or leading zeros is accepted, and wraps around to 2^64
-   * minus its magnitude.
+   * allowed. Negative numbers are handled as in Redis: a plain one such as {@code -5} is rejected,
+   * but one with leading whitespace or leading zeros, such as {@code -05}, is accepted and wraps
+   * around to 2^64 minus its magnitude.
    */
   private static long unsigned(String text, int from, int end) {
     int at = from;

@@ -7,9 +7,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of rows sorted by stream ID. A row consists of the two parts of the ID and a fixed number
- * of {@code long} values. Consecutive rows are packed into blocks, each of which is one {@code
- * long} array, and the blocks are kept in a tree. No object is therefore needed per row.
+ * A table of rows sorted by stream ID. A row consists of an ID (a timestamp and a sequence number)
+ * and a fixed number of {@code long} values. Consecutive rows are packed into blocks, each of which
+ * is one {@code long} array, and the blocks are kept in a tree. This layout avoids allocating an
+ * object for each row.
  */
 final class IdTable {
 
@@ -21,8 +22,8 @@ final class IdTable {
   private static final int BLOCK_BYTES = 24 + Bytes.ARRAY + Footprint.TREE_NODE;
 
   /**
-   * The blocks of rows. A block's key is less than or equal to the block's first ID, and greater
-   * than the last ID of the previous block.
+   * The blocks of rows. The map key of a block is a lower bound for its IDs: it is at most the
+   * block's first ID, and greater than the last ID of the previous block.
    */
   private final TreeMap<StreamId, RowBlock> blocks = new TreeMap<>();
 

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.stream;
 
 /**
- * An entry that a group has delivered but that has not been acknowledged. Instances are temporary
- * copies of a table row.
+ * A stream entry that has been delivered to a consumer but not yet acknowledged. An instance is a
+ * temporary copy of data that is stored in the {@link ConsumerGroup}.
  *
  * @param deliveredMs the time of the last delivery
  * @param deliveries the number of deliveries; never negative

@@ -9,17 +9,19 @@ import java.util.Arrays;
 
 /**
  * A sequence of consecutive stream entries. The entries are encoded as the elements of a listpack,
- * Redis's compact encoding for a sequence of values:
+ * Redis's compact encoding for a sequence of values. The chunk starts with the field names of its
+ * first entry. An entry with exactly those field names is stored in a short form, which omits the
+ * names. Any other entry is stored in full:
  *
  * <pre>
- *   chunk   number of names | name ... | 0 | entry ...
- *   entry   flags | ms | sequence | value ...                           | element count
- *           flags | ms | sequence | number of fields | name | value ... | element count
+ *   chunk        number of names | name ... | 0 | entry ...
+ *   short entry  flags | ms | sequence | value ...                           | element count
+ *   full entry   flags | ms | sequence | number of fields | name | value ... | element count
  * </pre>
  *
- * <p>The chunk starts with the field names of its first entry. An entry that has the same field
- * names uses the first form, which omits the names. IDs are stored as offsets from {@link #base}.
- * Deleting an entry only sets a flag. The entry's space is freed when the whole chunk is removed.
+ * <p>The two parts of an entry's ID, {@code ms} and {@code sequence}, are stored as differences
+ * from the ID {@link #base}. Deleting an entry only sets a flag. The entry's space is freed when
+ * the whole chunk is removed.
  */
 final class StreamChunk {
 
@@ -50,8 +52,8 @@ final class StreamChunk {
   }
 
   /**
-   * Creates an empty chunk that uses the ID and field names of the entry that will be appended
-   * next. That entry's fields start at argument {@code first}.
+   * Creates an empty chunk for an entry that is about to be appended. The chunk takes its base ID
+   * and field names from that entry, whose fields start at argument {@code first}.
    */
   static StreamChunk startingWith(StreamId id, Arguments fields, int first) {
     StreamChunk chunk = new StreamChunk(id, new ListpackWriter());
@@ -66,8 +68,8 @@ final class StreamChunk {
   }
 
   /**
-   * Creates a chunk from a Redis stream node, whose listpack starts with the numbers of live and
-   * deleted entries.
+   * Creates a chunk from a stream node, Redis's equivalent of a chunk. A node's listpack starts
+   * with two additional elements: the number of live entries and the number of deleted entries.
    *
    * @throws BadPayloadException if the node is malformed or its IDs are not ascending
    */
@@ -95,8 +97,8 @@ final class StreamChunk {
   }
 
   /**
-   * Counts and validates the entries. A deleted entry may have a higher ID than later entries,
-   * because {@code XSETID} can lower the last ID.
+   * Counts and validates the entries. A deleted entry may have a higher ID than the entries after
+   * it, because {@code XSETID} can lower the stream's last ID after a deletion.
    */
   private void countEntries() {
     StreamId lastLive = null;
@@ -212,8 +214,8 @@ final class StreamChunk {
   }
 
   /**
-   * Marks the first live entry as deleted. Future readers start at this entry instead of at the
-   * beginning of the chunk.
+   * Marks the reader's current entry, which must be the first live entry, as deleted. Readers
+   * created later start at this entry, and therefore skip the deleted entries before it.
    */
   void deleteFirst(ChunkReader entry) {
     delete(entry);
