@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class StreamEntries {
 
   /**
-   * The maximum size of one entry in bytes. The same maximum applies to a chunk, regardless of the
-   * configured limits.
+   * The maximum size of one entry in bytes. A chunk is also limited to this size, even if {@code
+   * stream-node-max-bytes} is higher or unlimited.
    */
   static final long MAX_BYTES = 1 << 30;
 
@@ -84,7 +84,10 @@ final class StreamEntries {
     return null;
   }
 
-  /** Returns the total size of the field names and values, starting at argument {@code first}. */
+  /**
+   * Returns the total size in bytes of an entry's field names and values, which are the arguments
+   * from index {@code first} onward.
+   */
   static long bytesOf(Arguments fields, int first) {
     long bytes = 0;
     for (int i = first; i < fields.count(); i++) {
@@ -97,7 +100,8 @@ final class StreamEntries {
   void append(StreamId id, Arguments fields, int first, ValueLimits limits) {
     StreamChunk tail = tail();
     while (tail != null && !id.isAfter(tail.base())) {
-      // XSETID has moved the last ID below this chunk, so the chunk has only deleted entries.
+      // XSETID has lowered the stream's last ID to a value below this chunk's IDs, which is
+      // possible only if all of the chunk's entries are deleted.
       remove(tail);
       tail = tail();
     }
@@ -176,8 +180,9 @@ final class StreamEntries {
   }
 
   /**
-   * Removes entries from the start of the stream. As in Redis, a chunk that contains only deleted
-   * entries is kept unless the last of those entries is below the trim threshold.
+   * Removes entries from the start of the stream. A chunk may contain only entries that are already
+   * marked as deleted. As in Redis, trimming by ID removes such a chunk only if its last entry is
+   * below the minimum ID to keep.
    *
    * @return whether any entry or chunk was removed
    */
@@ -213,8 +218,8 @@ final class StreamEntries {
     if (next == null || chunk.lastId().compareTo(next) < 0) {
       return false;
     }
-    // This chunk's deleted entries overlap the next chunk, because XSETID lowered the last ID. The
-    // next chunk may therefore still contain entries to trim.
+    // This chunk has deleted entries whose IDs are as high as IDs in the next chunk, because XSETID
+    // lowered the stream's last ID. The next chunk may therefore still contain entries to trim.
     remove(chunk);
     return true;
   }

@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.text.Numbers;
 
-/** The ID of a stream entry: two unsigned numbers, written as in {@code 1700000000000-0}. */
+/**
+ * The ID of a stream entry. It consists of a time in milliseconds and a sequence number, both
+ * unsigned, and is written as in {@code 1700000000000-0}.
+ */
 public record StreamId(long ms, long sequence) implements Comparable<StreamId> {
 
   /** The lowest ID, which no entry can have. */

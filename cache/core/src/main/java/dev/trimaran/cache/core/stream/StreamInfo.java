@@ -15,7 +15,10 @@ final class StreamInfo {
   private static final Word FULL = Word.of("FULL");
   private static final Word COUNT = Word.of("COUNT");
 
-  /** The maximum length of each list in a {@code FULL} reply, unless the request gives a count. */
+  /**
+   * The maximum length of each list in the reply to {@code XINFO STREAM FULL}, unless the request
+   * has a {@code COUNT} option.
+   */
   private static final long DEFAULT_COUNT = 10;
 
   private final Call call;
@@ -78,8 +81,9 @@ final class StreamInfo {
   }
 
   /**
-   * Writes the counters. This implementation has no radix tree, so the {@code radix-tree} fields
-   * report one node per chunk of entries, plus a root node.
+   * Writes the stream's length, IDs and counters. Redis stores a stream in a radix tree and reports
+   * the size of that tree. This implementation has no such tree, so the {@code radix-tree} fields
+   * report one node for each chunk of entries, plus a root node.
    */
   private void counts() {
     StreamEntries entries = stream.entries();

@@ -9,10 +9,12 @@ import java.util.Arrays;
 /**
  * Builds the requests that record the changes made by stream commands. These requests are
  * <i>journaled</i>, that is, written to the append-only log and to replicas, in place of the
- * client's request. They are built in a reusable buffer and have the following forms:
+ * client's request. They are built in a reusable buffer and have the following forms, in which
+ * {@code trim} stands for a {@code MAXLEN} or {@code MINID} option without the {@code ~} modifier,
+ * and every ID is explicit:
  *
  * <pre>
- *   XADD key [trim] id name value ...       with an explicit ID and an exact trim
+ *   XADD key [trim] id name value ...
  *   XTRIM key trim
  *   XGROUP CREATE key group id ENTRIESREAD n MKSTREAM
  *   XGROUP SETID key group id ENTRIESREAD n
@@ -76,8 +78,9 @@ final class StreamJournal {
   }
 
   /**
-   * Adds trim options that reproduce the trim that was just applied to {@code entries}. The options
-   * are always exact, even if the client requested an approximate trim.
+   * Adds a {@code MAXLEN} or {@code MINID} option that reproduces the trimming that was just
+   * applied to {@code entries}. The option always specifies an exact threshold, even if the client
+   * requested approximate trimming.
    */
   StreamJournal trim(Trim trim, StreamEntries entries, long removed) {
     StreamId minId = trim.minId();
@@ -87,7 +90,7 @@ final class StreamJournal {
     if (removed > 0) {
       return word("MAXLEN").number(entries.length());
     }
-    // Only a chunk of deleted entries was removed.
+    // No live entry was removed, only a chunk whose entries were already deleted.
     return word("MINID").id(entries.length() == 0 ? StreamId.MAX : entries.firstId());
   }
 

@@ -8,8 +8,9 @@ import dev.trimaran.cache.core.rdb.RdbOutput;
 import dev.trimaran.cache.core.rdb.RdbType;
 
 /**
- * Serializes streams in the format of Redis's snapshots and {@code DUMP}. In the diagram, "7.0:"
- * and "7.2:" mark the fields that were added in those Redis versions.
+ * Serializes streams in the format of Redis's snapshots and {@code DUMP}. In the layout below,
+ * "..." marks a list, and "7.0:" and "7.2:" mark the fields that were added in those Redis
+ * versions.
  *
  * <pre>
  *   stream    chunks: (id, listpack) ... | length | last id
@@ -18,8 +19,8 @@ import dev.trimaran.cache.core.rdb.RdbType;
  *             | consumers: (name, time seen, 7.2: time active, ids ...) ...
  * </pre>
  *
- * <p>Each list is preceded by its length. An ID within a list is stored as 16 big-endian bytes. Any
- * other ID is stored as two variable-length integers.
+ * <p>Each list is preceded by its length. The IDs of chunks and of pending entries are stored as 16
+ * big-endian bytes. Any other ID is stored as two variable-length integers.
  */
 public final class StreamPayload {
 
@@ -115,8 +116,8 @@ public final class StreamPayload {
   }
 
   /**
-   * Reads the delivery time and count of each pending ID. The owning consumers come later in the
-   * payload.
+   * Reads a group's pending entries: the ID, delivery time and delivery count of each. The consumer
+   * to which each entry belongs is stored later in the payload.
    */
   private static IdTable readPending(RdbInput in) {
     IdTable pending = new IdTable(2, new Footprint());

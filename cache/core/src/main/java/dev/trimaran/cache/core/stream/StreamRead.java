@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One {@code XREAD} or {@code XREADGROUP} request. The object is kept while the request is blocked,
- * because the special ID {@code $} must keep referring to the stream's last ID at the time when the
- * request arrived.
+ * One {@code XREAD} or {@code XREADGROUP} request. While the request is blocked, this object is
+ * kept instead of parsing the request again. The reason is the special ID {@code $}, which must
+ * keep referring to the ID that was last in the stream when the request arrived.
  */
 final class StreamRead {
 
@@ -115,8 +115,8 @@ final class StreamRead {
 
   /**
    * Retries a blocked read after a key has changed. As in Redis, the reply contains only one
-   * stream. If several streams have new entries, the stream that was modified least recently is
-   * chosen.
+   * stream. If several streams have new entries, this method chooses the one whose last
+   * modification is the oldest.
    */
   private void retry(Call call) {
     int chosen = -1;
@@ -187,7 +187,8 @@ final class StreamRead {
       redeliverPending(call, found, ids[index].next(), max);
       return true;
     }
-    // Starting the update marks the consumer as seen, even if there is no entry to deliver.
+    // Creating the GroupUpdate records the consumer's read attempt, even if there is no entry to
+    // deliver.
     GroupUpdate update = update(call, found);
     StreamCursor entries = stream.after(group.lastId());
     if (entries == null || !entries.next()) {

@@ -156,17 +156,20 @@ public final class StreamValue implements CollectionValue {
   }
 
   /**
-   * Limits a group's count of entries read to the number of entries ever added, so that the group's
-   * lag cannot be negative.
+   * Caps a group's count of entries read at the number of entries ever added to the stream.
+   * Otherwise the group's lag (its number of unread entries) could be negative.
    */
   void limitEntriesRead(ConsumerGroup group) {
     group.moveTo(group.lastId(), Math.min(group.entriesRead(), entriesAdded));
   }
 
-  /** Moves a group's position to the entry that is being delivered. */
+  /**
+   * Advances a group's last delivered ID to {@code id}, and updates the group's count of entries
+   * read.
+   */
   void advance(ConsumerGroup group, StreamId id) {
-    // At the last entry, use the exact count instead of incrementing. This also repairs a wrong
-    // count that was loaded from older data.
+    // When the stream's last entry is delivered, the exact count is known, so set the count instead
+    // of incrementing it. This also repairs a wrong count that was loaded from older data.
     boolean increments = isCountValid(group) && !id.equals(lastId);
     group.moveTo(id, increments ? group.entriesRead() + 1 : addedUpTo(id));
     limitEntriesRead(group);
@@ -174,8 +177,8 @@ public final class StreamValue implements CollectionValue {
 
   /**
    * Returns the number of entries that a group has not read yet. Returns null if the number cannot
-   * be determined because entries were deleted. The calculation follows Redis 8. Redis 7.0 differs
-   * in that it also counts unread entries that were trimmed or deleted.
+   * be determined because entries were deleted. The calculation is the same as in Redis 8. Redis
+   * 7.0 also includes unread entries that were trimmed or deleted.
    */
   @Nullable Long lag(ConsumerGroup group) {
     if (entriesAdded == 0 || entries.length() == 0) {
@@ -196,9 +199,9 @@ public final class StreamValue implements CollectionValue {
   }
 
   /**
-   * Returns the number of entries that were ever added with an ID up to {@code id}. The number can
-   * be determined only at the two ends of the stream; for any other ID, the result is {@link
-   * ConsumerGroup#UNKNOWN}.
+   * Returns how many entries have ever been added to the stream up to and including {@code id}. The
+   * number can be determined only for IDs at the start or the end of the stream; for any other ID,
+   * the result is {@link ConsumerGroup#UNKNOWN}.
    */
   long addedUpTo(StreamId id) {
     if (entriesAdded == 0) {
@@ -217,8 +220,8 @@ public final class StreamValue implements CollectionValue {
   }
 
   /**
-   * Returns whether {@code XDEL} may have left a gap at or after this ID. Deletions before the
-   * stream's first entry do not count as gaps.
+   * Returns whether {@code XDEL} may have deleted an entry whose ID is at least {@code id}. Deleted
+   * entries that precede the stream's first remaining entry are ignored.
    */
   private boolean hasGapFrom(StreamId id) {
     return entries.length() > 0

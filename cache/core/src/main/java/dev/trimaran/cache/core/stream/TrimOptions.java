@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of {@code XTRIM}, or the options and ID of {@code XADD}.
  *
- * @param trim the requested trim, or null
- * @param creates false if {@code NOMKSTREAM} was given
- * @param idAt the index of the argument after the options
- * @param id the requested ID, or null for {@code *}
- * @param isSequenceOpen whether the ID has the form {@code 17-*}
+ * @param trim which entries to trim, or null if the request does not trim the stream
+ * @param creates whether {@code XADD} creates a missing stream; false if {@code NOMKSTREAM} was
+ *     given
+ * @param idAt the index of the first argument after the options, which for {@code XADD} is the ID
+ * @param id the requested ID, or null if the server must generate it ({@code *})
+ * @param isSequenceOpen whether the server must generate only the sequence number, as in {@code
+ *     17-*}
  */
 record TrimOptions(
     @Nullable Trim trim, boolean creates, int idAt, @Nullable StreamId id, boolean isSequenceOpen) {
@@ -42,7 +44,10 @@ record TrimOptions(
 
   private static final long NO_LIMIT_GIVEN = -1;
 
-  /** The default {@code LIMIT} of an approximate trim, as a number of full chunks of entries. */
+  /**
+   * The default {@code LIMIT} for approximate trimming is this number times the maximum number of
+   * entries per chunk.
+   */
   private static final long DEFAULT_CHUNKS = 100;
 
   private static final long LIMIT_FOR_ANY_CHUNKS = 10_000;

@@ -13,13 +13,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * {@code LCS}, which finds the longest common subsequence of two strings by dynamic programming
- * over their prefixes. The implementation reproduces a quirk of Redis: if two matching ranges are
- * adjacent in one string but not in the other, the second range is reported without its last byte.
+ * Implements {@code LCS}, which finds the longest common subsequence of two strings by dynamic
+ * programming over their prefixes. The implementation reproduces a quirk of Redis: if two matching
+ * ranges are adjacent in one string but not in the other, the second range is reported without its
+ * last byte.
  */
 final class CommonSubsequence {
 
-  /** The maximum number of table cells, each of which takes 4 bytes. */
+  /** The maximum number of cells in the dynamic programming table. Each cell takes 4 bytes. */
   private static final long MAX_CELLS = 64L << 20;
 
   private static final Word IDX = Word.of("IDX");
@@ -34,11 +35,14 @@ final class CommonSubsequence {
       new CommandException(
           "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
 
-  /** The options of the reply. */
+  /** The options that determine what the reply contains. */
   private record Options(
       boolean ranges, boolean length, boolean withMatchLength, long minMatchLength) {}
 
-  /** A run of bytes common to both strings, given as an inclusive range in each. */
+  /**
+   * A sequence of consecutive bytes that occurs in both strings. The record holds its first and
+   * last position in each string.
+   */
   private record Match(int from, int to, int otherFrom, int otherTo) {
     int length() {
       return to - from + 1;
@@ -125,8 +129,8 @@ final class CommonSubsequence {
   }
 
   /**
-   * Computes the subsequence length for every pair of prefixes, with one row per prefix of the
-   * first string.
+   * Returns a table with the length of the longest common subsequence for every pair of prefixes.
+   * The table has one row for each prefix of the first string.
    */
   private static int[] table(byte[] one, byte[] other) {
     int width = other.length + 1;
@@ -144,8 +148,8 @@ final class CommonSubsequence {
   }
 
   /**
-   * Backtracks through the table to fill in {@code common}, and returns the matches from last to
-   * first.
+   * Backtracks through the table and writes the longest common subsequence into {@code common}.
+   * Returns the matching ranges from last to first.
    */
   private static List<Match> backtrack(byte[] one, byte[] other, int[] table, byte[] common) {
     List<Match> matches = new ArrayList<>();

@@ -40,7 +40,10 @@ enum Condition {
     return null;
   }
 
-  /** Evaluates the condition. An absent key is not equal to any value. */
+  /**
+   * Evaluates the condition against the argument at index {@code operand}. A key that does not
+   * exist is treated as different from every value.
+   */
   boolean isMet(Call call, long handle, int operand) {
     if (handle == Keyspace.ABSENT) {
       return !wantsEqual;

@@ -13,7 +13,10 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.text.LongDouble;
 import java.math.BigDecimal;
 
-/** Floating-point increments of string values, computed with {@code long double} precision. */
+/**
+ * Implements {@code INCRBYFLOAT}. As in Redis, the sum is computed with the precision of C's {@code
+ * long double}.
+ */
 final class FloatCounter {
 
   private static final byte[] SET = "SET".getBytes(US_ASCII);

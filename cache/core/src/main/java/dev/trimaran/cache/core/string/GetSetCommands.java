@@ -11,7 +11,10 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 
-/** {@code GET}, {@code SET} and their variants, which operate on whole values and their TTLs. */
+/**
+ * Implements {@code GET}, {@code SET} and their variants, which operate on whole values and their
+ * TTLs.
+ */
 final class GetSetCommands {
 
   private static final byte[] SET = "SET".getBytes(US_ASCII);
@@ -124,7 +127,7 @@ final class GetSetCommands {
     call.journal(Arguments.of(DEL, call.arguments().copy(1)));
   }
 
-  /** {@code DELEX}. */
+  /** Runs {@code DELEX}, which deletes a key, optionally only if its value meets a condition. */
   void removeIf(Call call) {
     if (call.count() != 2 && call.count() != 4) {
       throw CommandErrors.wrongNumberOfArguments("delex");
@@ -144,7 +147,7 @@ final class GetSetCommands {
     removeAndReply(call, handle, shouldRemove);
   }
 
-  /** {@code DELIFEQ}. */
+  /** Runs {@code DELIFEQ}, which deletes a key if its value equals the given value. */
   void removeIfEqual(Call call) {
     long handle = call.find(1, Access.WRITE, ValueType.STRING);
     removeAndReply(call, handle, Condition.IFEQ.isMet(call, handle, 2));
