@@ -287,8 +287,8 @@ final class TableGenerations {
             ViewSwap.begin(db, dialect, projection, taken.generation(), next.generation());
           }
           context.registry().renew(db, taken);
-          if (!ProjectionRegistry.lockIfOwned(
-              db, next)) { // Another rebuild may have removed the new generation.
+          // Another rebuild may have removed the new generation.
+          if (!ProjectionRegistry.lockIfOwned(db, next)) {
             throw new FencedException(next);
           }
           Database.update(
@@ -372,9 +372,8 @@ final class TableGenerations {
 
   private void create(Connection db, Projection projection, Ownership owner, int parts)
       throws SQLException {
-    ProjectionRegistry.createCheckpoints(
-        db, owner, parts,
-        0); // Create the checkpoints first. If two processes race, one of them fails here.
+    // Create the checkpoints first. If two processes race, one of them fails here.
+    ProjectionRegistry.createCheckpoints(db, owner, parts, 0);
     try {
       Tables.create(db, projection, owner.generation());
     } catch (ProjectionException e) {
