@@ -9,7 +9,7 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
 import org.jspecify.annotations.Nullable;
 
-/** The options of {@code SET} and {@code GETEX}; reused from call to call. */
+/** The options of {@code SET} and {@code GETEX}. Instances are reused from call to call. */
 final class SetOptions {
 
   private static final Word NX = Word.of("NX");
@@ -30,7 +30,7 @@ final class SetOptions {
   boolean persist;
   @Nullable Condition condition;
 
-  /** The index of the argument that {@link #condition} compares with. */
+  /** The index of the argument with which {@link #condition} compares the key's value. */
   int operand;
 
   private int expiryArgument;
@@ -78,8 +78,9 @@ final class SetOptions {
   }
 
   /**
-   * Parses a condition option such as {@code IFEQ}. The option may be repeated, and the last value
-   * then applies. Two different condition options cannot be combined.
+   * Parses a condition option such as {@code IFEQ}, and returns whether it is valid. If the same
+   * option is repeated, the last occurrence applies. Two different condition options cannot be
+   * combined.
    */
   private boolean parseCondition(Arguments args, int i) {
     Condition before = condition;
@@ -88,8 +89,8 @@ final class SetOptions {
   }
 
   /**
-   * Parses an expiry option such as {@code EX}. The option may be repeated, and the last value then
-   * applies. Two different expiry options cannot be combined.
+   * Parses an expiry option such as {@code EX}, and returns whether it is valid. If the same option
+   * is repeated, the last occurrence applies. Two different expiry options cannot be combined.
    */
   private boolean parseExpiryOption(Arguments args, int i) {
     boolean ex = args.is(i, EX);

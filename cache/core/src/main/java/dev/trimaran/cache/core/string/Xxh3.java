@@ -7,7 +7,8 @@ import java.util.HexFormat;
 
 /**
  * The 64-bit XXH3 hash without a seed, following the xxHash specification 0.2.0. Clients compute
- * the same hash for the {@code IFDEQ} option. The algorithm is implemented here because the cache's
+ * the same hash of a value for the {@code IFDEQ} option of {@code SET} and {@code DELEX}, which
+ * compares hashes instead of whole values. The algorithm is implemented here because the cache's
  * core module has no third-party dependencies.
  */
 final class Xxh3 {

@@ -63,8 +63,8 @@ public final class Doubles {
   }
 
   /**
-   * The exact fast path for short decimal numbers without an exponent. Returns NaN for any other
-   * input.
+   * Parses a short decimal number without an exponent. This fast path gives a correctly rounded
+   * result. Returns NaN for any other input.
    */
   private static double parseShort(byte[] array, int offset, int length) {
     boolean negative = length > 0 && array[offset] == '-';

@@ -8,10 +8,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Emulates C's {@code long double} arithmetic on x86, as used by {@code INCRBYFLOAT} and {@code
- * HINCRBYFLOAT}: a 64-bit mantissa, a 15-bit exponent, and rounding to nearest with ties to even.
- * Each number is represented by a {@link BigDecimal} with exactly the value of a {@code long
- * double}.
+ * Emulates C's {@code long double} arithmetic on x86, which Redis uses for {@code INCRBYFLOAT} and
+ * {@code HINCRBYFLOAT}. That type has a 64-bit mantissa and a 15-bit exponent, and rounds to
+ * nearest with ties to even. This class represents each {@code long double} by a {@link BigDecimal}
+ * with exactly the same value.
  */
 public final class LongDouble {
 

@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses and formats numbers in byte arrays as Redis 7.0 does. Integer parsing is strict, as in
- * {@code string2ll}: an optional minus sign, no leading zeros, no whitespace, and a value that fits
- * in 64 bits. Doubles are formatted with 17 significant digits ({@code %.17g}).
+ * Redis's {@code string2ll} function: a minus sign is allowed, leading zeros and whitespace are
+ * not, and the value must fit in 64 bits. Doubles are formatted with 17 significant digits ({@code
+ * %.17g}).
  */
 public final class Numbers {
 
   /** The maximum length of an integer: a minus sign and 19 digits. */
   public static final int MAX_DIGITS = 20;
 
-  /** The maximum number of digits for which every number fits in 64 bits. */
+  /** The length up to which any sequence of digits fits in a {@code long}. */
   private static final int SAFE_DIGITS = 18;
 
   private static final int SIGNIFICANT = 17;
@@ -96,7 +97,9 @@ public final class Numbers {
     return value < 0 ? digits + 1 : digits;
   }
 
-  /** Writes an integer at {@code offset}; returns its length. */
+  /**
+   * Writes the decimal digits of an integer at {@code offset}. Returns the number of bytes written.
+   */
   public static int write(long value, byte[] array, int offset) {
     if (value == Long.MIN_VALUE) {
       System.arraycopy(LOWEST, 0, array, offset, LOWEST.length);

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks the keys that use the most memory. The store reports an entry when the entry reaches the
- * size of the smallest tracked key, and again each time the entry has grown by an eighth. Most
- * writes therefore cause no work here.
+ * Tracks the keys that use the most memory. The store calls {@link #grew} when an entry becomes
+ * large enough to be tracked, and again each time the entry has grown by an eighth. Most writes
+ * therefore cause no work in this class.
  *
- * <p>The store does not report entries that shrink or are deleted. To detect those entries, the
- * tracked keys are rechecked before the list is returned, and once per second while the list is
- * full.
+ * <p>The store does not report entries that shrink or are deleted. To detect those entries, this
+ * class rechecks all tracked keys before it returns them, and also once per second while the
+ * maximum number of keys is being tracked.
  */
 public final class BigKeys {
 
@@ -64,8 +64,8 @@ public final class BigKeys {
   }
 
   /**
-   * Rechecks the tracked keys if the list is full, at most once per second. Dropping keys that have
-   * shrunk makes room for other keys.
+   * Rechecks the sizes of the tracked keys, at most once per second and only if the maximum number
+   * of keys is being tracked. Keys that have shrunk are dropped, which makes room for other keys.
    */
   public void refreshIfDue(long nowMs) {
     if (bytes.size() == CAPACITY && Math.abs(nowMs - refreshedMs) >= REFRESH_INTERVAL_MS) {
@@ -75,8 +75,8 @@ public final class BigKeys {
   }
 
   /**
-   * Refreshes the sizes of all tracked keys, drops those that no longer qualify, and returns the
-   * rest.
+   * Updates the sizes of all tracked keys, drops the keys that were deleted or have become too
+   * small, and returns the remaining keys.
    */
   private List<BigKey> refresh() {
     List<BigKey> found = new ArrayList<>();
@@ -96,7 +96,10 @@ public final class BigKeys {
     return found;
   }
 
-  /** Returns the largest tracked keys in descending order of bytes or of elements. */
+  /**
+   * Returns up to {@code max} of the largest tracked keys, largest first. Keys are compared by
+   * their number of elements if {@code byElements} is true, and by their size in bytes otherwise.
+   */
   public List<BigKey> biggest(int max, boolean byElements) {
     List<BigKey> keys = refresh();
     Comparator<BigKey> order =

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks the most frequently accessed keys of the last one to two minutes. One in N requests is
- * sampled, and each key of a sampled request is counted N times. The intervals between samples are
- * random, so that a periodic workload cannot bias the result. The counts are kept in two {@link
- * SpaceSaving} tables that alternate: one counts the current minute, while the other holds the
- * counts of the previous minute.
+ * Tracks the most frequently accessed keys of the last one to two minutes. On average, one in N
+ * requests is sampled, and each key of a sampled request counts as N accesses. The intervals
+ * between samples are random, so that a periodic workload cannot bias the result. The counts are
+ * kept in two {@link SpaceSaving} tables, which swap roles every minute: one counts the current
+ * minute, while the other holds the counts of the previous minute.
  */
 public final class HotKeys {
 
@@ -28,10 +28,7 @@ public final class HotKeys {
   private static final long WINDOW_MS = 60_000;
   private static final int MIN_SEEN = 2;
 
-  /**
-   * The divisor for the reporting threshold. Keys with less than 1/{@value} of all accesses are not
-   * reported.
-   */
+  /** Keys that receive less than 1/{@value} of all accesses are not reported. */
   private static final int THRESHOLD_DIVISOR = 1000;
 
   private SpaceSaving current = new SpaceSaving(CAPACITY);

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * fixed amount of memory (Metwally, Agrawal and El Abbadi, "Efficient computation of frequent and
  * top-k elements in data streams", ICDT 2005).
  *
- * <p>When the table is full, a new key replaces the key with the lowest count. The new key inherits
- * that count, and records it as its possible error. As a result, every key that makes up more than
- * {@code 1/capacity} of the sequence is tracked, and no count is too high by more than {@code
- * total/capacity}.
+ * <p>The algorithm keeps a table with counts for at most {@code capacity} keys. When the table is
+ * full, a new key replaces the key with the lowest count. The new key inherits that count, so its
+ * own count may be too high by that amount, which is recorded as its error. As a result, every key
+ * that makes up more than {@code 1/capacity} of the sequence is tracked, and no count is too high
+ * by more than {@code 1/capacity} of the sum of all counts.
  */
 final class SpaceSaving {
 

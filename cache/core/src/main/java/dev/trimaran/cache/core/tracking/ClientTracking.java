@@ -16,8 +16,8 @@ public final class ClientTracking {
   boolean caching;
 
   /**
-   * Whether an invalidation message could not be delivered because the client to which messages are
-   * redirected had disconnected.
+   * Whether an invalidation message was lost. This happens if this client redirects its messages to
+   * another client, and that client has disconnected.
    */
   boolean redirectBroken;
 

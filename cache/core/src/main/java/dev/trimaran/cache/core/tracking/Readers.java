@@ -5,9 +5,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * The IDs of the clients that have read a key, in ascending order. The IDs of clients that have
- * turned tracking off are removed lazily, when the array is full. The array therefore stays smaller
- * than twice the number of clients.
+ * The IDs of the clients that have read a key, in ascending order. When a client turns tracking
+ * off, its ID is not removed immediately. Instead, all such stale IDs are removed when the array of
+ * IDs is full, so the array stays smaller than twice the number of clients.
  */
 final class Readers {
 

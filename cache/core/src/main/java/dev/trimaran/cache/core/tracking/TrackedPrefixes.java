@@ -69,7 +69,10 @@ final class TrackedPrefixes {
     }
   }
 
-  /** Sends the pending invalidations as one message per prefix and client, with the keys sorted. */
+  /**
+   * Sends the pending invalidations. Each client receives one message for each of its prefixes that
+   * has changed keys, and the keys in a message are sorted.
+   */
   void send(BiConsumer<ClientTracking, Consumer<Reply>> send) {
     pending = false;
     for (Prefix prefix : byPrefix.values()) {
@@ -89,8 +92,8 @@ final class TrackedPrefixes {
   }
 
   /**
-   * Encodes the changed keys as an array, leaving out the keys that client {@code excludedClient}
-   * changed. The result is empty if no keys remain.
+   * Encodes the changed keys as an array, omitting the keys that were last changed by the client
+   * with the ID {@code excludedClient}. The result is empty if no keys remain.
    */
   private static Reply message(Map<Name, Long> changed, long excludedClient) {
     Reply message = new Reply();

@@ -82,7 +82,8 @@ public final class Tracking {
   }
 
   /**
-   * Removes a disconnected client. If no tracking clients remain, clears the table of tracked keys.
+   * Stops tracking for a client that has disconnected. If no other client has tracking enabled,
+   * also clears the table of tracked keys.
    */
   public void close(ClientTracking tracker) {
     off(tracker);
@@ -101,10 +102,10 @@ public final class Tracking {
 
   /**
    * Marks the end of a client's request, and sends the messages that were held back during the
-   * request.
+   * request. Also ends the effect of a preceding {@code CLIENT CACHING}, unless a transaction is
+   * still open or this request was itself a {@code CLIENT} command.
    *
-   * @param queueing whether the client's transaction is still open. {@code CLIENT CACHING} stays in
-   *     effect during a transaction and after a {@code CLIENT} command.
+   * @param queueing whether the client's transaction is still open
    * @param spec the request's command, or null if the command is unknown
    */
   public void end(ClientTracking tracker, boolean queueing, @Nullable CommandSpec spec) {
@@ -182,7 +183,10 @@ public final class Tracking {
     items = 0;
   }
 
-  /** Sends the pending broadcasts at the end of a batch of requests. */
+  /**
+   * Sends the invalidation messages that have been collected for clients in broadcast mode. Called
+   * at the end of a batch of requests.
+   */
   public void endBatch() {
     if (broadcasts.hasPending()) {
       broadcasts.send(this::send);
@@ -201,8 +205,8 @@ public final class Tracking {
   }
 
   /**
-   * Evicts the oldest tracked keys until the table is within its limit, and sends invalidations to
-   * their readers.
+   * Drops the oldest keys from the table of tracked keys until the table is within its limit. The
+   * clients that have read a dropped key receive an invalidation message.
    */
   private void shrink() {
     while (limit > 0 && readers.size() > limit) {

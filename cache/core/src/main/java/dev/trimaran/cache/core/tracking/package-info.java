@@ -1,7 +1,8 @@
 /**
  * Client-side caching ({@code CLIENT TRACKING}). A client that caches values locally receives an
- * invalidation message when a key changes. The client receives messages either for the keys that it
- * has read or, in broadcast mode, for all keys that match its prefixes.
+ * invalidation message when a key changes. By default, the client receives messages for the keys
+ * that it has read. In broadcast mode, it instead registers key prefixes and receives messages for
+ * all keys with those prefixes.
  */
 @NullMarked
 package dev.trimaran.cache.core.tracking;
