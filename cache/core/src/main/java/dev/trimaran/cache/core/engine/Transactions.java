@@ -21,7 +21,7 @@ import dev.trimaran.cache.core.reply.Reply;
 import java.util.List;
 import java.util.Set;
 
-/** {@code MULTI}, {@code EXEC}, {@code DISCARD}, {@code WATCH}, {@code UNWATCH}. */
+/** Implements {@code MULTI}, {@code EXEC}, {@code DISCARD}, {@code WATCH}, {@code UNWATCH}. */
 final class Transactions {
 
   private static final Set<String> NOT_QUEUED =

@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.text.Numbers;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 
-/** {@code HINCRBY} and {@code HINCRBYFLOAT}. */
+/** Implements {@code HINCRBY} and {@code HINCRBYFLOAT}. */
 final class HashNumbers {
 
   private static final CommandException NOT_AN_INTEGER =

@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.scan.Sample;
 import dev.trimaran.cache.core.scan.ScanRequest;
 
-/** {@code HSCAN} and {@code HRANDFIELD}. */
+/** Implements {@code HSCAN} and {@code HRANDFIELD}. */
 final class HashSamples {
 
   private static final Word WITHVALUES = Word.of("WITHVALUES");

@@ -10,7 +10,7 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.ValueLimits;
 import java.util.Arrays;
 
-/** {@code PFADD}, {@code PFCOUNT} and {@code PFMERGE}. */
+/** Implements {@code PFADD}, {@code PFCOUNT} and {@code PFMERGE}. */
 final class HyperLogLogs {
 
   private final ValueLimits limits;

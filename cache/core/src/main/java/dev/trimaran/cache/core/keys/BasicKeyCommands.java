@@ -6,7 +6,7 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.KeyEvent;
 
-/** {@code DEL}, {@code EXISTS}, {@code TOUCH} and {@code TYPE}. */
+/** Implements {@code DEL}, {@code EXISTS}, {@code TOUCH} and {@code TYPE}. */
 final class BasicKeyCommands {
 
   private BasicKeyCommands() {}

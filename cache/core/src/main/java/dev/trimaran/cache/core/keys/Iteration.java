@@ -7,7 +7,7 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.scan.Pattern;
 import dev.trimaran.cache.core.scan.ScanRequest;
 
-/** {@code KEYS}, {@code SCAN} and {@code RANDOMKEY}. */
+/** Implements {@code KEYS}, {@code SCAN} and {@code RANDOMKEY}. */
 final class Iteration {
 
   /** The number of entries that one step of {@code KEYS} visits. */

@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 import java.util.Arrays;
 
-/** {@code RENAME}, {@code RENAMENX} and {@code MOVE}. */
+/** Implements {@code RENAME}, {@code RENAMENX} and {@code MOVE}. */
 final class RenameCommands {
 
   static final CommandException SAME_KEY =

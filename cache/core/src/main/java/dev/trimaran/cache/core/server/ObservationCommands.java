@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code SLOWLOG}, {@code LATENCY} and {@code MONITOR}. */
+/** Implements {@code SLOWLOG}, {@code LATENCY} and {@code MONITOR}. */
 public final class ObservationCommands {
 
   private static final CommandException NOT_IN_TRANSACTION =

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code SSCAN}, {@code SRANDMEMBER} and {@code SPOP}. */
+/** Implements {@code SSCAN}, {@code SRANDMEMBER} and {@code SPOP}. */
 final class SetSamples {
 
   private static final byte[] SREM = "SREM".getBytes(StandardCharsets.US_ASCII);

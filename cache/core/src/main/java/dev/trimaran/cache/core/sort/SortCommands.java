@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.command.Group;
 import dev.trimaran.cache.core.command.KeySpec;
 import dev.trimaran.cache.core.command.KeyUse;
 
-/** {@code SORT} and {@code SORT_RO}. */
+/** Implements {@code SORT} and {@code SORT_RO}. */
 public final class SortCommands {
 
   private static final String SYNTAX =

@@ -12,7 +12,7 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.packed.ValueLimits;
 import dev.trimaran.cache.core.packed.View;
 
-/** {@code ZADD}, {@code ZINCRBY} and {@code ZREM}. */
+/** Implements {@code ZADD}, {@code ZINCRBY} and {@code ZREM}. */
 final class SortedSetWrites {
 
   private static final CommandException NX_AND_XX =

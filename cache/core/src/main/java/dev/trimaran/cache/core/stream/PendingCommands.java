@@ -9,7 +9,7 @@ import dev.trimaran.cache.core.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code XACK} and {@code XPENDING}. */
+/** Implements {@code XACK} and {@code XPENDING}. */
 final class PendingCommands {
 
   private static final Word IDLE = Word.of("IDLE");

@@ -5,7 +5,7 @@ import dev.trimaran.cache.core.keyspace.Access;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
 
-/** {@code XLEN}, {@code XRANGE} and {@code XREVRANGE}. */
+/** Implements {@code XLEN}, {@code XRANGE} and {@code XREVRANGE}. */
 final class StreamRanges {
 
   private static final Word COUNT = Word.of("COUNT");

@@ -9,7 +9,7 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.packed.ValueLimits;
 import org.jspecify.annotations.Nullable;
 
-/** {@code XADD}, {@code XTRIM}, {@code XDEL} and {@code XSETID}. */
+/** Implements {@code XADD}, {@code XTRIM}, {@code XDEL} and {@code XSETID}. */
 final class StreamWrites {
 
   private static final Word ENTRIESADDED = Word.of("ENTRIESADDED");

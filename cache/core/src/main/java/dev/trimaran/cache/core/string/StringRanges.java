@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** {@code STRLEN}, {@code APPEND}, {@code GETRANGE} and {@code SETRANGE}. */
+/** Implements {@code STRLEN}, {@code APPEND}, {@code GETRANGE} and {@code SETRANGE}. */
 final class StringRanges {
 
   private static final CommandException BAD_OFFSET =

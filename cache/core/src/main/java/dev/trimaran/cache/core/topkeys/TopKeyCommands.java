@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.reply.Reply;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code HOTKEYS} and {@code BIGKEYS}. */
+/** Implements {@code HOTKEYS} and {@code BIGKEYS}. */
 public final class TopKeyCommands {
 
   private static final Word BY = Word.of("BY");
