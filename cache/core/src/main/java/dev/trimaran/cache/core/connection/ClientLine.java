@@ -59,7 +59,7 @@ public final class ClientLine {
 
   private static String flags(Session session, ClientState clientState) {
     StringBuilder flags = new StringBuilder();
-    if (session.monitor()) {
+    if (session.isMonitoring()) {
       flags.append('O');
     }
     if (session.isSubscribed()) {

@@ -220,7 +220,7 @@ public final class Client implements Subscriber, ClientState {
       }
     }
     if (spec != null && spec.is(Flag.PUBSUB)) {
-      outbox.listening(subscriptions.hasAny() || session.monitor());
+      outbox.listening(subscriptions.hasAny() || session.isMonitoring());
     }
   }
 

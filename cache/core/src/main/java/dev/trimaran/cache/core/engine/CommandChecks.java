@@ -152,7 +152,7 @@ final class CommandChecks {
                   .formatted(spec.name())
               + " allowed in this context");
     }
-    if (session.monitor() && accessesKeyspace(spec)) {
+    if (session.isMonitoring() && accessesKeyspace(spec)) {
       throw MONITOR_ONLY;
     }
   }

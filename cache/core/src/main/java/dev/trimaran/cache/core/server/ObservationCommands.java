@@ -44,7 +44,8 @@ public final class ObservationCommands {
               if (!call.mayBlock()) {
                 throw NOT_IN_TRANSACTION;
               }
-              if (!call.session().monitor()) { // Like Redis, do not reply to a repeated MONITOR.
+              // Like Redis, do not reply to a repeated MONITOR.
+              if (!call.session().isMonitoring()) {
                 monitors.add(call.session());
                 call.session().outbox().listening(true);
                 call.reply().ok();

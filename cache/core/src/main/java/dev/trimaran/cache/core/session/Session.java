@@ -203,7 +203,7 @@ public final class Session {
   }
 
   /** Returns whether the client is in {@code MONITOR} mode. */
-  public boolean monitor() {
+  public boolean isMonitoring() {
     return monitor;
   }
 
