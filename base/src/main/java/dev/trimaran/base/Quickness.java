@@ -12,13 +12,13 @@ public final class Quickness {
    * The maximum value of a single sample. Longer samples are capped, so that one pause of the whole
    * machine does not make a task look slow.
    */
-  private static final long MAX_NANOS = 4 * QUICK_NANOS;
+  private static final long MAX_SAMPLE_NANOS = 4 * QUICK_NANOS;
 
   private volatile long averageNanos;
 
   /** Records one execution time. Must not be called concurrently. */
   public void took(long nanos) {
-    averageNanos += (Math.min(nanos, MAX_NANOS) - averageNanos) / 8;
+    averageNanos += (Math.min(nanos, MAX_SAMPLE_NANOS) - averageNanos) / 8;
   }
 
   /** Returns whether the average execution time is below one millisecond. */

@@ -82,7 +82,8 @@ final class CacheBenchOptions {
       CacheProgram program =
           switch (name) {
             case "trimaran" -> CacheProgram.trimaran(trimaran);
-            case "released" -> CacheProgram.trimaran(ProgramVersion.released(released)).named(name);
+            case "released" ->
+                CacheProgram.trimaran(ProgramVersion.released(released)).withName(name);
             case "redis" -> CacheProgram.redis(redis);
             case "memcached" -> CacheProgram.memcached(memcached);
             case "answerer" -> CacheProgram.answerer();
@@ -93,7 +94,7 @@ final class CacheBenchOptions {
                         + "; choose from trimaran, released, redis, memcached, answerer");
           };
       long same = found.stream().filter(other -> other.version().equals(program.version())).count();
-      found.add(same == 0 ? program : program.named(name + "-" + (same + 1)));
+      found.add(same == 0 ? program : program.withName(name + "-" + (same + 1)));
     }
     return found;
   }

@@ -98,7 +98,7 @@ final class CacheExpiryCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     switch (options.output) {
       case table -> {
-        out.println(CacheOutput.against(programs));
+        out.println(CacheOutput.comparisonHeading(programs));
         out.println(heading(plan));
         out.print(new ExpiryReport(all).table());
       }

@@ -78,7 +78,7 @@ final class CacheMemoryCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     switch (options.output) {
       case table -> {
-        out.println(CacheOutput.against(programs));
+        out.println(CacheOutput.comparisonHeading(programs));
         out.printf(
             Locale.ROOT,
             "10-byte keys, %d-byte values; %d rounds, each on a fresh server running alone;"

@@ -33,7 +33,7 @@ final class CacheOutput {
    * Returns a heading that lists the version and settings of each program, one per line. Every line
    * after the first starts with "against".
    */
-  static String against(List<CacheProgram> programs) {
+  static String comparisonHeading(List<CacheProgram> programs) {
     return String.join(
         System.lineSeparator() + "against ",
         programs.stream().map(CacheProgram::describe).toList());

@@ -160,7 +160,7 @@ final class EventsBenchCommand implements Callable<Integer> {
     var plan = new EventsPlan(rounds, seconds, settle, warmUp, rows, writers, data, log);
     List<EventProgram> found = new ArrayList<>();
     for (String name : rivals) {
-      found.add(EventPrograms.named(name, trimaran, released, postgres, kafka));
+      found.add(EventPrograms.forName(name, trimaran, released, postgres, kafka));
     }
     PrintWriter err = spec.commandLine().getErr();
     PrintWriter out = spec.commandLine().getOut();

@@ -122,7 +122,7 @@ final class Cli {
           known.stream()
               .filter(subcommand -> subcommand.name().equals(word))
               .findFirst()
-              .orElseThrow(() -> Subcommands.unknown(path, word, known))
+              .orElseThrow(() -> Subcommands.unknownSubcommandError(path, word, known))
               .subcommands();
       path.add(word);
     }
@@ -139,7 +139,7 @@ final class Cli {
   private int runLauncherHelp(String... words) {
     List<String> command = new ArrayList<>(Arrays.asList(words).subList(1, words.length));
     command.add("--help");
-    CliError failed =
+    CliError launchError =
         new CliError(
             ExitCode.USAGE,
             "USAGE",
@@ -149,7 +149,7 @@ final class Cli {
     try {
       return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue();
     } catch (IOException _) {
-      throw failed;
+      throw launchError;
     }
   }
 
@@ -230,7 +230,7 @@ final class Cli {
     return new CliError(
         ExitCode.FAILED,
         "FAILED",
-        cause instanceof IOException io ? Failures.ofFile(io) : failure.toString(),
+        cause instanceof IOException io ? Failures.describe(io) : failure.toString(),
         "set TRIMARAN_DEBUG=1 in the environment to print a stack trace");
   }
 

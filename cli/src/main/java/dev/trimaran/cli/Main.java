@@ -35,13 +35,13 @@ public final class Main {
   static int run(String... args) {
     // Without this property, picocli searches every jar for Groovy.
     System.setProperty("picocli.disable.closures", "true");
-    PrintStream out = stream(FileDescriptor.out);
-    PrintStream err = stream(FileDescriptor.err);
+    PrintStream out = openUtf8Stream(FileDescriptor.out);
+    PrintStream err = openUtf8Stream(FileDescriptor.err);
     boolean terminal = System.console() != null && System.console().isTerminal();
     Locale.setDefault(Locale.ROOT); // Output and file names must not depend on the user's locale.
     if (System.getenv("TRIMARAN_DEBUG") == null) {
       // Suppress the verbose logging of failed connections by libraries.
-      System.setProperty("java.util.logging.config.class", Silence.class.getName());
+      System.setProperty("java.util.logging.config.class", SilentLogging.class.getName());
     }
     int exit = run(args, new Console(System.in, out, err, terminal));
     if (out.checkError() && exit == 0 && isOutputAFile()) {
@@ -78,12 +78,12 @@ public final class Main {
   }
 
   /** A {@code java.util.logging} configuration that installs no handler. */
-  public static final class Silence {}
+  public static final class SilentLogging {}
 
   /**
    * Opens a UTF-8 stream regardless of the locale, so that keys and values are printed unchanged.
    */
-  private static PrintStream stream(FileDescriptor descriptor) {
+  private static PrintStream openUtf8Stream(FileDescriptor descriptor) {
     return new PrintStream(
         new BufferedOutputStream(new FileOutputStream(descriptor)), true, StandardCharsets.UTF_8);
   }

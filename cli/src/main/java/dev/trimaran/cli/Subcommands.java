@@ -91,7 +91,8 @@ final class Subcommands {
    * @param path the subcommands that precede the word
    * @param subcommands the subcommands that are valid at this position
    */
-  static CliError unknown(List<String> path, String word, List<Subcommand> subcommands) {
+  static CliError unknownSubcommandError(
+      List<String> path, String word, List<Subcommand> subcommands) {
     String command = String.join(" ", Stream.concat(Stream.of("trimaran"), path.stream()).toList());
     List<String> names = new ArrayList<>(subcommands.stream().map(Subcommand::name).toList());
     if (path.isEmpty()) {
@@ -100,12 +101,12 @@ final class Subcommands {
     String lower = word.toLowerCase(Locale.ROOT);
     List<String> suggestions =
         new ArrayList<>(names.stream().filter(name -> isSynonym(lower, name)).toList());
-    suggestions.addAll(nested(subcommands, lower::equals));
+    suggestions.addAll(matchingChildren(subcommands, lower::equals));
     if (suggestions.isEmpty()) {
       suggestions.addAll(names.stream().filter(name -> isMisspelling(lower, name)).toList());
     }
     if (suggestions.isEmpty()) {
-      suggestions.addAll(nested(subcommands, name -> isSynonym(lower, name)));
+      suggestions.addAll(matchingChildren(subcommands, name -> isSynonym(lower, name)));
     }
     String advice =
         suggestions.isEmpty() ? "" : "did you mean " + String.join(" or ", suggestions) + "? ";
@@ -122,7 +123,8 @@ final class Subcommands {
   }
 
   /** Returns the children of the given subcommands whose names match, each as "parent child". */
-  private static List<String> nested(List<Subcommand> subcommands, Predicate<String> matches) {
+  private static List<String> matchingChildren(
+      List<Subcommand> subcommands, Predicate<String> matches) {
     return subcommands.stream()
         .flatMap(subcommand ->
             subcommand.subcommands().stream()

@@ -117,7 +117,8 @@ final class CheckCommand extends ProjectSubcommand {
         "%nreplay:  %s",
         replay + (failed.seed().isEmpty() ? "" : " --seed " + failed.seed().getAsLong()));
     if (!failed.story().trace().isEmpty()) {
-      String viewer = viewer(failed.story(), project.output().resolve("failure.ndjson"));
+      String viewer =
+          writeTraceForViewer(failed.story(), project.output().resolve("failure.ndjson"));
       print("viewer:  %s --at %d", viewer, failed.story().micros());
     }
     print("hint:    %s", command("hint", project));

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(name = "hint", description = "Shows the next of three hints for the most recent failure.")
 final class HintCommand extends ProjectSubcommand {
 
-  private static final List<String> KINDS = List.of("Ask yourself", "Where to look", "Read");
+  private static final List<String> HINT_LABELS = List.of("Ask yourself", "Where to look", "Read");
 
   @Override
   public Integer call() throws IOException {
@@ -17,10 +17,12 @@ final class HintCommand extends ProjectSubcommand {
       print("No step has failed. Run %s", command("check", project));
       return 0;
     }
-    int shown = Math.min(KINDS.size(), project.number("hint.shown") + 1);
+    int shown = Math.min(HINT_LABELS.size(), project.number("hint.shown") + 1);
     print("Hints for %s:", project.text("hint.for"));
     for (int i = 1; i <= shown; i++) {
-      print("  %d of %d  %s: %s", i, KINDS.size(), KINDS.get(i - 1), project.text("hint." + i));
+      print(
+          "  %d of %d  %s: %s",
+          i, HINT_LABELS.size(), HINT_LABELS.get(i - 1), project.text("hint." + i));
     }
     project.set("hint.shown", shown);
     project.save();

@@ -68,14 +68,14 @@ final class HuntCommand extends Subcommand {
       }
       print(
           "%nEach hunt takes about ten minutes and needs no code. Start with: %s learn hunt 1",
-          trimaran());
+          launcherName());
       return 0;
     }
     if (number < 1 || number > Hunts.ALL.size()) {
       throw usageError("there is no hunt " + number + "; the hunts are 1 to " + Hunts.ALL.size());
     }
     Hunt hunt = Hunts.ALL.get(number - 1);
-    Hunt.Played played = hunt.play(seed);
+    Hunt.RecordedRun played = hunt.play(seed);
     Cluster.Finding finding =
         played
             .finding()
@@ -106,14 +106,14 @@ final class HuntCommand extends Subcommand {
       print("  %c  %s: %s", (char) ('a' + i), choice.name(), choice.statement());
     }
     String baseCommand =
-        trimaran() + " learn hunt " + huntNumber + (seed == 1 ? "" : " --seed " + seed);
+        launcherName() + " learn hunt " + huntNumber + (seed == 1 ? "" : " --seed " + seed);
     Path file =
         trace == null ? Path.of("target", "learn", "hunt-" + huntNumber + ".ndjson") : trace;
     print("%nanswer:  %s --rule LETTER --line N", baseCommand);
-    print("viewer:  %s", viewer(story, file));
+    print("viewer:  %s", writeTraceForViewer(story, file));
   }
 
-  private int judge(Hunt hunt, Hunt.Played played, Cluster.Finding finding) {
+  private int judge(Hunt hunt, Hunt.RecordedRun played, Cluster.Finding finding) {
     int choice =
         rule == null || rule.length() != 1 ? -1 : Character.toLowerCase(rule.charAt(0)) - 'a';
     if (line == null || choice < 0 || choice >= Hunt.CHOICES.size()) {
@@ -139,7 +139,7 @@ final class HuntCommand extends Subcommand {
     return 1;
   }
 
-  private void explain(Hunt hunt, Hunt.Played played, Cluster.Finding finding) {
+  private void explain(Hunt hunt, Hunt.RecordedRun played, Cluster.Finding finding) {
     print("%2d %s%n", finding.line(), played.story().lines().get(finding.line() - 1));
     print(
         "%s: %s.",

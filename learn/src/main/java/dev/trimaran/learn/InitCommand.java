@@ -33,8 +33,8 @@ final class InitCommand extends Subcommand {
     print("Week %d: %s (about %d hours)", number, week.title(), week.hours());
     print(
         "  read   %s",
-        Files.exists(lesson) ? shown(lesson) : week.page() + " in the Trimaran repository");
-    print("  write  %s", shown(project.root().resolve(Project.source(week.exercise()))));
+        Files.exists(lesson) ? displayPath(lesson) : week.page() + " in the Trimaran repository");
+    print("  write  %s", displayPath(project.root().resolve(Project.source(week.exercise()))));
     print("  run    %s", command("check", project));
     return 0;
   }

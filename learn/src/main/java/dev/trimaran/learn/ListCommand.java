@@ -16,7 +16,7 @@ final class ListCommand extends Subcommand {
           "%4d  %-40s %-14s %5d  %5d  %s",
           number, week.title(), week.exercise(), week.steps().size(), week.hours(), week.page());
     }
-    print("%nTo warm up:  %s learn hunt%nTo start:    %1$s learn init 1 DIR", trimaran());
+    print("%nTo warm up:  %s learn hunt%nTo start:    %1$s learn init 1 DIR", launcherName());
     return 0;
   }
 }

@@ -26,6 +26,6 @@ abstract class ProjectSubcommand extends Subcommand {
     }
     return week == Course.WEEKS
         ? "nothing; you have completed the course"
-        : trimaran() + " learn init " + (week + 1) + " " + shown(project.root());
+        : launcherName() + " learn init " + (week + 1) + " " + displayPath(project.root());
   }
 }

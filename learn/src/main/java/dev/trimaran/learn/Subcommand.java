@@ -45,9 +45,10 @@ abstract class Subcommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the name of the {@code trimaran} command as the user typed it, quoted for the shell.
+   * Returns the name of the {@code launcherName} command as the user typed it, quoted for the
+   * shell.
    */
-  static String trimaran() {
+  static String launcherName() {
     return quoted(System.getProperty("trimaran.command", "trimaran"));
   }
 
@@ -58,7 +59,7 @@ abstract class Subcommand implements Callable<Integer> {
   /**
    * Formats a path as a shell argument. The path is relative if it is inside the current directory.
    */
-  static String shown(Path path) {
+  static String displayPath(Path path) {
     Path here = Path.of("").toAbsolutePath();
     Path full = path.toAbsolutePath().normalize();
     return full.equals(here)
@@ -72,17 +73,17 @@ abstract class Subcommand implements Callable<Integer> {
 
   /** Returns the command line that runs a subcommand on this project. */
   static String command(String subcommand, Project project) {
-    String root = shown(project.root());
-    return trimaran() + " learn " + subcommand + (root.equals(".") ? "" : " --dir " + root);
+    String root = displayPath(project.root());
+    return launcherName() + " learn " + subcommand + (root.equals(".") ? "" : " --dir " + root);
   }
 
   /**
    * Writes the trace of a simulated run to {@code file}, and returns the command that opens the
    * file in the trace viewer.
    */
-  static String viewer(Story story, Path file) throws IOException {
+  static String writeTraceForViewer(Story story, Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     Files.write(file, story.trace());
-    return trimaran() + " trace open " + shown(file);
+    return launcherName() + " trace open " + displayPath(file);
   }
 }

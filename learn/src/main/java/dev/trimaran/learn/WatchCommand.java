@@ -37,7 +37,7 @@ final class WatchCommand extends ProjectSubcommand {
                 launcher().toString(), "learn", "check", "--dir", project.root().toString());
         check.environment().put("TRIMARAN_NO_BUILD", "1");
         check.inheritIO().start().waitFor();
-        print("%n--- Watching %s. Press Ctrl-C to stop. ---", shown(project.sources()));
+        print("%n--- Watching %s. Press Ctrl-C to stop. ---", displayPath(project.sources()));
       }
       Thread.sleep(POLL_MILLIS);
     }

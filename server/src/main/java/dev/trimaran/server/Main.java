@@ -33,17 +33,17 @@ import java.util.Optional;
  */
 public final class Main {
 
-  private static final int FAILED = 1;
-  private static final int USAGE = 2;
+  private static final int EXIT_FAILURE = 1;
+  private static final int EXIT_USAGE = 2;
 
   /** The flag that creates the data directory from an event store backup and then exits. */
-  private static final String RESTORE = "--restore-events";
+  private static final String RESTORE_FLAG = "--restore-events";
 
   /**
    * The flag that marks a start from the container image. The image's entry point passes this flag
    * first, followed by the container's command.
    */
-  private static final String IMAGE = "--image";
+  private static final String IMAGE_FLAG = "--image";
 
   private Main() {}
 
@@ -51,7 +51,8 @@ public final class Main {
     Locale.setDefault(Locale.ROOT); // Programs parse the output, so always use ASCII digits.
     PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
     PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8);
-    int code = decodeArguments(args, err).map(arguments -> run(arguments, out, err)).orElse(USAGE);
+    int code =
+        decodeArguments(args, err).map(arguments -> run(arguments, out, err)).orElse(EXIT_USAGE);
     if (code != 0) {
       System.exit(code);
     }
@@ -66,7 +67,7 @@ public final class Main {
       List<String> arguments = Arrays.asList(CommandLineText.arguments(args));
       CommandLineText.requireDecodable(System.getenv(), "TRIMARAN_");
       CommandLineText.requireDecodable(System.getenv(), "ETCD_");
-      if (arguments.contains(IMAGE)) {
+      if (arguments.contains(IMAGE_FLAG)) {
         for (String prefix : List.of("REDIS_", "KURRENTDB_", "EVENTSTORE_")) {
           CommandLineText.requireDecodable(System.getenv(), prefix);
         }
@@ -91,7 +92,7 @@ public final class Main {
     if (dialect == null) {
       err.println(
           "trimaran: expected 'trimaran server' or 'trimaran etcd'; add --help to list the flags");
-      return USAGE;
+      return EXIT_USAGE;
     }
     List<String> arguments = args.subList(1, args.size());
     if (arguments.contains("--help") || arguments.contains("-h")) {
@@ -114,12 +115,12 @@ public final class Main {
     boolean print = arguments.contains("--print-config");
     List<String> flags = new ArrayList<>(arguments);
     flags.removeIf(word -> word.equals("--print-config"));
-    int restore = dialect == Dialect.TRIMARAN ? flags.indexOf(RESTORE) : -1;
+    int restore = dialect == Dialect.TRIMARAN ? flags.indexOf(RESTORE_FLAG) : -1;
     Path backup = null;
     if (restore >= 0) {
       if (restore + 1 == flags.size()) {
-        err.println(dialect.command() + ": flag " + RESTORE + " needs a directory");
-        return USAGE;
+        err.println(dialect.command() + ": flag " + RESTORE_FLAG + " needs a directory");
+        return EXIT_USAGE;
       }
       backup = Path.of(flags.get(restore + 1));
       flags.subList(restore, restore + 2).clear();
@@ -127,7 +128,7 @@ public final class Main {
     ResolvedSettings resolution;
     ServerConfig config;
     try {
-      if (flags.indexOf(IMAGE) == 0) {
+      if (flags.indexOf(IMAGE_FLAG) == 0) {
         ImageSettings image = ImageSettings.of(flags.subList(1, flags.size()), System.getenv());
         dialect = image.dialect();
         resolution = image.settings();
@@ -137,10 +138,10 @@ public final class Main {
       config = ConfigReader.read(resolution);
     } catch (ConfigException e) {
       err.println(dialect.command() + ": " + e.getMessage());
-      return USAGE;
+      return EXIT_USAGE;
     } catch (InvalidPathException e) {
       err.println("trimaran: " + e.getMessage() + "; set LC_ALL=C.UTF-8 in the environment");
-      return USAGE;
+      return EXIT_USAGE;
     }
     if (print) {
       out.print(resolution.describe());
@@ -154,13 +155,13 @@ public final class Main {
     // as possible.
     try (var _ = StartupProbes.open(config)) {
       startLogging(config);
-      return Lifecycle.start(config, dialect, resolution.warnings(), out) ? 0 : FAILED;
+      return Lifecycle.start(config, dialect, resolution.warnings(), out) ? 0 : EXIT_FAILURE;
     }
   }
 
   private static void startLogging(ServerConfig config) {
-    Logging.nameNode(config.member().name());
-    Logging.choose(config.log().level(), config.log().json());
+    Logging.setNodeName(config.member().name());
+    Logging.setLevelAndFormat(config.log().level(), config.log().json());
   }
 
   private static int restore(ServerConfig config, Path backup, PrintStream out, PrintStream err) {
@@ -171,11 +172,11 @@ public final class Main {
           "restored: %s has all events up to position %d; now start the server without %s%n",
           config.member().dataDir(),
           position,
-          RESTORE);
+          RESTORE_FLAG);
       return 0;
     } catch (IOException e) {
       err.println("trimaran: nothing was restored: " + e.getMessage());
-      return FAILED;
+      return EXIT_FAILURE;
     }
   }
 }

@@ -56,7 +56,8 @@ final class RunningRoles implements AutoCloseable {
     Map<String, Supplier<String>> checks = Map.of();
     // Open the Raft host first. It detects a data directory that belongs to another node, and this
     // must happen before the cache creates files there.
-    RaftHost opened = config.replicates() ? RaftHost.open(config, dashboard.instruments()) : null;
+    RaftHost opened =
+        config.runsRaftGroup() ? RaftHost.open(config, dashboard.instruments()) : null;
     host = opened;
     if (config.roles().contains(Role.CACHE)) {
       CacheServer started = CacheServer.start(config, opened, dashboard.instruments().faults());
@@ -119,7 +120,7 @@ final class RunningRoles implements AutoCloseable {
    */
   CompletableFuture<Void> anyStopped() {
     CompletableFuture<Void> any = new CompletableFuture<>();
-    for (CompletableFuture<Void> each : stops()) {
+    for (CompletableFuture<Void> each : stopFutures()) {
       var unused =
           each.whenComplete((_, failure) -> {
             if (failure == null) {
@@ -134,21 +135,21 @@ final class RunningRoles implements AutoCloseable {
 
   /** Returns a future that completes when all roles have stopped. */
   CompletableFuture<Void> allStopped() {
-    return CompletableFuture.allOf(stops().toArray(CompletableFuture[]::new));
+    return CompletableFuture.allOf(stopFutures().toArray(CompletableFuture[]::new));
   }
 
-  private List<CompletableFuture<Void>> stops() {
-    List<CompletableFuture<Void>> stops = new ArrayList<>();
+  private List<CompletableFuture<Void>> stopFutures() {
+    List<CompletableFuture<Void>> stopFutures = new ArrayList<>();
     if (store != null) {
-      stops.add(store.stopped());
+      stopFutures.add(store.stopped());
     }
     if (events != null) {
-      stops.add(events.stopped());
+      stopFutures.add(events.stopped());
     }
     if (cache != null) {
-      stops.add(cache.stopped());
+      stopFutures.add(cache.stopped());
     }
-    return stops;
+    return stopFutures;
   }
 
   /** Returns whether {@link #close} is still handing over the cache's data or saving it to disk. */
@@ -174,7 +175,7 @@ final class RunningRoles implements AutoCloseable {
       store.close();
     }
     if (cache != null) {
-      cache.awaitLeft();
+      cache.awaitHandover();
     }
     if (host != null) {
       host.close();

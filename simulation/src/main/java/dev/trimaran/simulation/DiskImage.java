@@ -111,8 +111,9 @@ final class DiskImage {
 
   /** Decides whether the next sync of this file or directory fails. */
   boolean shouldFailSync(String path) {
-    String broken = unsyncable;
-    boolean inBrokenDirectory = broken != null && (path + "/").startsWith(broken + "/");
+    String failingDirectory = unsyncable;
+    boolean inBrokenDirectory =
+        failingDirectory != null && (path + "/").startsWith(failingDirectory + "/");
     double probability = settings.syncFailure();
     return inBrokenDirectory || (probability > 0 && random.nextDouble() < probability);
   }
@@ -160,7 +161,7 @@ final class DiskImage {
    */
   void reopen() {
     for (FileImage file : names.values()) {
-      file.broken = null;
+      file.writeError = null;
     }
   }
 

@@ -33,7 +33,7 @@ final class DiskQueue implements ScheduledEvent {
   }
 
   void submit(Trace.Kind kind, Operation operation, Completion completion) {
-    if (!incarnation.alive()) {
+    if (!incarnation.isAlive()) {
       return; // a crashed process receives no completions
     }
     incarnation.node.image.operations++;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Fabric {
 
   /** How long a node takes to notice a refused or reset connection. */
-  private static final long RESET_NANOS = 300_000;
+  private static final long UNREACHABLE_DELAY_NANOS = 300_000;
 
   /** The state of the link from one node to another, in one direction only. */
   static final class Link {
@@ -106,13 +106,13 @@ final class Fabric {
     ScheduledEvent event =
         token -> {
           link.notificationPending = false;
-          if (from.alive()) {
+          if (from.isAlive()) {
             trace.record(from.node.id.value(), Trace.Kind.UNREACHABLE, to.id.value());
             from.network.unreachable(to.id);
           }
           return true;
         };
-    scheduler.schedule(RESET_NANOS, event, 0);
+    scheduler.schedule(UNREACHABLE_DELAY_NANOS, event, 0);
   }
 
   private boolean occurs(double probability) {

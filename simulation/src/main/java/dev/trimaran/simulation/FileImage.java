@@ -16,28 +16,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileImage {
 
-  static final int SECTOR = 512;
-  static final int PAGE = 4096;
-  private static final int SECTORS = PAGE / SECTOR;
-  private static final byte[] ZEROS = new byte[PAGE];
+  static final int SECTOR_BYTES = 512;
+  static final int PAGE_BYTES = 4096;
+  private static final int SECTORS_PER_PAGE = PAGE_BYTES / SECTOR_BYTES;
+  private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
   /**
    * The durable content of a page, and the set of sectors that have changed since the last sync.
    */
-  private static final class Shadow {
+  private static final class DirtyPage {
     final byte @Nullable [] durable;
     int dirtySectors;
 
     /** Whether a sync of the page failed. Later syncs skip the page until it is rewritten. */
     boolean syncFailed;
 
-    Shadow(byte @Nullable [] durable) {
+    DirtyPage(byte @Nullable [] durable) {
       this.durable = durable;
     }
   }
 
   private byte[] @Nullable [] pages = new byte[4][];
-  private final Map<Integer, Shadow> shadows = new TreeMap<>();
+  private final Map<Integer, DirtyPage> dirtyPages = new TreeMap<>();
   private final BitSet unreadable = new BitSet();
   private long size;
   private long durableSize;
@@ -46,7 +46,7 @@ final class FileImage {
    * The error that all writes fail with until the file is reopened, or null if the file is
    * writable.
    */
-  @Nullable IOException broken;
+  @Nullable IOException writeError;
 
   long size() {
     return size;
@@ -54,16 +54,16 @@ final class FileImage {
 
   int read(long position, ByteBuffer into) throws IOException {
     int total = (int) Math.min(into.remaining(), Math.max(0, size - position));
-    int badSector = unreadable.nextSetBit((int) (position / SECTOR));
-    if (badSector >= 0 && badSector * (long) SECTOR < position + total) {
+    int badSector = unreadable.nextSetBit((int) (position / SECTOR_BYTES));
+    if (badSector >= 0 && badSector * (long) SECTOR_BYTES < position + total) {
       throw new IOException("Input/output error");
     }
     int remaining = total;
     long at = position;
     while (remaining > 0) {
-      int offset = (int) (at % PAGE);
-      int length = Math.min(remaining, PAGE - offset);
-      byte[] page = page((int) (at / PAGE));
+      int offset = (int) (at % PAGE_BYTES);
+      int length = Math.min(remaining, PAGE_BYTES - offset);
+      byte[] page = page((int) (at / PAGE_BYTES));
       into.put(page == null ? ZEROS : page, offset, length);
       at += length;
       remaining -= length;
@@ -74,9 +74,9 @@ final class FileImage {
   void write(long position, ByteBuffer data) {
     long at = position;
     while (data.hasRemaining()) {
-      int number = (int) (at / PAGE);
-      int offset = (int) (at % PAGE);
-      int length = Math.min(data.remaining(), PAGE - offset);
+      int number = (int) (at / PAGE_BYTES);
+      int offset = (int) (at % PAGE_BYTES);
+      int length = Math.min(data.remaining(), PAGE_BYTES - offset);
       if (page(number) == null && isZero(data, length)) {
         data.position(data.position() + length);
       } else {
@@ -91,8 +91,8 @@ final class FileImage {
     if (newSize < size) {
       ByteBuffer zeros = ByteBuffer.wrap(ZEROS);
       for (long at = newSize; at < size; at += zeros.limit()) {
-        zeros.clear().limit((int) Math.min(size - at, PAGE - at % PAGE));
-        if (page((int) (at / PAGE)) != null) {
+        zeros.clear().limit((int) Math.min(size - at, PAGE_BYTES - at % PAGE_BYTES));
+        if (page((int) (at / PAGE_BYTES)) != null) {
           write(at, zeros.duplicate());
         }
       }
@@ -101,7 +101,7 @@ final class FileImage {
   }
 
   void sync() {
-    shadows.values().removeIf(shadow -> !shadow.syncFailed);
+    dirtyPages.values().removeIf(dirtyPage -> !dirtyPage.syncFailed);
     durableSize = size;
   }
 
@@ -111,7 +111,7 @@ final class FileImage {
    * pages as clean.
    */
   void markSyncFailed() {
-    shadows.values().forEach(shadow -> shadow.syncFailed = true);
+    dirtyPages.values().forEach(dirtyPage -> dirtyPage.syncFailed = true);
   }
 
   /**
@@ -119,13 +119,14 @@ final class FileImage {
    * survival}, and otherwise reverts to its durable content.
    */
   void crash(SeededRandomness random, double survival) {
-    for (Map.Entry<Integer, Shadow> entry : shadows.entrySet()) {
+    for (Map.Entry<Integer, DirtyPage> entry : dirtyPages.entrySet()) {
       byte[] page = pages[entry.getKey()];
       byte[] durable = entry.getValue().durable == null ? ZEROS : entry.getValue().durable;
-      for (int sector = 0; sector < SECTORS; sector++) {
+      for (int sector = 0; sector < SECTORS_PER_PAGE; sector++) {
         boolean dirty = (entry.getValue().dirtySectors & (1 << sector)) != 0;
         if (dirty && page != null && random.nextDouble() >= survival) {
-          System.arraycopy(durable, sector * SECTOR, page, sector * SECTOR, SECTOR);
+          System.arraycopy(
+              durable, sector * SECTOR_BYTES, page, sector * SECTOR_BYTES, SECTOR_BYTES);
         }
       }
     }
@@ -133,28 +134,28 @@ final class FileImage {
       size = durableSize;
     }
     zeroBeyondSize();
-    shadows.clear();
+    dirtyPages.clear();
     durableSize = size;
   }
 
   void breakSector(long position) {
-    unreadable.set((int) (position / SECTOR));
+    unreadable.set((int) (position / SECTOR_BYTES));
   }
 
   /** Inverts one bit, both in the current content and in the content that would survive a crash. */
   void flip(long position, int bit) {
-    int number = (int) (position / PAGE);
+    int number = (int) (position / PAGE_BYTES);
     byte mask = (byte) (1 << bit);
     byte[] page = page(number);
     if (page == null) {
-      page = new byte[PAGE];
+      page = new byte[PAGE_BYTES];
       pages = Arrays.copyOf(pages, Math.max(number + 1, pages.length));
       pages[number] = page;
     }
-    page[(int) (position % PAGE)] ^= mask;
-    Shadow shadow = shadows.get(number);
-    if (shadow != null && shadow.durable != null) {
-      shadow.durable[(int) (position % PAGE)] ^= mask;
+    page[(int) (position % PAGE_BYTES)] ^= mask;
+    DirtyPage dirtyPage = dirtyPages.get(number);
+    if (dirtyPage != null && dirtyPage.durable != null) {
+      dirtyPage.durable[(int) (position % PAGE_BYTES)] ^= mask;
     }
   }
 
@@ -176,30 +177,33 @@ final class FileImage {
       pages = Arrays.copyOf(pages, Math.max(number + 1, pages.length * 2));
     }
     byte[] page = pages[number];
-    Shadow shadow = shadows.get(number);
-    if (shadow == null) {
-      shadow = new Shadow(page == null ? null : page.clone());
-      shadows.put(number, shadow);
+    DirtyPage dirtyPage = dirtyPages.get(number);
+    if (dirtyPage == null) {
+      dirtyPage = new DirtyPage(page == null ? null : page.clone());
+      dirtyPages.put(number, dirtyPage);
     }
-    for (int sector = offset / SECTOR; sector <= (offset + length - 1) / SECTOR; sector++) {
-      shadow.dirtySectors |= 1 << sector;
+    for (int sector = offset / SECTOR_BYTES;
+        sector <= (offset + length - 1) / SECTOR_BYTES;
+        sector++) {
+      dirtyPage.dirtySectors |= 1 << sector;
     }
-    shadow.syncFailed = false;
-    int first = number * SECTORS;
-    unreadable.clear(first + offset / SECTOR, first + (offset + length - 1) / SECTOR + 1);
+    dirtyPage.syncFailed = false;
+    int first = number * SECTORS_PER_PAGE;
+    unreadable.clear(
+        first + offset / SECTOR_BYTES, first + (offset + length - 1) / SECTOR_BYTES + 1);
     if (page == null) {
-      page = new byte[PAGE];
+      page = new byte[PAGE_BYTES];
       pages[number] = page;
     }
     return page;
   }
 
   private void zeroBeyondSize() {
-    for (int number = (int) (size / PAGE); number < pages.length; number++) {
+    for (int number = (int) (size / PAGE_BYTES); number < pages.length; number++) {
       byte[] page = pages[number];
       if (page != null) {
-        int from = number == size / PAGE ? (int) (size % PAGE) : 0;
-        Arrays.fill(page, from, PAGE, (byte) 0);
+        int from = number == size / PAGE_BYTES ? (int) (size % PAGE_BYTES) : 0;
+        Arrays.fill(page, from, PAGE_BYTES, (byte) 0);
       }
     }
   }

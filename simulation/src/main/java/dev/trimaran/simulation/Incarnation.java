@@ -11,7 +11,7 @@ final class Incarnation {
 
   private final Scheduler scheduler;
   private final List<Deferred> deferred = new ArrayList<>();
-  private boolean alive = true;
+  private boolean isAlive = true;
   private boolean paused;
 
   final SimulatedNode node;
@@ -29,8 +29,8 @@ final class Incarnation {
             node.clock, context.random().split(), disk, network, new SimulatedLoops(this, context));
   }
 
-  boolean alive() {
-    return alive;
+  boolean isAlive() {
+    return isAlive;
   }
 
   boolean paused() {
@@ -47,10 +47,10 @@ final class Incarnation {
    * process has crashed, the event is dropped.
    */
   boolean accepts(ScheduledEvent event, long token) {
-    if (alive && paused) {
+    if (isAlive && paused) {
       deferred.add(new Deferred(event, token));
     }
-    return alive && !paused;
+    return isAlive && !paused;
   }
 
   void pause() {
@@ -66,7 +66,7 @@ final class Incarnation {
   }
 
   void terminate() {
-    alive = false;
+    isAlive = false;
     deferred.clear();
     disk.terminate();
   }

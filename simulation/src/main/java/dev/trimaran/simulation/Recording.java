@@ -8,11 +8,11 @@ import java.util.Arrays;
  */
 final class Recording implements Trace.Listener {
 
-  private static final int WIDTH = 4;
+  private static final int LONGS_PER_EVENT = 4;
   private static final Trace.Kind[] KINDS = Trace.Kind.values();
 
   private final int limit;
-  private long[] fields = new long[1024 * WIDTH];
+  private long[] fields = new long[1024 * LONGS_PER_EVENT];
   private int count;
 
   /**
@@ -29,7 +29,7 @@ final class Recording implements Trace.Listener {
     if (count == limit) {
       return;
     }
-    int at = count++ * WIDTH;
+    int at = count++ * LONGS_PER_EVENT;
     if (at == fields.length) {
       fields = Arrays.copyOf(fields, fields.length * 2);
     }
@@ -41,16 +41,16 @@ final class Recording implements Trace.Listener {
 
   /** Returns the index of the first event that differs between this recording and {@code other}. */
   int firstDifference(Recording other) {
-    int length = Math.min(count, other.count) * WIDTH;
+    int length = Math.min(count, other.count) * LONGS_PER_EVENT;
     int at = Arrays.mismatch(fields, 0, length, other.fields, 0, length);
-    return at < 0 ? length / WIDTH : at / WIDTH;
+    return at < 0 ? length / LONGS_PER_EVENT : at / LONGS_PER_EVENT;
   }
 
   String describe(int event) {
     if (event >= count) {
       return count == limit ? "beyond the recording limit" : "missing";
     }
-    int at = event * WIDTH;
+    int at = event * LONGS_PER_EVENT;
     return KINDS[(int) fields[at + 2]]
         + " of node "
         + Long.toHexString(fields[at + 1])

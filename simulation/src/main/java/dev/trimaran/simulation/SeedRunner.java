@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class SeedRunner {
 
   /** The maximum number of events recorded to find the first difference between two runs. */
-  private static final int MAX_KEPT = 4_000_000;
+  private static final int MAX_RECORDED_EVENTS = 4_000_000;
 
   private SeedRunner() {}
 
@@ -38,15 +38,15 @@ public final class SeedRunner {
    *     differing event
    */
   public static long twice(long seed, Consumer<Simulation> scenario) {
-    long first = once(seed, scenario, null);
-    long second = once(seed, scenario, null);
+    long first = runOnce(seed, scenario, null);
+    long second = runOnce(seed, scenario, null);
     if (first != second) {
-      throw new AssertionError("seed " + seed + ": " + divergence(seed, scenario));
+      throw new AssertionError("seed " + seed + ": " + describeDivergence(seed, scenario));
     }
     return first;
   }
 
-  private static long once(
+  private static long runOnce(
       long seed, Consumer<Simulation> scenario, Trace.@Nullable Listener listener) {
     Simulation simulation = new Simulation(seed);
     if (listener != null) {
@@ -67,11 +67,11 @@ public final class SeedRunner {
     return simulation.trace().hash();
   }
 
-  private static String divergence(long seed, Consumer<Simulation> scenario) {
-    Recording first = new Recording(MAX_KEPT);
-    Recording second = new Recording(MAX_KEPT);
-    long one = once(seed, scenario, first);
-    long other = once(seed, scenario, second);
+  private static String describeDivergence(long seed, Consumer<Simulation> scenario) {
+    Recording first = new Recording(MAX_RECORDED_EVENTS);
+    Recording second = new Recording(MAX_RECORDED_EVENTS);
+    long one = runOnce(seed, scenario, first);
+    long other = runOnce(seed, scenario, second);
     if (one == other) {
       return "two runs differed, two more did not: the scenario is not deterministic";
     }

@@ -44,8 +44,8 @@ final class SimulatedDisk implements Disk {
   public DiskFile open(String path, IoQueue queue) {
     beginOperation();
     FileImage file = image.find(checkPath(path));
-    if (file != null && file.broken instanceof DiskFullException) {
-      file.broken = null;
+    if (file != null && file.writeError instanceof DiskFullException) {
+      file.writeError = null;
     }
     return new OpenFile(path, file == null ? image.create(path) : file, queue(queue));
   }
@@ -119,7 +119,7 @@ final class SimulatedDisk implements Disk {
   }
 
   private void requireAlive() {
-    Checks.argument(incarnation.alive(), "a crashed node cannot use its disk");
+    Checks.argument(incarnation.isAlive(), "a crashed node cannot use its disk");
   }
 
   private static String checkPath(String path) {
@@ -214,7 +214,7 @@ final class SimulatedDisk implements Disk {
     }
 
     private IOException markBroken(IOException failure) {
-      file.broken = failure;
+      file.writeError = failure;
       return failure;
     }
 
@@ -226,8 +226,8 @@ final class SimulatedDisk implements Disk {
             if (wasClosed) {
               throw new IOException("closed: " + path);
             }
-            if (file.broken != null) {
-              throw file.broken;
+            if (file.writeError != null) {
+              throw file.writeError;
             }
             return operation.run();
           },

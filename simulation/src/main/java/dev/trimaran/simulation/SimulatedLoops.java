@@ -11,7 +11,7 @@ final class SimulatedLoops implements Loops {
    * The minimum virtual time between two polls. It ensures that time advances even if a loop always
    * asks to be polled again immediately.
    */
-  private static final long POLL_NANOS = 1_000;
+  private static final long MIN_POLL_INTERVAL_NANOS = 1_000;
 
   private static final long MAX_WAKE_NANOS = 20_000;
 
@@ -25,7 +25,7 @@ final class SimulatedLoops implements Loops {
 
   @Override
   public Loop start(String name, Poller poller, FailureHandler onFailure) {
-    Checks.argument(incarnation.alive(), "a crashed node cannot start an event loop");
+    Checks.argument(incarnation.isAlive(), "a crashed node cannot start an event loop");
     SimulatedLoop loop = new SimulatedLoop(name, poller, onFailure);
     loop.wake();
     return loop;
@@ -53,7 +53,7 @@ final class SimulatedLoops implements Loops {
       if (polling) {
         woken = true;
       } else if (running) {
-        schedulePoll(context.draw(POLL_NANOS, MAX_WAKE_NANOS));
+        schedulePoll(context.draw(MIN_POLL_INTERVAL_NANOS, MAX_WAKE_NANOS));
       }
     }
 
@@ -71,7 +71,7 @@ final class SimulatedLoops implements Loops {
       dueAt = Long.MAX_VALUE;
       context.trace().record(incarnation.node.id.value(), Trace.Kind.POLL, name.hashCode());
       long next = poll();
-      if (running && incarnation.alive()) {
+      if (running && incarnation.isAlive()) {
         scheduleNextPoll(next);
       }
       return true;
@@ -80,9 +80,9 @@ final class SimulatedLoops implements Loops {
     private void scheduleNextPoll(long next) {
       if (woken) {
         woken = false;
-        schedulePoll(POLL_NANOS);
+        schedulePoll(MIN_POLL_INTERVAL_NANOS);
       } else if (next != Poller.IDLE) {
-        schedulePoll(Math.max(POLL_NANOS, incarnation.node.clock.delayUntil(next)));
+        schedulePoll(Math.max(MIN_POLL_INTERVAL_NANOS, incarnation.node.clock.delayUntil(next)));
       }
     }
 

@@ -31,7 +31,7 @@ final class SimulatedNetwork implements Network {
   @Override
   public boolean send(NodeId to, ByteBuffer... parts) {
     Checks.argument(receiver != null || closed, "a network must be opened before the first send");
-    if (closed || !incarnation.alive()) {
+    if (closed || !incarnation.isAlive()) {
       return false;
     }
     int length = 0;

@@ -34,13 +34,13 @@ public final class PemFile {
 
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*+(?:-(?!----)[^-]*+)*+)-----END \\1-----");
-  private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE");
+  private static final Set<String> CERTIFICATE_LABELS = Set.of("CERTIFICATE", "X509 CERTIFICATE");
 
   /**
    * The first byte of a binary (DER) certificate or key, which is the tag of an ASN.1 sequence. A
    * file that starts with this byte is assumed not to be PEM.
    */
-  private static final int DER = 0x30;
+  private static final int DER_SEQUENCE_TAG = 0x30;
 
   private PemFile() {}
 
@@ -86,7 +86,7 @@ public final class PemFile {
   public static List<X509Certificate> certificates(Path file) throws IOException {
     List<X509Certificate> certificates = new ArrayList<>();
     for (Block block : blocks(file)) {
-      if (CERTIFICATES.contains(block.label())) {
+      if (CERTIFICATE_LABELS.contains(block.label())) {
         certificates.add(certificate(file, certificates.size() + 1, block));
       }
     }
@@ -140,7 +140,7 @@ public final class PemFile {
 
   private static List<Block> blocks(Path file) throws IOException {
     try (InputStream in = TextInput.stream(file)) {
-      if (in.read() == DER) {
+      if (in.read() == DER_SEQUENCE_TAG) {
         throw new IOException(
             "%s is binary (DER or PKCS #12), not PEM; convert it with: openssl x509 -in %1$s, or"
                     .formatted(file)

@@ -22,12 +22,12 @@ import java.util.List;
  */
 final class PrivateKeys {
 
-  private static final int INTEGER = 0x02;
-  private static final int OCTETS = 0x04;
-  private static final int SEQUENCE = 0x30;
+  private static final int INTEGER_TAG = 0x02;
+  private static final int OCTET_STRING_TAG = 0x04;
+  private static final int SEQUENCE_TAG = 0x30;
 
   /** The tag of the curve parameter in a SEC 1 key. */
-  private static final int CURVE = 0xA0;
+  private static final int CURVE_TAG = 0xA0;
 
   private static final byte[] VERSION = HexFormat.of().parseHex("020100");
   private static final byte[] RSA = HexFormat.of().parseHex("300d06092a864886f70d0101010500");
@@ -58,14 +58,15 @@ final class PrivateKeys {
       byte[] der = block.decoded();
       return switch (block.label()) {
         case "PRIVATE KEY" -> parse(der);
-        case "RSA PRIVATE KEY" -> parse(element(SEQUENCE, VERSION, RSA, element(OCTETS, der)));
+        case "RSA PRIVATE KEY" ->
+            parse(element(SEQUENCE_TAG, VERSION, RSA, element(OCTET_STRING_TAG, der)));
         case "EC PRIVATE KEY" ->
             parse(
                 element(
-                    SEQUENCE,
+                    SEQUENCE_TAG,
                     VERSION,
-                    element(SEQUENCE, EC, curve(der, blocks)),
-                    element(OCTETS, der)));
+                    element(SEQUENCE_TAG, EC, curve(der, blocks)),
+                    element(OCTET_STRING_TAG, der)));
         default -> throw new GeneralSecurityException("unsupported type " + block.label());
       };
     } catch (GeneralSecurityException | IllegalArgumentException | BufferUnderflowException e) {
@@ -94,11 +95,11 @@ final class PrivateKeys {
    * PARAMETERS block.
    */
   private static byte[] curve(byte[] key, List<Block> blocks) throws GeneralSecurityException {
-    ByteBuffer rest = content(SEQUENCE, ByteBuffer.wrap(key));
-    content(INTEGER, rest);
-    content(OCTETS, rest);
-    if (rest.hasRemaining() && (rest.get(rest.position()) & 0xFF) == CURVE) {
-      ByteBuffer curve = content(CURVE, rest);
+    ByteBuffer rest = content(SEQUENCE_TAG, ByteBuffer.wrap(key));
+    content(INTEGER_TAG, rest);
+    content(OCTET_STRING_TAG, rest);
+    if (rest.hasRemaining() && (rest.get(rest.position()) & 0xFF) == CURVE_TAG) {
+      ByteBuffer curve = content(CURVE_TAG, rest);
       byte[] name = new byte[curve.remaining()];
       curve.get(name);
       return name;
@@ -117,9 +118,9 @@ final class PrivateKeys {
     }
     int length = from.get() & 0xFF;
     if (length > 0x80) {
-      int digits = length - 0x80;
+      int lengthBytes = length - 0x80;
       length = 0;
-      for (int i = 0; i < digits; i++) {
+      for (int i = 0; i < lengthBytes; i++) {
         length = length << 8 | (from.get() & 0xFF);
       }
     }

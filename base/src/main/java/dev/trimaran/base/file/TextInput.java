@@ -44,7 +44,7 @@ public final class TextInput implements Closeable {
   private boolean isUtf16;
   private boolean isLittleEndian;
   private int line;
-  private int total;
+  private int totalBytes;
   private boolean afterCarriageReturn;
 
   /**
@@ -160,7 +160,7 @@ public final class TextInput implements Closeable {
   }
 
   private int countByte(int next) throws IOException {
-    if (next >= 0 && ++total > MAX_BYTES) {
+    if (next >= 0 && ++totalBytes > MAX_BYTES) {
       throw new IOException(
           String.format(
               Locale.ROOT,

@@ -1,8 +1,8 @@
 package dev.trimaran.benchmarks.cluster;
 
 import dev.trimaran.benchmarks.cluster.KvProgram.Member;
-import dev.trimaran.benchmarks.process.Scratch;
 import dev.trimaran.benchmarks.process.ServerProcess;
+import dev.trimaran.benchmarks.process.TempDirectory;
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 /** A running key-value cluster on free loopback ports. */
 public final class Cluster implements AutoCloseable {
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(90);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
   private final KvProgram program;
-  private final Scratch scratch;
+  private final TempDirectory scratch;
   private final List<Member> members;
   private final List<ServerProcess> processes = new ArrayList<>();
 
-  private Cluster(KvProgram program, Scratch scratch, List<Member> members) {
+  private Cluster(KvProgram program, TempDirectory scratch, List<Member> members) {
     this.program = program;
     this.scratch = scratch;
     this.members = members;
@@ -31,7 +31,7 @@ public final class Cluster implements AutoCloseable {
   /** Starts the nodes and waits until each one responds and knows the leader. */
   public static Cluster start(KvProgram program, int nodes)
       throws IOException, InterruptedException {
-    Scratch scratch = Scratch.create("trimaran-bench-" + program.name() + "-");
+    TempDirectory scratch = TempDirectory.create("trimaran-bench-" + program.name() + "-");
     Cluster cluster = new Cluster(program, scratch, members(nodes));
     try {
       for (int i = 0; i < nodes; i++) {
@@ -65,7 +65,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   private void awaitServing(int node) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_LIMIT.toNanos();
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     try (StatusClient status = new StatusClient(endpoint(node))) {
       while (status.leader() == 0) {
         if (!processes.get(node).isAlive() || System.nanoTime() > deadline) {
@@ -133,7 +133,7 @@ public final class Cluster implements AutoCloseable {
     processes.set(node, launch(node));
     try (StatusClient status = new StatusClient(endpoint(node))) {
       while (!status.servesReads()) {
-        if (!processes.get(node).isAlive() || System.nanoTime() - from > START_LIMIT.toNanos()) {
+        if (!processes.get(node).isAlive() || System.nanoTime() - from > START_TIMEOUT.toNanos()) {
           throw new IOException(program.name() + " did not restart" + output(node));
         }
         TimeUnit.MILLISECONDS.sleep(5);

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** Queries the status of one node. */
 final class StatusClient implements AutoCloseable {
 
-  private static final long LIMIT_SECONDS = 2;
+  private static final long TIMEOUT_SECONDS = 2;
 
   private final ManagedChannel channel;
 
@@ -41,7 +41,7 @@ final class StatusClient implements AutoCloseable {
   boolean servesReads() {
     try {
       KVGrpc.newBlockingStub(channel)
-          .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)
+          .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
           .range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("?")).build());
       return true;
     } catch (StatusRuntimeException e) {
@@ -53,7 +53,7 @@ final class StatusClient implements AutoCloseable {
   private StatusResponse fetchStatus() {
     channel.resetConnectBackoff();
     return MaintenanceGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)
+        .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .status(StatusRequest.getDefaultInstance());
   }
 

@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 /** Sends each append as a separate gRPC call, as KurrentDB's Java client does. */
 final class AppendCalls extends Appends {
 
-  private static final int SUCCESS = Protobuf.tag(1);
+  private static final int SUCCESS_TAG = Protobuf.tag(1);
 
   AppendCalls(String prefix, int clients, int events, int dataBytes) {
     super(prefix, clients, events, dataBytes);
@@ -22,14 +22,14 @@ final class AppendCalls extends Appends {
   void write(ByteBuf out, ByteBuf options, int events) {
     RequestFields.field(out, 1, options);
     for (int i = 0; i < events; i++) {
-      int begun = GrpcMessage.begin(out);
+      int messageStart = GrpcMessage.begin(out);
       event.writeTo(out, 2);
-      GrpcMessage.end(out, begun);
+      GrpcMessage.end(out, messageStart);
     }
   }
 
   @Override
   public boolean isCorrect(int client, int capturedByte, int bytes) {
-    return capturedByte == SUCCESS;
+    return capturedByte == SUCCESS_TAG;
   }
 }

@@ -11,7 +11,7 @@ import io.netty.buffer.Unpooled;
  */
 final class BatchAppends extends Appends {
 
-  private static final int SUCCESS = Protobuf.tag(3);
+  private static final int SUCCESS_TAG = Protobuf.tag(3);
 
   /**
    * The correlation ID, which matches a response to its request. It can be constant, because each
@@ -35,7 +35,7 @@ final class BatchAppends extends Appends {
   }
 
   @Override
-  public boolean isOneCall() {
+  public boolean usesStreamingCall() {
     return true;
   }
 
@@ -44,13 +44,13 @@ final class BatchAppends extends Appends {
    * shows whether the append succeeded.
    */
   @Override
-  public int checkedByte() {
+  public int checkedByteOffset() {
     return correlation.readableBytes();
   }
 
   @Override
   void write(ByteBuf out, ByteBuf options, int events) {
-    int begun = GrpcMessage.begin(out);
+    int messageStart = GrpcMessage.begin(out);
     out.writeBytes(correlation, 0, correlation.writerIndex());
     Protobuf.bytes(options, 7, deadline);
     Protobuf.bytes(out, 2, options);
@@ -58,11 +58,11 @@ final class BatchAppends extends Appends {
       event.writeTo(out, 3);
     }
     Protobuf.number(out, 4, 1);
-    GrpcMessage.end(out, begun);
+    GrpcMessage.end(out, messageStart);
   }
 
   @Override
   public boolean isCorrect(int client, int capturedByte, int bytes) {
-    return capturedByte == SUCCESS;
+    return capturedByte == SUCCESS_TAG;
   }
 }

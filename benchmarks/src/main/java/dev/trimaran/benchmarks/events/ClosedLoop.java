@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClosedLoop {
 
-  private static final long HIGHEST_MICROS = 120_000_000;
+  private static final long MAX_LATENCY_MICROS = 120_000_000;
 
   /** One call of a client. Returning false or throwing an exception counts as an error. */
   @FunctionalInterface
   interface Call {
-    boolean make() throws Exception;
+    boolean execute() throws Exception;
   }
 
   private volatile boolean recording;
@@ -54,25 +54,25 @@ final class ClosedLoop {
   }
 
   private static LoadResult sum(List<Client> clients, long nanos) {
-    var micros = new Histogram(HIGHEST_MICROS, 3);
-    long good = 0;
+    var micros = new Histogram(MAX_LATENCY_MICROS, 3);
+    long successes = 0;
     long errors = 0;
     String first = "";
     for (Client client : clients) {
       micros.add(client.micros);
-      good += client.good;
+      successes += client.successes;
       errors += client.errors;
       first = first.isEmpty() ? client.firstError : first;
     }
-    return new LoadResult(nanos, good, errors, first, micros);
+    return new LoadResult(nanos, successes, errors, first, micros);
   }
 
   private final class Client implements Runnable {
 
     private final Call call;
     private final Thread thread = Thread.ofPlatform().daemon().unstarted(this);
-    private final Histogram micros = new Histogram(HIGHEST_MICROS, 3);
-    private long good;
+    private final Histogram micros = new Histogram(MAX_LATENCY_MICROS, 3);
+    private long successes;
     private long errors;
     private String firstError = "";
 
@@ -89,15 +89,15 @@ final class ClosedLoop {
           firstError = firstError.isEmpty() ? error : firstError;
           errors++;
         } else if (recording) {
-          good++;
-          micros.recordValue(Math.min((System.nanoTime() - from) / 1_000, HIGHEST_MICROS));
+          successes++;
+          micros.recordValue(Math.min((System.nanoTime() - from) / 1_000, MAX_LATENCY_MICROS));
         }
       }
     }
 
     private @Nullable String outcome() {
       try {
-        return call.make() ? null : "unexpected response";
+        return call.execute() ? null : "unexpected response";
       } catch (Exception e) {
         return e.toString();
       }

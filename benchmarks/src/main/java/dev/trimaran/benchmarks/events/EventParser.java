@@ -16,10 +16,10 @@ final class EventParser {
   /** A decoded event. */
   record Event(UUID id, String type, long revision, byte[] data) {}
 
-  private static final int PREFIX = 5;
-  private static final int EVENT = 1;
-  private static final int NUMBER = 0;
-  private static final int BYTES = 2;
+  private static final int PREFIX_BYTES = 5;
+  private static final int EVENT_FIELD = 1;
+  private static final int WIRE_TYPE_VARINT = 0;
+  private static final int WIRE_TYPE_BYTES = 2;
 
   private byte[] bytes = new byte[64 << 10];
   private int position;
@@ -29,7 +29,7 @@ final class EventParser {
   private Event last = new Event(new UUID(0, 0), "", 0, new byte[0]);
 
   /** Resets the parser for a new response. */
-  void begin() {
+  void reset() {
     position = 0;
     end = 0;
     events = 0;
@@ -50,8 +50,8 @@ final class EventParser {
     return last;
   }
 
-  void add(ByteBuf piece) {
-    int length = piece.readableBytes();
+  void add(ByteBuf chunk) {
+    int length = chunk.readableBytes();
     if (bytes.length - end < length) {
       int remaining = end - position;
       byte[] larger =
@@ -61,10 +61,10 @@ final class EventParser {
       position = 0;
       end = remaining;
     }
-    piece.getBytes(piece.readerIndex(), bytes, end, length);
+    chunk.getBytes(chunk.readerIndex(), bytes, end, length);
     end += length;
-    while (end - position >= PREFIX) {
-      int message = position + PREFIX;
+    while (end - position >= PREFIX_BYTES) {
+      int message = position + PREFIX_BYTES;
       int size = 0;
       for (int i = position + 1; i < message; i++) {
         size = size << 8 | bytes[i] & 0xff;
@@ -80,32 +80,32 @@ final class EventParser {
 
   /** Parses a {@code ReadResp}, and ignores it unless it contains an event. */
   private void message(int to) {
-    if (position < to && number() == (EVENT << 3 | BYTES)) {
+    if (position < to && readVarint() == (EVENT_FIELD << 3 | WIRE_TYPE_BYTES)) {
       int read = end();
-      if (position < read && number() == (EVENT << 3 | BYTES)) {
-        last = recorded(end());
+      if (position < read && readVarint() == (EVENT_FIELD << 3 | WIRE_TYPE_BYTES)) {
+        last = readRecordedEvent(end());
         events++;
         dataBytes += last.data.length;
       }
     }
   }
 
-  private Event recorded(int to) {
+  private Event readRecordedEvent(int to) {
     UUID id = last.id;
     String type = "";
     long revision = 0;
     byte[] data = {};
     while (position < to) {
-      int tag = (int) number();
-      if ((tag & 7) == NUMBER) {
-        long value = number();
+      int tag = (int) readVarint();
+      if ((tag & 7) == WIRE_TYPE_VARINT) {
+        long value = readVarint();
         revision = tag >>> 3 == 3 ? value : revision;
         continue;
       }
       int next = end();
       switch (tag >>> 3) {
         case 1 -> id = id();
-        case 6 -> type = typeOr(type);
+        case 6 -> type = readTypeOr(type);
         case 8 -> data = Arrays.copyOfRange(bytes, position, next);
         default -> {}
       }
@@ -119,35 +119,35 @@ final class EventParser {
    * for this form rather than a string.
    */
   private UUID id() {
-    number();
-    number();
-    number();
-    long high = number();
-    number();
-    return new UUID(high, number());
+    readVarint();
+    readVarint();
+    readVarint();
+    long high = readVarint();
+    readVarint();
+    return new UUID(high, readVarint());
   }
 
   /**
    * Parses one entry of an event's metadata map. Returns the entry's value if its key is "type",
-   * and returns {@code known} unchanged otherwise.
+   * and returns {@code fallback} unchanged otherwise.
    */
-  private String typeOr(String known) {
-    number();
+  private String readTypeOr(String fallback) {
+    readVarint();
     int key = end();
     boolean isType = key - position == 4 && bytes[position] == 't' && bytes[position + 1] == 'y';
     position = key;
-    number();
+    readVarint();
     int value = end();
-    return isType ? new String(bytes, position, value - position, UTF_8) : known;
+    return isType ? new String(bytes, position, value - position, UTF_8) : fallback;
   }
 
   /** Reads a length prefix and returns the offset at which the field ends. */
   private int end() {
-    int length = (int) number();
+    int length = (int) readVarint();
     return position + length;
   }
 
-  private long number() {
+  private long readVarint() {
     long value = 0;
     int shift = 0;
     byte next;

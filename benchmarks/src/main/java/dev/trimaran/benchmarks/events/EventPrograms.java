@@ -17,7 +17,7 @@ public final class EventPrograms {
    * @param kafka the directory of the Kafka jars
    * @throws IOException if the name is unknown or the system's executables are missing
    */
-  public static EventProgram named(
+  public static EventProgram forName(
       String name, String trimaran, String released, String postgres, String kafka)
       throws IOException {
     return switch (name) {

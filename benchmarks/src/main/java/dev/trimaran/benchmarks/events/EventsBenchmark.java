@@ -27,10 +27,10 @@ public final class EventsBenchmark {
     this.progress = progress;
   }
 
-  private record Running(String name, EventSystem system) {}
+  private record RunningSystem(String name, EventSystem system) {}
 
-  private interface Part {
-    void run(Running running) throws IOException, InterruptedException;
+  private interface SystemTask {
+    void run(RunningSystem running) throws IOException, InterruptedException;
   }
 
   /** Runs all rounds and returns the results in order of measurement. */
@@ -43,7 +43,7 @@ public final class EventsBenchmark {
    * Starts the remaining systems, and takes the measurements when all systems are running. The
    * recursion gives each system its own try-with-resources block, so that every system is closed.
    */
-  private void run(List<EventProgram> programs, List<Running> systems)
+  private void run(List<EventProgram> programs, List<RunningSystem> systems)
       throws IOException, InterruptedException {
     if (systems.size() == programs.size()) {
       measure(systems);
@@ -52,23 +52,24 @@ public final class EventsBenchmark {
     EventProgram program = programs.get(systems.size());
     progress.accept("starting " + program.name());
     try (EventSystem system = program.starter().start()) {
-      Running running = new Running(program.name(), system);
+      RunningSystem running = new RunningSystem(program.name(), system);
       part(running, this::prepare);
       systems.add(running);
       run(programs, systems);
     }
   }
 
-  private void measure(List<Running> systems) throws IOException, InterruptedException {
+  private void measure(List<RunningSystem> systems) throws IOException, InterruptedException {
     for (int round = 1; round <= plan.rounds(); round++) {
-      List<Running> inTurn = round % 2 == 0 ? systems.reversed() : systems;
+      List<RunningSystem> inTurn = round % 2 == 0 ? systems.reversed() : systems;
       for (EventRow row : plan.rows()) {
         measure(inTurn, row, round);
       }
     }
   }
 
-  private static void part(Running running, Part part) throws IOException, InterruptedException {
+  private static void part(RunningSystem running, SystemTask part)
+      throws IOException, InterruptedException {
     try {
       part.run(running);
     } catch (IOException | RuntimeException e) {
@@ -81,7 +82,7 @@ public final class EventsBenchmark {
    * Writes the initial data to a system and warms it up. The warm-up is not measured, because the
    * benchmark is meant to show the performance of a long-running server.
    */
-  private void prepare(Running running) throws IOException, InterruptedException {
+  private void prepare(RunningSystem running) throws IOException, InterruptedException {
     EventSystem system = running.system();
     system.fill(plan);
     for (EventRow row : plan.rows()) {
@@ -91,16 +92,16 @@ public final class EventsBenchmark {
     }
   }
 
-  private void measure(List<Running> systems, EventRow row, int round)
+  private void measure(List<RunningSystem> systems, EventRow row, int round)
       throws IOException, InterruptedException {
-    for (Running running : systems) {
+    for (RunningSystem running : systems) {
       if (running.system().supports(row)) {
         part(running, each -> measure(each, row, round));
       }
     }
   }
 
-  private void measure(Running running, EventRow row, int round)
+  private void measure(RunningSystem running, EventRow row, int round)
       throws IOException, InterruptedException {
     var probe = new CpuProbe(running.system());
     LoadResult load =

@@ -32,7 +32,7 @@ public record EventsPlan(
   /** The number of events in each stream that is read. */
   public static final int STREAM_EVENTS = 100;
 
-  static final int BATCH = 100;
+  static final int BATCH_EVENTS = 100;
   private static final int MAX_CLIENTS = 256;
 
   public EventsPlan {
@@ -78,8 +78,8 @@ public record EventsPlan(
   private static List<EventRow> allRows(List<Integer> writers, int logEvents) {
     List<EventRow> rows = new ArrayList<>();
     writers.forEach(count -> rows.add(new EventRow(EventRow.Kind.APPEND, count, 1)));
-    rows.add(new EventRow(EventRow.Kind.APPEND, 1, BATCH));
-    rows.add(new EventRow(EventRow.Kind.APPEND, 16, BATCH));
+    rows.add(new EventRow(EventRow.Kind.APPEND, 1, BATCH_EVENTS));
+    rows.add(new EventRow(EventRow.Kind.APPEND, 16, BATCH_EVENTS));
     rows.add(new EventRow(EventRow.Kind.READ, 1, STREAM_EVENTS));
     rows.add(new EventRow(EventRow.Kind.READ, 16, STREAM_EVENTS));
     rows.add(new EventRow(EventRow.Kind.CATCH_UP, 1, logEvents));

@@ -97,7 +97,7 @@ public final class EventsReport {
     return ratios.length == 0
         ? ""
         : String.format(
-            Locale.ROOT, "%.2f  (%s)", Spread.of(ratios).median(), Spread.listed(ratios));
+            Locale.ROOT, "%.2f  (%s)", Spread.of(ratios).median(), Spread.formatAll(ratios));
   }
 
   /**
@@ -130,7 +130,7 @@ public final class EventsReport {
         .toList();
   }
 
-  private static double median(List<EventCell> row, ToDoubleFunction<EventCell> of) {
-    return Spread.of(row.stream().mapToDouble(of).toArray()).median();
+  private static double median(List<EventCell> row, ToDoubleFunction<EventCell> metric) {
+    return Spread.of(row.stream().mapToDouble(metric).toArray()).median();
   }
 }

@@ -2,8 +2,8 @@ package dev.trimaran.benchmarks.events;
 
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
-import dev.trimaran.benchmarks.process.Scratch;
 import dev.trimaran.benchmarks.process.ServerProcess;
+import dev.trimaran.benchmarks.process.TempDirectory;
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,15 +28,15 @@ import org.apache.kafka.clients.producer.RecordMetadata;
  */
 final class KafkaSystem implements EventSystem {
 
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
   private static final String TOPIC = "events";
 
-  private final Scratch scratch;
+  private final TempDirectory scratch;
   private final int port;
   private final List<ServerProcess> processes = new ArrayList<>();
   private int dataBytes = 1;
 
-  private KafkaSystem(Scratch scratch, int port) {
+  private KafkaSystem(TempDirectory scratch, int port) {
     this.scratch = scratch;
     this.port = port;
   }
@@ -67,7 +67,7 @@ final class KafkaSystem implements EventSystem {
   }
 
   private static KafkaSystem start(Path jars) throws IOException, InterruptedException {
-    Scratch scratch = Scratch.create("trimaran-bench-kafka-");
+    TempDirectory scratch = TempDirectory.create("trimaran-bench-kafka-");
     List<Integer> ports = FreePorts.pick(2);
     var system = new KafkaSystem(scratch, ports.getFirst());
     try {
@@ -126,7 +126,7 @@ final class KafkaSystem implements EventSystem {
   }
 
   private void awaitServing() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (true) {
       try (KafkaProducer<byte[], byte[]> producer = producer()) {
         producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get(5, TimeUnit.SECONDS);

@@ -24,7 +24,7 @@ final class PostgresEvents {
         unique (stream, version))
       """;
 
-  private static final int FETCH = 1_000;
+  private static final int FETCH_SIZE = 1_000;
 
   private PostgresEvents() {}
 
@@ -110,7 +110,7 @@ final class PostgresEvents {
           connection.prepareStatement(
               "select position, stream, version, id, type, data, metadata, created from events"
                   + " order by position limit ?");
-      select.setFetchSize(FETCH);
+      select.setFetchSize(FETCH_SIZE);
     }
 
     /** Reads the log and returns the number of events. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class PostgresServers {
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final String USER = "bench";
 
   private final Path binaries;
@@ -87,9 +87,9 @@ final class PostgresServers {
     }
   }
 
-  private void serve(int server, int at) throws IOException {
+  private void serve(int server, int listenPort) throws IOException {
     List<String> line =
-        line("postgres", "-D", data(server), "-p", Integer.toString(at), "-h", "127.0.0.1");
+        line("postgres", "-D", data(server), "-p", Integer.toString(listenPort), "-h", "127.0.0.1");
     line.addAll(List.of("-N", "300", "-k", directory.toString()));
     processes.add(ServerProcess.start(line, log(server)));
   }
@@ -112,7 +112,7 @@ final class PostgresServers {
 
   /** Waits until a query returns the given value. */
   private void await(String query, int answer) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_LIMIT.toNanos();
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (true) {
       String last;
       try (Connection connection = connect();
@@ -143,10 +143,13 @@ final class PostgresServers {
 
   /** Returns the process IDs of all servers and their backend processes. */
   List<Long> pids() {
-    return processes.stream().flatMap(PostgresServers::family).map(ProcessHandle::pid).toList();
+    return processes.stream()
+        .flatMap(PostgresServers::processTree)
+        .map(ProcessHandle::pid)
+        .toList();
   }
 
-  private static Stream<ProcessHandle> family(ServerProcess server) {
+  private static Stream<ProcessHandle> processTree(ServerProcess server) {
     return ProcessHandle.of(server.pid()).stream()
         .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()));
   }

@@ -3,7 +3,7 @@ package dev.trimaran.benchmarks.events;
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.process.ProgramVersion;
-import dev.trimaran.benchmarks.process.Scratch;
+import dev.trimaran.benchmarks.process.TempDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +24,12 @@ final class PostgresSystem implements EventSystem {
   /** The location of the executables on Debian. */
   private static final String BINARIES = "/usr/lib/postgresql/15/bin";
 
-  private final Scratch scratch;
+  private final TempDirectory scratch;
   private final PostgresServers servers;
   private EventsPlan plan = EventsPlan.none();
   private int runs;
 
-  private PostgresSystem(Scratch scratch, PostgresServers servers) {
+  private PostgresSystem(TempDirectory scratch, PostgresServers servers) {
     this.scratch = scratch;
     this.servers = servers;
   }
@@ -58,7 +58,7 @@ final class PostgresSystem implements EventSystem {
 
   private static PostgresSystem start(Path binaries, int standbys)
       throws IOException, InterruptedException {
-    Scratch scratch = Scratch.create("trimaran-bench-postgres-");
+    TempDirectory scratch = TempDirectory.create("trimaran-bench-postgres-");
     var system = new PostgresSystem(scratch, new PostgresServers(binaries, scratch.directory()));
     try {
       system.servers.start(PostgresEvents.SCHEMA, standbys);

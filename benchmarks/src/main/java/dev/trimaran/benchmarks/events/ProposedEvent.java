@@ -14,7 +14,7 @@ final class ProposedEvent {
    * The number of bytes in a negative number encoded as a protobuf varint. Both 64-bit halves of
    * each event ID are made negative, so that every encoded ID has the same size.
    */
-  private static final int NEGATIVE_BYTES = 10;
+  private static final int NEGATIVE_VARINT_BYTES = 10;
 
   private final SplittableRandom random = new SplittableRandom(44);
 
@@ -54,12 +54,13 @@ final class ProposedEvent {
    */
   void writeTo(ByteBuf out, int field) {
     int end = message.writerIndex();
-    Protobuf.writeVarint(message.writerIndex(end - 2 * NEGATIVE_BYTES - 1), negative());
-    Protobuf.writeVarint(message.writerIndex(end - NEGATIVE_BYTES), negative());
+    Protobuf.writeVarint(
+        message.writerIndex(end - 2 * NEGATIVE_VARINT_BYTES - 1), randomNegativeLong());
+    Protobuf.writeVarint(message.writerIndex(end - NEGATIVE_VARINT_BYTES), randomNegativeLong());
     Protobuf.bytes(out, field, message);
   }
 
-  private long negative() {
+  private long randomNegativeLong() {
     return random.nextLong() | Long.MIN_VALUE;
   }
 }

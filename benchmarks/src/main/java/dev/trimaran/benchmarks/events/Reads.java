@@ -48,7 +48,7 @@ final class Reads implements Workload {
 
   @Override
   public void write(ByteBuf out, int client) {
-    parsers[client].begin();
+    parsers[client].reset();
     options.clear();
     inner.clear();
     if (streams == 0) {

@@ -35,8 +35,8 @@ final class RequestFields {
 
   /** Writes a gRPC message with a single field. */
   static void field(ByteBuf out, int field, ByteBuf content) {
-    int begun = GrpcMessage.begin(out);
+    int messageStart = GrpcMessage.begin(out);
     Protobuf.bytes(out, field, content);
-    GrpcMessage.end(out, begun);
+    GrpcMessage.end(out, messageStart);
   }
 }

@@ -5,8 +5,8 @@ import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.load.LoadShape;
 import dev.trimaran.benchmarks.load.Workload;
 import dev.trimaran.benchmarks.process.ProgramVersion;
-import dev.trimaran.benchmarks.process.Scratch;
 import dev.trimaran.benchmarks.process.ServerProcess;
+import dev.trimaran.benchmarks.process.TempDirectory;
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -27,46 +27,46 @@ import java.util.stream.Stream;
  */
 final class TrimaranSystem implements EventSystem {
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(90);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration FILL_LIMIT = Duration.ofMinutes(10);
-  private static final int FILLERS = 16;
+  private static final Duration FILL_TIMEOUT = Duration.ofMinutes(10);
+  private static final int MAX_CONNECTIONS = 16;
 
-  private final Scratch scratch;
+  private final TempDirectory scratch;
   private final List<Integer> ports;
-  private final boolean callEach;
+  private final boolean usesCallPerAppend;
   private final List<ServerProcess> processes = new ArrayList<>();
   private final LoadGenerator generator = new LoadGenerator();
   private String leader = "";
   private EventsPlan plan = EventsPlan.none();
   private int runs;
 
-  private TrimaranSystem(Scratch scratch, List<Integer> ports, boolean callEach) {
+  private TrimaranSystem(TempDirectory scratch, List<Integer> ports, boolean usesCallPerAppend) {
     this.scratch = scratch;
     this.ports = ports;
-    this.callEach = callEach;
+    this.usesCallPerAppend = usesCallPerAppend;
   }
 
   /**
    * Returns the Trimaran event store.
    *
    * @param launcher the path of the launcher, or empty for the launcher that started this process
-   * @param callEach whether each append is a separate gRPC call
+   * @param usesCallPerAppend whether each append is a separate gRPC call
    */
-  static EventProgram program(String name, String launcher, int nodes, boolean callEach)
+  static EventProgram program(String name, String launcher, int nodes, boolean usesCallPerAppend)
       throws IOException {
     String path = ProgramVersion.launcher(launcher);
     String version = ProgramVersion.firstLine(List.of(path, "--version"));
     return new EventProgram(
-        name, version + ", nodes: " + nodes, () -> start(path, nodes, callEach));
+        name, version + ", nodes: " + nodes, () -> start(path, nodes, usesCallPerAppend));
   }
 
-  private static TrimaranSystem start(String launcher, int nodes, boolean callEach)
+  private static TrimaranSystem start(String launcher, int nodes, boolean usesCallPerAppend)
       throws IOException, InterruptedException {
-    Scratch scratch = Scratch.create("trimaran-bench-events-");
+    TempDirectory scratch = TempDirectory.create("trimaran-bench-events-");
     List<Integer> picked = FreePorts.pick(2 * nodes);
     List<Integer> ports = picked.subList(0, nodes);
-    var system = new TrimaranSystem(scratch, ports, callEach);
+    var system = new TrimaranSystem(scratch, ports, usesCallPerAppend);
     try {
       for (int i = 0; i < nodes; i++) {
         system.processes.add(
@@ -110,7 +110,7 @@ final class TrimaranSystem implements EventSystem {
   }
 
   private String awaitLeader() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_LIMIT.toNanos();
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (true) {
       for (int port : ports) {
         if (isLeader(port)) {
@@ -152,9 +152,9 @@ final class TrimaranSystem implements EventSystem {
     LoadResult filled =
         generator.runCalls(
             new Fill(newPlan.dataBytes()),
-            shape(Math.min(FILLERS, newPlan.filledStreams())),
+            shape(Math.min(MAX_CONNECTIONS, newPlan.filledStreams())),
             newPlan.filledStreams(),
-            FILL_LIMIT);
+            FILL_TIMEOUT);
     if (filled.errors() > 0) {
       throw new IOException("an append was rejected: " + filled.firstError());
     }
@@ -166,7 +166,7 @@ final class TrimaranSystem implements EventSystem {
    * must fit into the server's HTTP/2 flow-control window.
    */
   private LoadShape shape(int clients) {
-    return new LoadShape(List.of(leader), Math.min(clients, FILLERS), clients);
+    return new LoadShape(List.of(leader), Math.min(clients, MAX_CONNECTIONS), clients);
   }
 
   @Override
@@ -179,7 +179,7 @@ final class TrimaranSystem implements EventSystem {
   private Workload workload(EventRow row) {
     return switch (row.kind()) {
       case APPEND ->
-          callEach
+          usesCallPerAppend
               ? new AppendCalls("run" + runs, row.clients(), row.events(), plan.dataBytes())
               : new BatchAppends("run" + runs, row.clients(), row.events(), plan.dataBytes());
       case READ -> new Reads(plan.filledStreams(), row.events(), plan.dataBytes(), row.clients());

@@ -27,7 +27,7 @@ public final class KvBenchmark {
 
   private static final int WARM_UP_CLIENTS = 100;
   private static final Duration RAMP = Duration.ofSeconds(1);
-  private static final Duration LOAD_LIMIT = Duration.ofMinutes(5);
+  private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(5);
 
   private final KvPlan plan;
   private final KeySpace keys;
@@ -45,26 +45,26 @@ public final class KvBenchmark {
     try (LoadGenerator generator = new LoadGenerator()) {
       for (int round = 1; round <= plan.rounds(); round++) {
         for (KvProgram program : programs) {
-          turn(generator, program, round);
+          runTurn(generator, program, round);
         }
       }
     }
     return List.copyOf(cells);
   }
 
-  private void turn(LoadGenerator generator, KvProgram program, int round)
+  private void runTurn(LoadGenerator generator, KvProgram program, int round)
       throws IOException, InterruptedException {
     progress.accept("round " + round + ": starting " + program.name());
     try (Cluster cluster = Cluster.start(program, plan.nodes())) {
       try {
         Workload fill = Puts.inOrder(keys, plan.valueBytes());
         LoadResult filled =
-            generator.runCalls(fill, shape(cluster, WARM_UP_CLIENTS), keys.size(), LOAD_LIMIT);
+            generator.runCalls(fill, shape(cluster, WARM_UP_CLIENTS), keys.size(), LOAD_TIMEOUT);
         if (filled.errors() > 0) {
           throw new IOException(program.name() + " rejected a put: " + filled.firstError());
         }
-        measure(generator, cluster, new KvCell.Place("range", 0, program.name(), round));
-        measure(generator, cluster, new KvCell.Place("put", 0, program.name(), round));
+        measure(generator, cluster, new KvCell.MeasurementId("range", 0, program.name(), round));
+        measure(generator, cluster, new KvCell.MeasurementId("put", 0, program.name(), round));
       } catch (IOException | RuntimeException e) {
         throw new IOException(
             e.getMessage() + "; logs and data are kept in " + cluster.keepFiles(), e);
@@ -72,7 +72,7 @@ public final class KvBenchmark {
     }
   }
 
-  private void measure(LoadGenerator generator, Cluster cluster, KvCell.Place row)
+  private void measure(LoadGenerator generator, Cluster cluster, KvCell.MeasurementId row)
       throws IOException, InterruptedException {
     if (plan.warmUpSeconds() > 0) {
       generator.run(
@@ -91,7 +91,7 @@ public final class KvBenchmark {
               RAMP,
               Duration.ofSeconds(plan.seconds()),
               probe);
-      var place = new KvCell.Place(row.operation(), clients, row.rival(), row.round());
+      var place = new KvCell.MeasurementId(row.operation(), clients, row.rival(), row.round());
       KvCell cell = KvCell.of(place, load, probe.reading());
       cells.add(cell);
       progress.accept(KvReport.line(cell));

@@ -30,9 +30,9 @@ public record KvCell(
     double foreignPercent) {
 
   /** Identifies a measurement by its operation, client count, system and round. */
-  record Place(String operation, int clients, String rival, int round) {}
+  record MeasurementId(String operation, int clients, String rival, int round) {}
 
-  static KvCell of(Place place, LoadResult load, CpuReading cpu) {
+  static KvCell of(MeasurementId place, LoadResult load, CpuReading cpu) {
     double requests = load.perSecond() * cpu.wall();
     return new KvCell(
         place.operation(),

@@ -109,7 +109,7 @@ public final class KvReport {
             clients,
             spread.median(),
             spread.range("%.2f"),
-            Spread.listed(ratios)));
+            Spread.formatAll(ratios)));
   }
 
   /**
@@ -142,7 +142,7 @@ public final class KvReport {
         .toList();
   }
 
-  private static Spread spread(List<KvCell> row, ToDoubleFunction<KvCell> of) {
-    return Spread.of(row.stream().mapToDouble(of).toArray());
+  private static Spread spread(List<KvCell> row, ToDoubleFunction<KvCell> metric) {
+    return Spread.of(row.stream().mapToDouble(metric).toArray());
   }
 }

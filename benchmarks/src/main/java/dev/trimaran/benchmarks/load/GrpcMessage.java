@@ -8,22 +8,22 @@ import io.netty.buffer.ByteBuf;
  */
 public final class GrpcMessage {
 
-  static final int PREFIX = 5;
+  static final int PREFIX_BYTES = 5;
 
   private GrpcMessage() {}
 
   /** Reserves space for the prefix and returns the offset at which the payload starts. */
   public static int begin(ByteBuf out) {
-    out.writeZero(PREFIX);
+    out.writeZero(PREFIX_BYTES);
     return out.writerIndex();
   }
 
   /**
    * Fills in the size after the payload has been written.
    *
-   * @param begun the offset returned by {@link #begin}
+   * @param payloadStart the offset returned by {@link #begin}
    */
-  public static void end(ByteBuf out, int begun) {
-    out.setInt(begun - Integer.BYTES, out.writerIndex() - begun);
+  public static void end(ByteBuf out, int payloadStart) {
+    out.setInt(payloadStart - Integer.BYTES, out.writerIndex() - payloadStart);
   }
 }

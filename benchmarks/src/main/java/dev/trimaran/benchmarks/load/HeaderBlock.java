@@ -20,7 +20,7 @@ final class HeaderBlock {
    * The header block for every request on a connection except the first. It refers to the headers
    * path, authority, te and content-type as dynamic table entries 65, 64, 63 and 62.
    */
-  static final byte[] LATER = {
+  static final byte[] SUBSEQUENT_REQUESTS = {
     (byte) 0x83, (byte) 0x86, (byte) 0xC1, (byte) 0xC0, (byte) 0xBF, (byte) 0xBE
   };
 

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class Http2Connection extends ByteToMessageDecoder {
 
   private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
-  private static final int FRAME_HEADER = 9;
-  private static final int FRAME = 16_384;
+  private static final int FRAME_HEADER_BYTES = 9;
+  private static final int MAX_FRAME_BYTES = 16_384;
   private static final int WINDOW_UPDATE_BYTES = 1 << 20;
-  private static final int WINDOW = 1 << 30;
+  private static final int WINDOW_BYTES = 1 << 30;
 
   private final LoadRun run;
   private final Workload workload;
@@ -37,7 +37,7 @@ final class Http2Connection extends ByteToMessageDecoder {
   private final DefaultHttp2FrameReader reader = new DefaultHttp2FrameReader(false);
   private final Frames frames = new Frames();
   private final IntObjectHashMap<Call> calls = new IntObjectHashMap<>();
-  private final ByteBuf body = Unpooled.buffer(FRAME);
+  private final ByteBuf body = Unpooled.buffer(MAX_FRAME_BYTES);
   private @Nullable ByteBuf pending;
   private int nextStream = 1;
   private long sendWindow = 65_535;
@@ -76,11 +76,11 @@ final class Http2Connection extends ByteToMessageDecoder {
     out.writeBytes(PREFACE);
     header(out, 12, Http2FrameTypes.SETTINGS, 0, 0);
     out.writeShort(2).writeInt(0); // Disable server push.
-    out.writeShort(4).writeInt(WINDOW); // Set a per-stream window large enough for big reads.
+    out.writeShort(4).writeInt(WINDOW_BYTES); // Set a per-stream window large enough for big reads.
     header(out, 4, Http2FrameTypes.WINDOW_UPDATE, 0, 0);
-    out.writeInt(WINDOW);
+    out.writeInt(WINDOW_BYTES);
     for (int i = 0; i < clients.count(); i++) {
-      var call = new Call(clients.first() + i, new ReplyState(workload.checkedByte()));
+      var call = new Call(clients.first() + i, new ReplyState(workload.checkedByteOffset()));
       open(ctx, call);
       send(ctx, call);
     }
@@ -96,7 +96,7 @@ final class Http2Connection extends ByteToMessageDecoder {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     release();
-    run.closed();
+    run.onConnectionClosed();
   }
 
   @Override
@@ -122,7 +122,7 @@ final class Http2Connection extends ByteToMessageDecoder {
     call.stream = nextStream;
     nextStream += 2;
     calls.put(call.stream, call);
-    byte[] block = call.stream == 1 ? firstBlock : HeaderBlock.LATER;
+    byte[] block = call.stream == 1 ? firstBlock : HeaderBlock.SUBSEQUENT_REQUESTS;
     ByteBuf out = pending(ctx);
     header(out, block.length, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, call.stream);
     out.writeBytes(block);
@@ -130,7 +130,7 @@ final class Http2Connection extends ByteToMessageDecoder {
 
   private void send(ChannelHandlerContext ctx, Call call) {
     call.startedNanos = System.nanoTime();
-    call.reply.begin();
+    call.reply.reset();
     workload.write(body.clear(), call.client);
     sendWindow -= body.readableBytes();
     data(pending(ctx), call.stream);
@@ -145,8 +145,8 @@ final class Http2Connection extends ByteToMessageDecoder {
    */
   private void data(ByteBuf out, int stream) {
     while (body.isReadable()) {
-      int size = Math.min(FRAME, body.readableBytes());
-      boolean ends = size == body.readableBytes() && !workload.isOneCall();
+      int size = Math.min(MAX_FRAME_BYTES, body.readableBytes());
+      boolean ends = size == body.readableBytes() && !workload.usesStreamingCall();
       header(out, size, Http2FrameTypes.DATA, ends ? Http2Flags.END_STREAM : 0, stream);
       out.writeBytes(body, size);
     }
@@ -154,21 +154,21 @@ final class Http2Connection extends ByteToMessageDecoder {
 
   /** Handles a response on a long-lived streaming call. */
   private void onResponse(ChannelHandlerContext ctx, Call call) {
-    if (completed(call, "")) {
+    if (recordCompletion(call, "")) {
       send(ctx, call);
     } else {
       header(pending(ctx), 0, Http2FrameTypes.DATA, Http2Flags.END_STREAM, call.stream);
     }
   }
 
-  private void ended(ChannelHandlerContext ctx, int stream, String status) {
+  private void onCallEnded(ChannelHandlerContext ctx, int stream, String status) {
     Call call = calls.remove(stream);
     if (call == null) {
       return;
     }
     boolean more = false;
-    if (!workload.isOneCall()) {
-      more = completed(call, status.equals("0") ? "" : status);
+    if (!workload.usesStreamingCall()) {
+      more = recordCompletion(call, status.equals("0") ? "" : status);
     } else if (!status.equals("0")) {
       run.fail("grpc-status " + status);
     }
@@ -186,11 +186,11 @@ final class Http2Connection extends ByteToMessageDecoder {
    * @param failure the call's error, or empty if there was none
    * @return whether the client should send another request
    */
-  private boolean completed(Call call, String failure) {
+  private boolean recordCompletion(Call call, String failure) {
     ReplyState reply = call.reply;
-    boolean good =
+    boolean isSuccess =
         failure.isEmpty() && workload.isCorrect(call.client, reply.capturedByte(), reply.bytes());
-    if (!good) {
+    if (!isSuccess) {
       run.recordError(
           "grpc-status "
               + (failure.isEmpty() ? "0" : failure)
@@ -199,7 +199,7 @@ final class Http2Connection extends ByteToMessageDecoder {
               + " bytes, field "
               + (reply.capturedByte() >> 3));
     }
-    return run.completed(call.startedNanos, good);
+    return run.recordCompletion(call.startedNanos, isSuccess);
   }
 
   private ByteBuf pending(ChannelHandlerContext ctx) {
@@ -245,7 +245,7 @@ final class Http2Connection extends ByteToMessageDecoder {
       if (call != null) {
         call.reply.add(data);
         workload.received(data, call.client);
-        if (workload.isOneCall() && call.reply.hasMessage()) {
+        if (workload.usesStreamingCall() && call.reply.hasMessage()) {
           onResponse(ctx, call);
         }
       }
@@ -268,13 +268,13 @@ final class Http2Connection extends ByteToMessageDecoder {
         boolean endOfStream) {
       if (endOfStream) {
         CharSequence status = headers.get("grpc-status");
-        ended(ctx, streamId, status == null ? "missing" : status.toString());
+        onCallEnded(ctx, streamId, status == null ? "missing" : status.toString());
       }
     }
 
     @Override
     public void onRstStreamRead(ChannelHandlerContext ctx, int streamId, long errorCode) {
-      ended(ctx, streamId, "reset " + errorCode);
+      onCallEnded(ctx, streamId, "reset " + errorCode);
     }
 
     @Override

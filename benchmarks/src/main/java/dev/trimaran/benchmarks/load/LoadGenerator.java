@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class LoadGenerator implements AutoCloseable {
 
-  private static final Duration DRAIN = Duration.ofSeconds(60);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
 
   private final EventLoopGroup group =
       new MultiThreadIoEventLoopGroup(
@@ -57,7 +57,7 @@ public final class LoadGenerator implements AutoCloseable {
     long to = setRecording(run, false);
     probe.closed();
     loop.execute(run::stop);
-    await(run, DRAIN);
+    await(run, DRAIN_TIMEOUT);
     return run.result(to - from);
   }
 
@@ -67,7 +67,7 @@ public final class LoadGenerator implements AutoCloseable {
     // Every client starts its first call without checking how many calls remain. Subtract those
     // first calls, so that the total does not exceed the requested number.
     LoadRun run = new LoadRun(shape.connections(), Math.max(1, calls - shape.clients() + 1));
-    run.record(true);
+    run.setRecording(true);
     long from = System.nanoTime();
     start(run, workload, shape);
     await(run, limit);
@@ -110,7 +110,7 @@ public final class LoadGenerator implements AutoCloseable {
   private long setRecording(LoadRun run, boolean recording) throws InterruptedException {
     return loop.submit(
             () -> {
-              run.record(recording);
+              run.setRecording(recording);
               return System.nanoTime();
             })
         .sync()

@@ -9,14 +9,14 @@ import org.HdrHistogram.Histogram;
  */
 final class LoadRun {
 
-  private static final long HIGHEST_MICROS = 120_000_000;
+  private static final long MAX_LATENCY_MICROS = 120_000_000;
 
-  private final Histogram micros = new Histogram(HIGHEST_MICROS, 3);
+  private final Histogram micros = new Histogram(MAX_LATENCY_MICROS, 3);
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private long remaining;
   private int open;
   private boolean recording;
-  private long good;
+  private long successes;
   private long errors;
   private String firstError = "";
 
@@ -31,7 +31,7 @@ final class LoadRun {
     this.remaining = calls;
   }
 
-  void record(boolean on) {
+  void setRecording(boolean on) {
     recording = on;
   }
 
@@ -45,12 +45,12 @@ final class LoadRun {
    *
    * @return whether the client should start another call
    */
-  boolean completed(long startedNanos, boolean wasGood) {
+  boolean recordCompletion(long startedNanos, boolean succeeded) {
     if (recording) {
-      if (wasGood) {
-        good++;
+      if (succeeded) {
+        successes++;
         long took = (System.nanoTime() - startedNanos) / 1_000;
-        micros.recordValue(Math.min(took, HIGHEST_MICROS));
+        micros.recordValue(Math.min(took, MAX_LATENCY_MICROS));
       } else {
         errors++;
       }
@@ -69,7 +69,7 @@ final class LoadRun {
     errors++;
   }
 
-  void closed() {
+  void onConnectionClosed() {
     if (--open == 0) {
       drained.complete(null);
     }
@@ -80,6 +80,6 @@ final class LoadRun {
   }
 
   LoadResult result(long nanos) {
-    return new LoadResult(nanos, good, errors, firstError, micros);
+    return new LoadResult(nanos, successes, errors, firstError, micros);
   }
 }

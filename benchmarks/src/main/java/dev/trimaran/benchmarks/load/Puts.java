@@ -54,6 +54,6 @@ public final class Puts implements Workload {
 
   @Override
   public boolean isCorrect(int client, int capturedByte, int bytes) {
-    return bytes >= GrpcMessage.PREFIX + 2;
+    return bytes >= GrpcMessage.PREFIX_BYTES + 2;
   }
 }

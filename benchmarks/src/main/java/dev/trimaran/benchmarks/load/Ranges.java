@@ -32,6 +32,6 @@ public final class Ranges implements Workload {
 
   @Override
   public boolean isCorrect(int client, int capturedByte, int bytes) {
-    return bytes >= GrpcMessage.PREFIX + valueBytes + KeySpace.KEY_BYTES;
+    return bytes >= GrpcMessage.PREFIX_BYTES + valueBytes + KeySpace.KEY_BYTES;
   }
 }

@@ -24,31 +24,31 @@ final class ReplyState {
    * @param checkedByte the offset of that byte in the response's first message
    */
   ReplyState(int checkedByte) {
-    this.checkedByte = GrpcMessage.PREFIX + checkedByte;
+    this.checkedByte = GrpcMessage.PREFIX_BYTES + checkedByte;
   }
 
-  void begin() {
+  void reset() {
     bytes = 0;
     size = 0;
     capturedByte = -1;
   }
 
-  void add(ByteBuf piece) {
-    int from = piece.readerIndex();
-    int length = piece.readableBytes();
-    for (int i = 0; i < length && bytes + i < GrpcMessage.PREFIX; i++) {
-      size = size << Byte.SIZE | piece.getUnsignedByte(from + i);
+  void add(ByteBuf chunk) {
+    int from = chunk.readerIndex();
+    int length = chunk.readableBytes();
+    for (int i = 0; i < length && bytes + i < GrpcMessage.PREFIX_BYTES; i++) {
+      size = size << Byte.SIZE | chunk.getUnsignedByte(from + i);
     }
     int at = checkedByte - bytes;
     if (at >= 0 && at < length) {
-      capturedByte = piece.getUnsignedByte(from + at);
+      capturedByte = chunk.getUnsignedByte(from + at);
     }
     bytes += length;
   }
 
   /** Returns whether the first message has been received completely. */
   boolean hasMessage() {
-    return bytes >= GrpcMessage.PREFIX && bytes >= GrpcMessage.PREFIX + size;
+    return bytes >= GrpcMessage.PREFIX_BYTES && bytes >= GrpcMessage.PREFIX_BYTES + size;
   }
 
   /** Returns the total size of all messages, including their prefixes. */

@@ -23,7 +23,7 @@ public interface Workload {
    * Returns whether each client sends all of its requests through one streaming call, with one
    * response message per request. Otherwise, each request is a separate call.
    */
-  default boolean isOneCall() {
+  default boolean usesStreamingCall() {
     return false;
   }
 
@@ -32,7 +32,7 @@ public interface Workload {
    * load generator does not decode responses. It only saves this byte of the first response
    * message.
    */
-  default int checkedByte() {
+  default int checkedByteOffset() {
     return 0;
   }
 
@@ -40,14 +40,14 @@ public interface Workload {
    * Receives a chunk of a client's response. The chunks contain the gRPC messages including their
    * prefixes, and a message can be split across chunks at any byte.
    */
-  default void received(ByteBuf piece, int client) {}
+  default void received(ByteBuf chunk, int client) {}
 
   /**
    * Returns whether a response is correct.
    *
    * @param client the number of the client
-   * @param capturedByte the byte at offset {@link #checkedByte} in the first message, which is
-   *     often a protobuf field tag; -1 if the message has no such byte
+   * @param capturedByte the byte at offset {@link #checkedByteOffset} in the first message, which
+   *     is often a protobuf field tag; -1 if the message has no such byte
    * @param bytes the total size of all response messages, including their prefixes
    */
   boolean isCorrect(int client, int capturedByte, int bytes);

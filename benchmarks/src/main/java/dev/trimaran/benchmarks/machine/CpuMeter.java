@@ -19,7 +19,7 @@ import java.util.List;
 public final class CpuMeter {
 
   /** The number of clock ticks per second in /proc. It is 100 on all known Linux systems. */
-  private static final double TICKS = 100;
+  private static final double TICKS_PER_SECOND = 100;
 
   private final List<Long> servers;
   private long nanos;
@@ -33,8 +33,8 @@ public final class CpuMeter {
 
   /** Starts an interval. */
   public void start() {
-    busy = machine();
-    clientTime = self();
+    busy = machineCpuSeconds();
+    clientTime = ownCpuSeconds();
     serverTime = serverTotal();
     nanos = System.nanoTime();
   }
@@ -42,16 +42,16 @@ public final class CpuMeter {
   /** Returns the CPU time used since {@link #start}. */
   public CpuReading read() {
     double wall = (System.nanoTime() - nanos) / 1e9;
-    double client = self() - clientTime;
+    double client = ownCpuSeconds() - clientTime;
     double ours = serverTotal() - serverTime;
-    double all = machine() - busy;
+    double all = machineCpuSeconds() - busy;
     return new CpuReading(wall, client, ours, Math.max(0, all - client - ours));
   }
 
   private double serverTotal() {
     double sum = 0;
     for (long pid : servers) {
-      sum += process(pid);
+      sum += processCpuSeconds(pid);
     }
     return sum;
   }
@@ -60,17 +60,17 @@ public final class CpuMeter {
    * Returns the machine's busy time in seconds. It is the sum of user, nice, system, irq, softirq
    * and steal time, and excludes idle and iowait time.
    */
-  private static double machine() {
+  private static double machineCpuSeconds() {
     String[] words = read(Path.of("/proc/stat")).lines().findFirst().orElse("").split(" +");
     double ticks = 0;
     for (int column : new int[] {1, 2, 3, 6, 7, 8}) {
       ticks += Double.parseDouble(words[column]);
     }
-    return ticks / TICKS;
+    return ticks / TICKS_PER_SECOND;
   }
 
-  private static double self() {
-    return process(ProcessHandle.current().pid());
+  private static double ownCpuSeconds() {
+    return processCpuSeconds(ProcessHandle.current().pid());
   }
 
   /**
@@ -78,7 +78,7 @@ public final class CpuMeter {
    * (cutime and cstime). Returns 0 if the process has exited, because its time is then attributed
    * to its parent.
    */
-  private static double process(long pid) {
+  private static double processCpuSeconds(long pid) {
     String stat;
     try {
       stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
@@ -92,7 +92,7 @@ public final class CpuMeter {
   }
 
   private static double ticks(String[] words, int column) {
-    return Double.parseDouble(words[column]) / TICKS;
+    return Double.parseDouble(words[column]) / TICKS_PER_SECOND;
   }
 
   private static String read(Path file) {

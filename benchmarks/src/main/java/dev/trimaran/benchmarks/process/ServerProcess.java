@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ServerProcess {
 
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
   private static final int TAIL_LINES = 5;
 
   private final Process process;
@@ -72,7 +72,7 @@ public final class ServerProcess {
   public void stop() {
     process.destroy();
     try {
-      if (!process.waitFor(STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         process.destroyForcibly().waitFor();
       }
       Runtime.getRuntime().removeShutdownHook(atExit);

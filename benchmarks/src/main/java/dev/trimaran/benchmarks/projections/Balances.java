@@ -55,12 +55,12 @@ final class Balances {
     Projector.reset(database, "balances");
     Options options = Options.DEFAULT.withBatch(batch);
     Projector projector = Projector.of(log, EVENTS, database, options, InstantSource.system());
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     try (RunningProjection running = projector.async(PROJECTION, workers)) {
       if (!running.await(events - 1, Duration.ofHours(1))) {
         throw new IOException("the projection timed out at position " + running.position());
       }
-      return System.nanoTime() - began;
+      return System.nanoTime() - startNanos;
     }
   }
 
@@ -69,16 +69,16 @@ final class Balances {
    * replaced the old tables.
    */
   long rebuild(int workers) throws InterruptedException {
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     Projector.of(log, EVENTS, database).rebuild(PROJECTION, workers, _ -> {});
-    return System.nanoTime() - began;
+    return System.nanoTime() - startNanos;
   }
 
   /**
    * Runs the baseline and returns the elapsed nanoseconds. For each event, the baseline updates the
    * table, saves its position in the log and commits.
    */
-  long loop(long events) throws SQLException {
+  long runBaseline(long events) throws SQLException {
     try (Connection db = database.getConnection();
         Statement schema = db.createStatement()) {
       schema.execute("DROP TABLE IF EXISTS naive");
@@ -92,14 +92,14 @@ final class Balances {
           PreparedStatement add = db.prepareStatement(ADD.replace("{balances}", "naive"));
           PreparedStatement move =
               db.prepareStatement("UPDATE naive_checkpoint SET next_position = ?")) {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         for (long position = 0; position < events; position++) {
           change(log.event(position), insert, add);
           move.setLong(1, position + 1);
           move.executeUpdate();
           db.commit();
         }
-        return System.nanoTime() - began;
+        return System.nanoTime() - startNanos;
       }
     }
   }

@@ -1,6 +1,6 @@
 package dev.trimaran.benchmarks.projections;
 
-import dev.trimaran.benchmarks.process.Scratch;
+import dev.trimaran.benchmarks.process.TempDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -79,7 +79,7 @@ public final class ProjectionsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (Scratch scratch = Scratch.create("trimaran-bench-projections-")) {
+    try (TempDirectory scratch = TempDirectory.create("trimaran-bench-projections-")) {
       String file = "jdbc:sqlite:" + scratch.directory().resolve("balances.db");
       measure(url.isEmpty() ? file : url);
     }
@@ -93,7 +93,7 @@ public final class ProjectionsCommand implements Callable<Integer> {
             * 1e9
             / new Balances(
                     database, new GeneratedLog(loopEvents, Math.max(1, (int) loopEvents / 50)))
-                .loop(loopEvents);
+                .runBaseline(loopEvents);
     out.printf(Locale.ROOT, "%-28s %,12.0f events/s%n", "a commit for each event", loop);
     long expected = LongStream.range(accounts, events).map(position -> position % 1000).sum();
     for (int each : workers) {

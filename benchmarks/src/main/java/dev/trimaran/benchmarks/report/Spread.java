@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  */
 public record Spread(double median, double min, double max) {
 
-  private static final int LISTED = 10;
+  private static final int MAX_LISTED_VALUES = 10;
 
   /** Computes the median and range of values in any order. */
   public static Spread of(double... values) {
@@ -30,25 +30,27 @@ public record Spread(double median, double min, double max) {
 
   /** Returns {@code (min .. max)}, with each value formatted by {@code format}. */
   public String range(String format) {
-    return "(" + shown(format, min) + " .. " + shown(format, max) + ")";
+    return "(" + formatValue(format, min) + " .. " + formatValue(format, max) + ")";
   }
 
   /**
    * Formats the values in their original order with two decimals, separated by spaces. For more
    * than ten values, returns only the interquartile range.
    */
-  public static String listed(double... values) {
-    if (values.length > LISTED) {
+  public static String formatAll(double... values) {
+    if (values.length > MAX_LISTED_VALUES) {
       double[] sorted = values.clone();
       Arrays.sort(sorted);
-      String low = shown("%.2f", sorted[values.length / 4]);
-      String high = shown("%.2f", sorted[values.length - 1 - values.length / 4]);
+      String low = formatValue("%.2f", sorted[values.length / 4]);
+      String high = formatValue("%.2f", sorted[values.length - 1 - values.length / 4]);
       return "middle half of " + values.length + " from " + low + " to " + high;
     }
-    return Arrays.stream(values).mapToObj(v -> shown("%.2f", v)).collect(Collectors.joining(" "));
+    return Arrays.stream(values)
+        .mapToObj(v -> formatValue("%.2f", v))
+        .collect(Collectors.joining(" "));
   }
 
-  private static String shown(String format, double value) {
+  private static String formatValue(String format, double value) {
     return String.format(Locale.ROOT, format, value);
   }
 }

@@ -17,7 +17,7 @@ public final class RestartBenchmark {
 
   private static final int CLIENTS = 1_000;
   private static final int CONNECTIONS = 100;
-  private static final Duration LOAD_LIMIT = Duration.ofMinutes(30);
+  private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(30);
 
   private RestartBenchmark() {}
 
@@ -34,7 +34,7 @@ public final class RestartBenchmark {
               Puts.inOrder(new KeySpace(keys), valueBytes),
               new LoadShape(List.of(cluster.endpoint(leader)), CONNECTIONS, CLIENTS),
               keys,
-              LOAD_LIMIT);
+              LOAD_TIMEOUT);
       if (load.errors() > 0) {
         throw new IOException(
             load.errors()

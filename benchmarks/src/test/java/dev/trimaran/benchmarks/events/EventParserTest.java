@@ -49,7 +49,7 @@ class EventParserTest {
     byte[] end = ReadResp.newBuilder().setLastStreamPosition(500).build().toByteArray();
     answer.writeByte(0).writeInt(end.length).writeBytes(end);
     var parser = new EventParser();
-    parser.begin();
+    parser.reset();
     while (answer.isReadable()) {
       parser.add(answer.readSlice(Math.min(answer.readableBytes(), 1 + random.nextInt(40_000))));
     }

@@ -84,6 +84,6 @@ final class RequestFieldsTest {
 
   private static boolean isRight(BatchAppends appends, BatchAppendResp.Builder answer) {
     byte[] bytes = answer.build().toByteArray();
-    return appends.isCorrect(1, bytes[appends.checkedByte()], bytes.length);
+    return appends.isCorrect(1, bytes[appends.checkedByteOffset()], bytes.length);
   }
 }

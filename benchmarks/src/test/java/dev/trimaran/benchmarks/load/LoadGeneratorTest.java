@@ -115,13 +115,13 @@ class LoadGeneratorTest {
     }
 
     @Override
-    public boolean isOneCall() {
+    public boolean usesStreamingCall() {
       return true;
     }
 
     /** After the tag comes the lease. */
     @Override
-    public int checkedByte() {
+    public int checkedByteOffset() {
       return 1;
     }
 
@@ -134,7 +134,7 @@ class LoadGeneratorTest {
 
     @Override
     public boolean isCorrect(int client, int told, int bytes) {
-      return told == client + 1 && bytes == GrpcMessage.PREFIX + 2;
+      return told == client + 1 && bytes == GrpcMessage.PREFIX_BYTES + 2;
     }
   }
 

@@ -29,8 +29,8 @@ class SpreadTest {
 
   @Test
   void fewValuesAreListedOfManyTheMiddleHalf() {
-    assertThat(Spread.listed(3, 1, 2)).isEqualTo("3.00 1.00 2.00");
-    assertThat(Spread.listed(IntStream.rangeClosed(1, 12).asDoubleStream().toArray()))
+    assertThat(Spread.formatAll(3, 1, 2)).isEqualTo("3.00 1.00 2.00");
+    assertThat(Spread.formatAll(IntStream.rangeClosed(1, 12).asDoubleStream().toArray()))
         .isEqualTo("middle half of 12 from 4.00 to 9.00");
   }
 }

@@ -6,7 +6,7 @@ public sealed interface Command {
   String key();
 
   /** Returns whether the command never changes the key, regardless of its outcome. */
-  default boolean readOnly() {
+  default boolean isReadOnly() {
     return false;
   }
 
@@ -14,7 +14,7 @@ public sealed interface Command {
   record Get(String key) implements Command {
 
     @Override
-    public boolean readOnly() {
+    public boolean isReadOnly() {
       return true;
     }
   }

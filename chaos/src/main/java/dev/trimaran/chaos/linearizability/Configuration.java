@@ -20,7 +20,7 @@ record Configuration<S>(int base, long[] closed, long[] open, S state) {
 
   private static final long[] NONE = {};
 
-  static <S> Configuration<S> first(S state) {
+  static <S> Configuration<S> initial(S state) {
     return new Configuration<>(0, NONE, NONE, state);
   }
 

@@ -8,7 +8,7 @@ import java.util.List;
 /** Builds a readable explanation of why a history is not linearizable. */
 final class Explanation {
 
-  private static final int SHOWN = 8;
+  private static final int MAX_LISTED_OPERATIONS = 8;
 
   private Explanation() {}
 
@@ -18,15 +18,16 @@ final class Explanation {
     if (partial.isEmpty()) {
       text.append(" is empty");
     } else {
-      text.append(partial.size() > SHOWN ? " ends with" : " is");
+      text.append(partial.size() > MAX_LISTED_OPERATIONS ? " ends with" : " is");
     }
-    for (Operation one : partial.subList(Math.max(0, partial.size() - SHOWN), partial.size())) {
-      text.append("\n  ").append(describe(one));
+    for (Operation operation :
+        partial.subList(Math.max(0, partial.size() - MAX_LISTED_OPERATIONS), partial.size())) {
+      text.append("\n  ").append(describe(operation));
     }
     text.append("\nwhich results in ").append(state);
     text.append("; none of these operations can come next:");
-    for (Operation one : stuck.subList(0, Math.min(SHOWN, stuck.size()))) {
-      text.append("\n  ").append(describe(one));
+    for (Operation operation : stuck.subList(0, Math.min(MAX_LISTED_OPERATIONS, stuck.size()))) {
+      text.append("\n  ").append(describe(operation));
     }
     return text.toString();
   }
@@ -58,7 +59,7 @@ final class Explanation {
   }
 
   private static void describe(Command command, Answer answer, StringBuilder text) {
-    if (command.readOnly()) {
+    if (command.isReadOnly()) {
       text.append(" found ").append(answer.succeeded() ? answer.value() : "nothing");
     } else {
       text.append(answer.succeeded() ? " done" : " not done");

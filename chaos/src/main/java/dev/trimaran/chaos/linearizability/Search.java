@@ -49,7 +49,7 @@ final class Search<S> {
   private final List<Operation> open = new ArrayList<>();
 
   /** For each open operation, the index of the previous equivalent operation, or -1. */
-  private final int[] sameAsEarlier;
+  private final int[] previousEquivalent;
 
   private final Set<Configuration<S>> seen = new HashSet<>();
   private final Deque<Step<S>> path = new ArrayDeque<>();
@@ -63,15 +63,15 @@ final class Search<S> {
     for (Operation operation : history.operations()) {
       if (operation.outcome() == Outcome.OK) {
         closed.add(operation);
-      } else if (operation.outcome() == Outcome.INFO && !operation.command().readOnly()) {
+      } else if (operation.outcome() == Outcome.INFO && !operation.command().isReadOnly()) {
         open.add(operation);
       }
     }
-    this.sameAsEarlier = EquivalentOperations.earlier(history.operations(), open);
+    this.previousEquivalent = EquivalentOperations.earlier(history.operations(), open);
   }
 
   Result run(long maxConfigurations, long deadlineNanos) {
-    push(Configuration.first(specification.initial()));
+    push(Configuration.initial(specification.initial()));
     while (!path.isEmpty()) {
       Step<S> step = path.getLast();
       if (step.configuration.base() == closed.size()) {
@@ -135,20 +135,21 @@ final class Search<S> {
       step.candidates.clear();
       step.next.clear();
     } else {
-      offerOpen(configuration, firstReturn, step);
+      addOpenCandidates(configuration, firstReturn, step);
     }
     step.placed = placed;
     path.addLast(step);
   }
 
-  private void offerOpen(Configuration<S> configuration, long firstReturn, Step<S> step) {
+  private void addOpenCandidates(Configuration<S> configuration, long firstReturn, Step<S> step) {
     for (int i = 0; i < open.size(); i++) {
       Operation operation = open.get(i);
       if (operation.invoked() > firstReturn) {
         return;
       }
-      int twin = sameAsEarlier[i];
-      if (!configuration.hasOpen(i) && (twin < 0 || configuration.hasOpen(twin))) {
+      int equivalentIndex = previousEquivalent[i];
+      if (!configuration.hasOpen(i)
+          && (equivalentIndex < 0 || configuration.hasOpen(equivalentIndex))) {
         S state = specification.after(configuration.state(), operation);
         if (state != null && !state.equals(configuration.state())) {
           step.candidates.add(operation);

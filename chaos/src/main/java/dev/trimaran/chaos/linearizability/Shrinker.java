@@ -17,7 +17,7 @@ import java.util.Set;
  */
 final class Shrinker<S> {
 
-  private static final int READS_TRIED = 400;
+  private static final int MAX_READ_REMOVAL_ATTEMPTS = 400;
 
   private final Specification<S> specification;
   private final Budget budget;
@@ -30,14 +30,16 @@ final class Shrinker<S> {
   }
 
   Verdict.Illegal illegal(String key, History history) {
-    List<Operation> small = withoutNeedlessReads(shortestPrefix(history.operations()));
-    Search<S> search = new Search<>(specification, new History(small));
+    List<Operation> counterexample = withoutNeedlessReads(shortestPrefix(history.operations()));
+    Search<S> search = new Search<>(specification, new History(counterexample));
     search.run(budget.configurations(), deadline);
     List<Operation> partial = search.longest();
     Set<Operation> placed = new HashSet<>(partial);
     List<Operation> stuck =
-        small.stream().filter(one -> one.outcome() == Outcome.OK && !placed.contains(one)).toList();
-    List<Operation> window = window(small, stuck);
+        counterexample.stream()
+            .filter(candidate -> candidate.outcome() == Outcome.OK && !placed.contains(candidate))
+            .toList();
+    List<Operation> window = window(counterexample, stuck);
     return new Verdict.Illegal(
         key, window, partial, Explanation.of(key, partial, search.longestState(), stuck));
   }
@@ -50,14 +52,16 @@ final class Shrinker<S> {
   private static List<Operation> window(List<Operation> all, List<Operation> stuck) {
     long from = stuck.stream().mapToLong(Operation::invoked).min().orElse(0);
     return all.stream()
-        .filter(one -> one.ended() >= from && (one.outcome() != Outcome.INFO || !readOnly(one)))
+        .filter(candidate ->
+            candidate.ended() >= from
+                && (candidate.outcome() != Outcome.INFO || !isReadOnly(candidate)))
         .toList();
   }
 
   private List<Operation> shortestPrefix(List<Operation> all) {
     List<Long> returns =
         all.stream()
-            .filter(one -> one.outcome() == Outcome.OK)
+            .filter(candidate -> candidate.outcome() == Outcome.OK)
             .map(Operation::ended)
             .sorted(Comparator.naturalOrder())
             .toList();
@@ -76,9 +80,9 @@ final class Shrinker<S> {
 
   private static List<Operation> prefix(List<Operation> all, long end) {
     List<Operation> result = new ArrayList<>();
-    for (Operation one : all) {
-      if (one.invoked() < end && one.outcome() != Outcome.FAIL) {
-        result.add(one.ended() <= end ? one : one.withoutOutcome());
+    for (Operation candidate : all) {
+      if (candidate.invoked() < end && candidate.outcome() != Outcome.FAIL) {
+        result.add(candidate.ended() <= end ? candidate : candidate.withoutOutcome());
       }
     }
     return result;
@@ -86,11 +90,11 @@ final class Shrinker<S> {
 
   private List<Operation> withoutNeedlessReads(List<Operation> all) {
     List<Operation> kept = new ArrayList<>(all);
-    kept.removeIf(one -> readOnly(one) && one.outcome() != Outcome.OK);
-    List<Operation> reads = new ArrayList<>(kept.stream().filter(Shrinker::readOnly).toList());
+    kept.removeIf(candidate -> isReadOnly(candidate) && candidate.outcome() != Outcome.OK);
+    List<Operation> reads = new ArrayList<>(kept.stream().filter(Shrinker::isReadOnly).toList());
     int chunk = Math.max(1, reads.size() / 2);
     int tries = 0;
-    while (!reads.isEmpty() && tries++ < READS_TRIED) {
+    while (!reads.isEmpty() && tries++ < MAX_READ_REMOVAL_ATTEMPTS) {
       List<Operation> part = List.copyOf(reads.subList(0, Math.min(chunk, reads.size())));
       List<Operation> without = new ArrayList<>(kept);
       without.removeAll(part);
@@ -106,8 +110,8 @@ final class Shrinker<S> {
     return kept;
   }
 
-  private static boolean readOnly(Operation operation) {
-    return operation.command().readOnly();
+  private static boolean isReadOnly(Operation operation) {
+    return operation.command().isReadOnly();
   }
 
   private boolean illegal(List<Operation> operations) {

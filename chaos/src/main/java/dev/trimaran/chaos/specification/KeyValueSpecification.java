@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * version, which counts the writes since the key was created. The checker uses versions to detect a
  * command that was applied twice, and revisions to constrain the order of operations.
  */
-public final class KeyValueSpecification implements Specification<KeyValueSpecification.Held> {
+public final class KeyValueSpecification implements Specification<KeyValueSpecification.KeyState> {
 
   /**
    * The state of a key.
@@ -25,38 +25,39 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
    * @param version the number of writes since the key was created, or 0 if the key does not exist
    * @param seen the highest store revision in any response so far
    */
-  public record Held(
+  public record KeyState(
       @Nullable String value, long modRevision, boolean known, long version, long seen) {
 
-    @Nullable Held seeing(long revision) {
+    @Nullable KeyState afterObserving(long revision) {
       if (revision == Answer.NOT_GIVEN) {
         return this;
       }
-      return revision < seen ? null : new Held(value, modRevision, known, version, revision);
+      return revision < seen ? null : new KeyState(value, modRevision, known, version, revision);
     }
 
-    @Nullable Held written(@Nullable String newValue, long revision) {
+    @Nullable KeyState afterWrite(@Nullable String newValue, long revision) {
       long newVersion = newValue == null ? 0 : version + 1;
       if (revision == Answer.NOT_GIVEN) {
-        return new Held(newValue, seen, false, newVersion, seen);
+        return new KeyState(newValue, seen, false, newVersion, seen);
       }
-      return revision <= seen ? null : new Held(newValue, revision, true, newVersion, revision);
+      return revision <= seen ? null : new KeyState(newValue, revision, true, newVersion, revision);
     }
   }
 
   @Override
-  public Held initial() {
-    return new Held(null, 0, true, 0, 0);
+  public KeyState initial() {
+    return new KeyState(null, 0, true, 0, 0);
   }
 
   @Override
-  public @Nullable Held after(Held state, Operation operation) {
+  public @Nullable KeyState after(KeyState state, Operation operation) {
     return switch (operation.command()) {
-      case Command.Get get -> found(state, operation.requireAnswer());
-      case Command.Put put -> written(state, true, put.value(), operation.answer());
+      case Command.Get get -> afterRead(state, operation.requireAnswer());
+      case Command.Put put -> afterWrite(state, true, put.value(), operation.answer());
       case Command.CompareAndSet cas ->
-          written(state, cas.expected().equals(state.value()), cas.value(), operation.answer());
-      case Command.Delete delete -> written(state, state.value() != null, null, operation.answer());
+          afterWrite(state, cas.expected().equals(state.value()), cas.value(), operation.answer());
+      case Command.Delete delete ->
+          afterWrite(state, state.value() != null, null, operation.answer());
     };
   }
 
@@ -65,47 +66,47 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
    * state. Revisions only increase, so the operation cannot be placed later in the order either.
    */
   @Override
-  public boolean isTooLate(Held state, Operation operation) {
+  public boolean isTooLate(KeyState state, Operation operation) {
     Answer answer = operation.requireAnswer();
     if (answer.revision() == Answer.NOT_GIVEN) {
       return false;
     }
-    boolean wrote = answer.succeeded() && !operation.command().readOnly();
+    boolean wrote = answer.succeeded() && !operation.command().isReadOnly();
     return answer.revision() < state.seen() + (wrote ? 1 : 0);
   }
 
-  private static @Nullable Held found(Held state, Answer answer) {
+  private static @Nullable KeyState afterRead(KeyState state, Answer answer) {
     if (!Objects.equals(answer.value(), state.value())
         || differs(answer.version(), state.version())) {
       return null;
     }
-    Held learned = state;
+    KeyState learned = state;
     if (state.value() != null && answer.modRevision() != Answer.NOT_GIVEN) {
       long reported = answer.modRevision();
       if (state.known() ? reported != state.modRevision() : reported <= state.modRevision()) {
         return null;
       }
       learned =
-          new Held(
+          new KeyState(
               state.value(), reported, true, state.version(), Math.max(reported, state.seen()));
     }
-    return learned.seeing(answer.revision());
+    return learned.afterObserving(answer.revision());
   }
 
   private static boolean differs(long reported, long actual) {
     return reported != Answer.NOT_GIVEN && reported != actual;
   }
 
-  private static @Nullable Held written(
-      Held state, boolean isConditionMet, @Nullable String value, @Nullable Answer answer) {
+  private static @Nullable KeyState afterWrite(
+      KeyState state, boolean isConditionMet, @Nullable String value, @Nullable Answer answer) {
     if (answer == null) {
-      return isConditionMet ? state.written(value, Answer.NOT_GIVEN) : state;
+      return isConditionMet ? state.afterWrite(value, Answer.NOT_GIVEN) : state;
     }
     if (answer.succeeded() != isConditionMet) {
       return null;
     }
     return isConditionMet
-        ? state.written(value, answer.revision())
-        : state.seeing(answer.revision());
+        ? state.afterWrite(value, answer.revision())
+        : state.afterObserving(answer.revision());
   }
 }

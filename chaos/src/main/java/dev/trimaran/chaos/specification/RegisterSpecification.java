@@ -8,22 +8,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The specification of a plain register. It checks only values and ignores revisions. */
-public final class RegisterSpecification implements Specification<RegisterSpecification.Held> {
+public final class RegisterSpecification
+    implements Specification<RegisterSpecification.RegisterState> {
 
   /** The value of a register, or null if it is empty. */
-  public record Held(@Nullable String value) {}
+  public record RegisterState(@Nullable String value) {}
 
   @Override
-  public Held initial() {
-    return new Held(null);
+  public RegisterState initial() {
+    return new RegisterState(null);
   }
 
   @Override
-  public @Nullable Held after(Held state, Operation operation) {
+  public @Nullable RegisterState after(RegisterState state, Operation operation) {
     return switch (operation.command()) {
       case Command.Get get ->
           Objects.equals(operation.requireAnswer().value(), state.value()) ? state : null;
-      case Command.Put put -> new Held(put.value());
+      case Command.Put put -> new RegisterState(put.value());
       case Command.CompareAndSet cas ->
           conditional(state, cas.expected().equals(state.value()), cas.value(), operation.answer());
       case Command.Delete delete ->
@@ -31,11 +32,14 @@ public final class RegisterSpecification implements Specification<RegisterSpecif
     };
   }
 
-  private static @Nullable Held conditional(
-      Held state, boolean isConditionMet, @Nullable String value, @Nullable Answer answer) {
+  private static @Nullable RegisterState conditional(
+      RegisterState state,
+      boolean isConditionMet,
+      @Nullable String value,
+      @Nullable Answer answer) {
     if (answer != null && answer.succeeded() != isConditionMet) {
       return null;
     }
-    return isConditionMet ? new Held(value) : state;
+    return isConditionMet ? new RegisterState(value) : state;
   }
 }

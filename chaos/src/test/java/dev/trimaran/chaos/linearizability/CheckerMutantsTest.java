@@ -77,7 +77,7 @@ class CheckerMutantsTest {
     return map(
         history,
         one ->
-            one.outcome() != Outcome.INFO || one.command().readOnly()
+            one.outcome() != Outcome.INFO || one.command().isReadOnly()
                 ? one
                 : new Operation(
                     one.id(),

@@ -5,10 +5,10 @@ import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.transport.Authorities;
 import dev.trimaran.cli.transport.Endpoints;
 import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.cli.transport.TrustedCertificates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,8 +34,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 public final class CacheOptions {
 
-  private static final String ENDPOINT = "TRIMARAN_CACHE_ENDPOINT";
-  private static final String PASSWORD = "TRIMARAN_CACHE_PASSWORD";
+  private static final String ENDPOINT_VARIABLE = "TRIMARAN_CACHE_ENDPOINT";
+  private static final String PASSWORD_VARIABLE = "TRIMARAN_CACHE_PASSWORD";
   private static final String DEFAULT_ENDPOINT = "127.0.0.1:6379";
 
   @Option(
@@ -99,7 +99,7 @@ public final class CacheOptions {
   private Optional<String> explicitEndpoints() {
     return endpoint != null || directory != null
         ? Optional.ofNullable(endpoint)
-        : Optional.ofNullable(System.getenv(ENDPOINT)).filter(text -> !text.isBlank());
+        : Optional.ofNullable(System.getenv(ENDPOINT_VARIABLE)).filter(text -> !text.isBlank());
   }
 
   /**
@@ -164,7 +164,7 @@ public final class CacheOptions {
           ExitCode.DENIED,
           "DENIED",
           String.valueOf(e.getMessage()),
-          "set the password in the environment variable " + PASSWORD);
+          "set the password in the environment variable " + PASSWORD_VARIABLE);
     } catch (JedisDataException e) {
       throw rejected(String.valueOf(e.getMessage()));
     } catch (JedisConnectionException e) {
@@ -182,11 +182,11 @@ public final class CacheOptions {
             .clientName("trimaran-cli")
             .ssl(tls || explicitEndpoints.isEncrypted() || authority != null);
     if (authority != null) {
-      config.sslSocketFactory(Authorities.context(authority).getSocketFactory());
+      config.sslSocketFactory(TrustedCertificates.context(authority).getSocketFactory());
     }
     String password =
         explicitEndpoints.password().isEmpty()
-            ? System.getenv(PASSWORD)
+            ? System.getenv(PASSWORD_VARIABLE)
             : explicitEndpoints.password();
     if (password != null && !password.isEmpty()) {
       config.password(password);
@@ -198,7 +198,7 @@ public final class CacheOptions {
             ExitCode.USAGE,
             "NO_PASSWORD",
             "the user " + name + " needs a password",
-            "set " + PASSWORD);
+            "set " + PASSWORD_VARIABLE);
       }
       config.user(name);
     }
@@ -220,7 +220,7 @@ public final class CacheOptions {
             ExitCode.DENIED,
             "DENIED",
             text,
-            "set the password in the environment variable " + PASSWORD)
+            "set the password in the environment variable " + PASSWORD_VARIABLE)
         : new CliError(ExitCode.FAILED, "REFUSED", text, "");
   }
 
@@ -243,7 +243,7 @@ public final class CacheOptions {
 
   private static CliError unreachable(String address, JedisConnectionException failure) {
     if (String.valueOf(failure.getMessage()).startsWith("Unknown reply")) {
-      return Service.CACHE.notAt(address);
+      return Service.CACHE.wrongProtocolError(address);
     }
     // Jedis reports the failure to connect to each address of the host as a suppressed exception.
     Throwable cause = failure.getSuppressed().length > 0 ? failure.getSuppressed()[0] : failure;

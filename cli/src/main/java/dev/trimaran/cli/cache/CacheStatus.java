@@ -60,7 +60,7 @@ public record CacheStatus(
     CacheOptions options = new CacheOptions();
     options.endpoint = endpoint;
     options.timeout = timeout;
-    Object text = options.execute(open -> RedisReply.of(open, "INFO", List.of("everything")));
+    Object text = options.execute(open -> RedisReply.request(open, "INFO", List.of("everything")));
     return of(endpoint, InfoFields.of(String.valueOf(text)));
   }
 

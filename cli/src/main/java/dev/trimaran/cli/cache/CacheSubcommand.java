@@ -35,7 +35,7 @@ abstract sealed class CacheSubcommand implements Runnable {
   }
 
   @Nullable Object send(String command, List<String> arguments) {
-    return connection.execute(open -> RedisReply.of(open, command, arguments));
+    return connection.execute(open -> RedisReply.request(open, command, arguments));
   }
 
   Output printer() {

@@ -18,7 +18,8 @@ public final class RedisReply {
   private RedisReply() {}
 
   /** Sends a command with its arguments, and waits for the reply. */
-  public static @Nullable Object of(Connection connection, String command, List<String> arguments) {
+  public static @Nullable Object request(
+      Connection connection, String command, List<String> arguments) {
     ProtocolCommand name = () -> command.getBytes(UTF_8);
     connection.sendCommand(
         name, arguments.stream().map(text -> text.getBytes(UTF_8)).toArray(byte[][]::new));

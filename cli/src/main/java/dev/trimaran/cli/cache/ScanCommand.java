@@ -71,7 +71,7 @@ final class ScanCommand implements Runnable {
       if (type != null) {
         arguments.addAll(List.of("TYPE", type));
       }
-      List<?> reply = (List<?>) RedisReply.of(open, "SCAN", arguments);
+      List<?> reply = (List<?>) RedisReply.request(open, "SCAN", arguments);
       cursor = reply == null ? "0" : String.valueOf(reply.get(0));
       if (reply != null && reply.get(1) instanceof List<?> found) {
         found.forEach(key -> keys.add(String.valueOf(key)));

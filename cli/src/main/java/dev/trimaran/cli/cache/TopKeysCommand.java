@@ -41,7 +41,7 @@ abstract sealed class TopKeysCommand implements Runnable {
           "--count is " + count + ", but must be at least 1",
           "specify a positive number, such as --count 10");
     }
-    Object reply = connection.execute(open -> RedisReply.of(open, command, arguments));
+    Object reply = connection.execute(open -> RedisReply.request(open, command, arguments));
     List<Map<String, Object>> rows = new ArrayList<>();
     if (reply instanceof List<?> all) {
       all.forEach(each -> rows.add(row((List<?>) each)));

@@ -54,7 +54,7 @@ final class ClusterDirectory {
    * Format version of cluster.properties if the cache is clustered (a ring). Older releases reject
    * this version. If they accepted the file, they would start node 1 with a standalone cache.
    */
-  private static final int RING_VERSION = 2;
+  private static final int RING_FORMAT_VERSION = 2;
 
   private static final int SECRET_BYTES = 32;
   private static final int MAX_DELETE_ATTEMPTS = 100;
@@ -80,7 +80,7 @@ final class ClusterDirectory {
   }
 
   /** Returns the {@code --dir} option for this directory, quoted for a shell. */
-  String option() {
+  String dirOption() {
     return "--dir " + shellQuote(path.toString());
   }
 
@@ -130,7 +130,7 @@ final class ClusterDirectory {
     return Files.exists(file) ? Optional.of(Files.readAllLines(file)) : Optional.empty();
   }
 
-  void allowChaos(boolean isAllowed, List<String> serverFlags) throws IOException {
+  void setChaosAllowed(boolean isAllowed, List<String> serverFlags) throws IOException {
     if (isAllowed) {
       Files.write(path.resolve("chaos"), serverFlags);
     } else {
@@ -159,7 +159,7 @@ final class ClusterDirectory {
     List<Integer> added = new ArrayList<>();
     for (String text : properties.getProperty(ADDED, "").split(",", -1)) {
       int number = text.strip().matches("\\d{1,2}") ? Integer.parseInt(text.strip()) : 0;
-      if (number > layout.nodes() && number <= Layout.MAX_WITH_ADDED) {
+      if (number > layout.nodes() && number <= Layout.MAX_TOTAL_NODES) {
         added.add(number);
       } else if (!text.isBlank()) {
         throw badFile(
@@ -261,7 +261,7 @@ final class ClusterDirectory {
       throw badFile(layoutFile() + " cannot be read: " + e.getMessage());
     }
     int format = properties.containsKey(FORMAT) ? number(properties, FORMAT) : FORMAT_VERSION;
-    if (format > RING_VERSION) {
+    if (format > RING_FORMAT_VERSION) {
       throw new CliError(
           ExitCode.FAILED,
           "NEWER_CLUSTER",
@@ -269,7 +269,7 @@ final class ClusterDirectory {
               + " has format "
               + format
               + ", but this release reads formats up to "
-              + RING_VERSION
+              + RING_FORMAT_VERSION
               + ": the cluster was created by a newer release",
           "use that release or a later one; do not edit the file");
     }
@@ -283,7 +283,7 @@ final class ClusterDirectory {
   Transport eventsTransport() {
     String file =
         Files.isRegularFile(layoutFile()) ? properties().getProperty(EVENTS_AUTHORITY, "") : "";
-    return file.isEmpty() ? new Transport.Clear() : new Transport.Private(Path.of(file));
+    return file.isEmpty() ? new Transport.Plaintext() : new Transport.CustomTls(Path.of(file));
   }
 
   private int number(Properties properties, String key) {
@@ -332,7 +332,7 @@ final class ClusterDirectory {
           "NOT_RESTORED",
           "the restore of a backup into " + path + " has not completed",
           "restore again: trimaran stream restore BACKUP "
-              + option()
+              + dirOption()
               + ", or choose another --dir for an empty cluster");
     }
   }
@@ -384,13 +384,13 @@ final class ClusterDirectory {
                 ExitCode.NOT_FOUND,
                 "NO_CLUSTER",
                 "there is no cluster in " + path,
-                "start one with: trimaran up " + option() + "   (or select another --dir)"));
+                "start one with: trimaran up " + dirOption() + "   (or select another --dir)"));
   }
 
   void write(Layout layout, Transport events) throws IOException {
     Properties properties = new Properties();
     properties.setProperty(
-        FORMAT, Integer.toString(layout.hasRing() ? RING_VERSION : FORMAT_VERSION));
+        FORMAT, Integer.toString(layout.hasRing() ? RING_FORMAT_VERSION : FORMAT_VERSION));
     properties.setProperty(NODES, Integer.toString(layout.nodes()));
     properties.setProperty(HOST, layout.host());
     properties.setProperty(PORT_BASE, Integer.toString(layout.portBase()));
@@ -403,7 +403,7 @@ final class ClusterDirectory {
       properties.setProperty(
           ADDED, String.join(",", ring.added().stream().map(String::valueOf).toList()));
     }
-    if (events instanceof Transport.Private(Path authority)) {
+    if (events instanceof Transport.CustomTls(Path authority)) {
       properties.setProperty(EVENTS_AUTHORITY, authority.toAbsolutePath().normalize().toString());
     }
     Files.createDirectories(path);

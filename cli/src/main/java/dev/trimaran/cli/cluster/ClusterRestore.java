@@ -38,15 +38,15 @@ final class ClusterRestore {
    */
   void run(List<Member> members) throws IOException, InterruptedException {
     Map<Member, Process> processes = new LinkedHashMap<>();
-    BlockingQueue<Member> ended = new LinkedBlockingQueue<>();
+    BlockingQueue<Member> exited = new LinkedBlockingQueue<>();
     try {
       for (Member member : members) {
         Process process = starter.start(member);
         processes.put(member, process);
-        var _ = process.onExit().thenRun(() -> ended.add(member));
+        var _ = process.onExit().thenRun(() -> exited.add(member));
       }
       for (int i = 0; i < members.size(); i++) {
-        Member next = ended.take();
+        Member next = exited.take();
         if (!isRestored(processes, next)) {
           throw failure(next, processes);
         }

@@ -60,7 +60,7 @@ public final class DownCommand implements Callable<Integer> {
     List<Member> members = cluster.requireLayout().members();
     try (FileChannel _ = cluster.lockFaults()) {
       for (Member member : members) {
-        ProcessFaults.end(cluster, member);
+        ProcessFaults.endFault(cluster, member);
       }
     }
     for (Member member : members) {

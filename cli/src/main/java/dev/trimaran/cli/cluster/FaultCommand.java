@@ -68,7 +68,7 @@ public final class FaultCommand implements Callable<Integer> {
    * Timeout for retrying the search for the leader. It is longer than the timeout of the first
    * attempt, so that a busy machine can respond.
    */
-  private static final Duration SLOW_STATUS = Duration.ofSeconds(5);
+  private static final Duration LEADER_RETRY_TIMEOUT = Duration.ofSeconds(5);
 
   private final Console console;
 
@@ -195,7 +195,7 @@ public final class FaultCommand implements Callable<Integer> {
                 ExitCode.NOT_FOUND,
                 "NOT_RUNNING",
                 victim.name() + " is not running, and no injected fault has stopped it",
-                "trimaran fault restart " + victim.name() + " " + cluster.option());
+                "trimaran fault restart " + victim.name() + " " + cluster.dirOption());
         if (fault == Fault.heal) {
           new NetworkFaults(cluster).heal(victim, others);
         }
@@ -219,11 +219,13 @@ public final class FaultCommand implements Callable<Integer> {
       case pause -> processes.pause(victim, seconds);
       case resume -> processes.resume(victim);
       case restart -> processes.restart(victim);
-      case cut -> network.between(victim, others, new NetworkFaults.Link(100, 0, seconds));
-      case oneway -> network.from(victim, others, new NetworkFaults.Link(100, 0, seconds));
-      case slow -> network.between(victim, others, new NetworkFaults.Link(0, delayMs, seconds));
+      case cut -> network.injectBothWays(victim, others, new NetworkFaults.Link(100, 0, seconds));
+      case oneway ->
+          network.injectOutgoing(victim, others, new NetworkFaults.Link(100, 0, seconds));
+      case slow ->
+          network.injectBothWays(victim, others, new NetworkFaults.Link(0, delayMs, seconds));
       case lossy ->
-          network.between(victim, others, new NetworkFaults.Link(lossPercent, 0, seconds));
+          network.injectBothWays(victim, others, new NetworkFaults.Link(lossPercent, 0, seconds));
       case heal -> {
         processes.resume(victim);
         network.heal(victim, others);
@@ -237,7 +239,7 @@ public final class FaultCommand implements Callable<Integer> {
     }
     return cluster.member(
         LocalCluster.leader(cluster.path())
-            .or(() -> LocalCluster.leader(cluster.path(), SLOW_STATUS))
+            .or(() -> LocalCluster.leader(cluster.path(), LEADER_RETRY_TIMEOUT))
             .orElseThrow(() ->
                 new CliError(
                     ExitCode.NOT_FOUND,

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  */
 public record FreePorts(List<String> options, List<Integer> taken) {
 
-  private static final int STEP = 100;
+  private static final int PORT_STEP = 100;
 
   /**
    * Chooses free ports at or above the default ports that {@code trimaran up} derives from {@code
@@ -36,14 +36,17 @@ public record FreePorts(List<String> options, List<Integer> taken) {
         new Layout(
             nodes, "127.0.0.1", portBase, Layout.cachePort(portBase), Layout.eventsPort(portBase));
     var search = new Search(nodes, isFree, new HashSet<>(), new ArrayList<>());
-    int base = search.first(portBase, port -> List.of(port, port + 1, Layout.dashboardPort(port)));
+    int base =
+        search.firstFreeBasePort(
+            portBase, port -> List.of(port, port + 1, Layout.dashboardPort(port)));
     List<String> options =
         List.of(
             "--port-base=" + base,
-            "--cache-port=" + search.first(preferred.cachePort(), List::of),
-            "--events-port=" + search.first(preferred.eventsPort(), List::of),
+            "--cache-port=" + search.firstFreeBasePort(preferred.cachePort(), List::of),
+            "--events-port=" + search.firstFreeBasePort(preferred.eventsPort(), List::of),
             "--cache-cluster-port="
-                + search.first(Layout.clusterPort(portBase), port -> List.of(port, port + 1)));
+                + search.firstFreeBasePort(
+                    Layout.clusterPort(portBase), port -> List.of(port, port + 1)));
     return new FreePorts(options, List.copyOf(search.taken()));
   }
 
@@ -53,12 +56,12 @@ public record FreePorts(List<String> options, List<Integer> taken) {
      * Returns the first base port, starting at {@code preferred}, at which every node's ports are
      * free. The ports of each node are derived from the base port.
      */
-    int first(int preferred, IntFunction<List<Integer>> portsOfFirstNode) {
-      for (int candidate = preferred; candidate <= Layout.LAST_PORT; candidate += STEP) {
+    int firstFreeBasePort(int preferred, IntFunction<List<Integer>> portsOfFirstNode) {
+      for (int candidate = preferred; candidate <= Layout.MAX_PORT; candidate += PORT_STEP) {
         List<Integer> ports =
             portsOfFirstNode.apply(candidate).stream()
-                .flatMap(
-                    port -> IntStream.range(0, nodes).mapToObj(node -> port + node * Layout.STRIDE))
+                .flatMap(port ->
+                    IntStream.range(0, nodes).mapToObj(node -> port + node * Layout.PORT_STRIDE))
                 .toList();
         List<Integer> inUse = ports.stream().filter(port -> !isFree.test(port)).toList();
         if (candidate == preferred) {

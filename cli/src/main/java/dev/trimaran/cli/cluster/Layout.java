@@ -24,28 +24,28 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   static final int MAX_NODES = 9;
 
   /** Maximum number of nodes, including nodes started by {@code ring add}. */
-  static final int MAX_WITH_ADDED = 16;
+  static final int MAX_TOTAL_NODES = 16;
 
-  static final int STRIDE = 10;
+  static final int PORT_STRIDE = 10;
   static final int DEFAULT_PORT_BASE = 2379;
-  static final int LAST_PORT = 65_535;
+  static final int MAX_PORT = 65_535;
 
   /**
    * The highest port that node 1 can use without pushing the ports of the other nodes above 65535.
    */
-  private static final int LAST_FIRST_PORT = LAST_PORT - STRIDE * MAX_WITH_ADDED;
+  private static final int MAX_FIRST_NODE_PORT = MAX_PORT - PORT_STRIDE * MAX_TOTAL_NODES;
 
   /** Offset of the cache port from the client port, which gives 6379 by default. */
-  private static final int CACHE_DISTANCE = 4000;
+  private static final int CACHE_PORT_OFFSET = 4000;
 
   /** Offset of the cache's cluster port from the client port, which gives 7001 by default. */
-  private static final int CLUSTER_DISTANCE = 4622;
+  private static final int CLUSTER_PORT_OFFSET = 4622;
 
   /** Offset of the dashboard port from the client port, which gives 7070 by default. */
-  private static final int DASHBOARD_DISTANCE = 4691;
+  private static final int DASHBOARD_PORT_OFFSET = 4691;
 
   /** Distance of the event store port below the client port, which gives 2113 by default. */
-  private static final int EVENTS_DISTANCE = 266;
+  private static final int EVENTS_PORT_OFFSET = 266;
 
   /**
    * The configuration of the cache cluster, which consists of the caches of all nodes.
@@ -72,15 +72,15 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     }
     int all = ring.added().isEmpty() ? nodes : ring.added().getLast();
     if (eventsPort != 0) {
-      requirePorts("--events-port", eventsPort, STRIDE * (nodes - 1));
+      requirePorts("--events-port", eventsPort, PORT_STRIDE * (nodes - 1));
     }
     if (cachePort != 0) {
       requirePorts("--cache-port", cachePort, 0);
     }
-    requirePorts("--port-base", portBase, STRIDE * (all - 1) + 1);
+    requirePorts("--port-base", portBase, PORT_STRIDE * (all - 1) + 1);
     if (ring.vnodes() != 0) {
-      requirePorts("--cache-port", cachePort, STRIDE * (all - 1));
-      requirePorts("--cache-cluster-port", ring.clusterPort(), STRIDE * (all - 1) + 1);
+      requirePorts("--cache-port", cachePort, PORT_STRIDE * (all - 1));
+      requirePorts("--cache-cluster-port", ring.clusterPort(), PORT_STRIDE * (all - 1) + 1);
     }
   }
 
@@ -90,7 +90,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   }
 
   private static void requirePorts(String flag, int first, int span) {
-    if (first < 1 || first > LAST_PORT - span) {
+    if (first < 1 || first > MAX_PORT - span) {
       throw usage(
           flag
               + " "
@@ -98,31 +98,34 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
               + " needs ports up to "
               + ((long) first + span)
               + ", but ports must be from 1 to 65535",
-          "choose a " + flag + " between 1 and " + (LAST_PORT - span));
+          "choose a " + flag + " between 1 and " + (MAX_PORT - span));
     }
   }
 
   /** Returns the default cache port of node 1. */
   static int cachePort(int portBase) {
-    return above(portBase, CACHE_DISTANCE, 2);
+    return offsetPort(portBase, CACHE_PORT_OFFSET, 2);
   }
 
   /** Returns the default port on which node 1 serves Redis Cluster clients. */
   static int clusterPort(int portBase) {
-    return above(portBase, CLUSTER_DISTANCE, 5);
+    return offsetPort(portBase, CLUSTER_PORT_OFFSET, 5);
   }
 
   /**
-   * Returns {@code port + far} if that leaves room below 65536 for the ports of the other nodes,
-   * and {@code port + near} otherwise.
+   * Returns {@code port + preferredOffset} if that leaves room below 65536 for the ports of the
+   * other nodes, and {@code port + fallbackOffset} otherwise.
    */
-  private static int above(int port, int far, int near) {
-    return port + (port + far <= LAST_FIRST_PORT ? far : near);
+  private static int offsetPort(int port, int preferredOffset, int fallbackOffset) {
+    return port
+        + (port + preferredOffset <= MAX_FIRST_NODE_PORT ? preferredOffset : fallbackOffset);
   }
 
   /** Returns the default event store port of node 1. */
   static int eventsPort(int portBase) {
-    return portBase > EVENTS_DISTANCE ? portBase - EVENTS_DISTANCE : portBase + EVENTS_DISTANCE;
+    return portBase > EVENTS_PORT_OFFSET
+        ? portBase - EVENTS_PORT_OFFSET
+        : portBase + EVENTS_PORT_OFFSET;
   }
 
   private static CliError usage(String message, String hint) {
@@ -131,7 +134,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
 
   /** Returns the dashboard port of node 1. */
   static int dashboardPort(int portBase) {
-    return above(portBase, DASHBOARD_DISTANCE, 8);
+    return offsetPort(portBase, DASHBOARD_PORT_OFFSET, 8);
   }
 
   int dashboardPort(Member member) {
@@ -171,7 +174,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
 
   /** Returns the name and ports for a node number, whether or not that node exists. */
   Member member(int number) {
-    int offset = STRIDE * (number - 1);
+    int offset = PORT_STRIDE * (number - 1);
     boolean isInitialMember = number <= nodes;
     return new Member(
         "n" + number,

@@ -17,9 +17,9 @@ import java.util.List;
 final class Liveness {
 
   /** Index of the start time in the list returned by {@link #fields}. */
-  private static final int START = 19;
+  private static final int START_TIME_FIELD = 19;
 
-  private final Path processes;
+  private final Path procDirectory;
 
   Liveness() {
     this(Path.of("/proc"));
@@ -29,8 +29,8 @@ final class Liveness {
    * Creates an instance that reads the process table from the given directory instead of /proc, for
    * tests. If the directory does not exist, this class relies on the JDK alone.
    */
-  Liveness(Path processes) {
-    this.processes = processes;
+  Liveness(Path procDirectory) {
+    this.procDirectory = procDirectory;
   }
 
   boolean isRunning(ProcessHandle handle) throws IOException {
@@ -49,12 +49,12 @@ final class Liveness {
    * kernel's boot ID. This value is not affected by changes to the wall clock. Returns an empty
    * string if /proc is not available.
    */
-  String start(long pid) throws IOException {
+  String startTime(long pid) throws IOException {
     List<String> fields = fields(pid);
-    Path bootIdFile = processes.resolve("sys/kernel/random/boot_id");
-    return fields.size() <= START || !Files.exists(bootIdFile)
+    Path bootIdFile = procDirectory.resolve("sys/kernel/random/boot_id");
+    return fields.size() <= START_TIME_FIELD || !Files.exists(bootIdFile)
         ? ""
-        : fields.get(START) + " " + Files.readString(bootIdFile).strip();
+        : fields.get(START_TIME_FIELD) + " " + Files.readString(bootIdFile).strip();
   }
 
   private boolean isZombie(long pid) throws IOException {
@@ -68,7 +68,7 @@ final class Liveness {
    */
   private List<String> fields(long pid) throws IOException {
     try {
-      String line = Files.readString(processes.resolve(pid + "/stat"));
+      String line = Files.readString(procDirectory.resolve(pid + "/stat"));
       return List.of(line.substring(line.lastIndexOf(')') + 1).strip().split(" "));
     } catch (NoSuchFileException _) {
       return List.of("");

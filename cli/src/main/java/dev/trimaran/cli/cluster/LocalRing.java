@@ -34,7 +34,7 @@ public final class LocalRing {
 
   /** Returns the node numbers that are available for added nodes. */
   private static IntStream addedNodeNumbers(Layout layout) {
-    return IntStream.rangeClosed(layout.nodes() + 1, Layout.MAX_WITH_ADDED);
+    return IntStream.rangeClosed(layout.nodes() + 1, Layout.MAX_TOTAL_NODES);
   }
 
   /**
@@ -51,7 +51,7 @@ public final class LocalRing {
             new CliError(
                 ExitCode.FAILED,
                 "TOO_MANY_NODES",
-                "a local cluster can have at most " + Layout.MAX_WITH_ADDED + " nodes",
+                "a local cluster can have at most " + Layout.MAX_TOTAL_NODES + " nodes",
                 "start more nodes manually: trimaran server --cache-seeds ..."))
         .name();
   }
@@ -116,7 +116,7 @@ public final class LocalRing {
     try {
       if (!process.isAlive()) {
         cluster.setLeaving(member, isNew);
-        throw Readiness.exited(cluster, member, process);
+        throw Readiness.nodeExitedError(cluster, member, process);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -29,7 +29,7 @@ record NetworkFaults(ClusterDirectory cluster) {
    */
   record Link(int lossPercent, long delayMs, long seconds) {}
 
-  void from(Member victim, List<Member> others, Link link) {
+  void injectOutgoing(Member victim, List<Member> others, Link link) {
     if (!configureLinks(victim, others, link)) {
       throw ProcessFaults.notRunning(victim);
     }
@@ -39,8 +39,8 @@ record NetworkFaults(ClusterDirectory cluster) {
    * Injects the fault in both directions. Peers that are not running are skipped, because they send
    * nothing.
    */
-  void between(Member victim, List<Member> others, Link link) {
-    from(victim, others, link);
+  void injectBothWays(Member victim, List<Member> others, Link link) {
+    injectOutgoing(victim, others, link);
     others.forEach(other -> configureLinks(other, List.of(victim), link));
   }
 
@@ -58,7 +58,7 @@ record NetworkFaults(ClusterDirectory cluster) {
   private boolean configureLinks(Member sender, List<Member> receivers, Link link) {
     List<String> peers = new ArrayList<>();
     for (Member peer : receivers) {
-      peers.addAll(List.of(peer.name(), peer.bus(), Spawner.LOOPBACK + peer.busPort()));
+      peers.addAll(List.of(peer.name(), peer.bus(), Spawner.LOOPBACK_PREFIX + peer.busPort()));
     }
     Map<String, Object> request =
         Map.of(

@@ -50,7 +50,7 @@ final class NodeProcess {
 
   /** Records the process with the given wall-clock start time. */
   void record(ProcessHandle handle, Instant start) throws IOException {
-    Files.writeString(file, handle.pid() + "\n" + start + "\n" + liveness.start(handle.pid()));
+    Files.writeString(file, handle.pid() + "\n" + start + "\n" + liveness.startTime(handle.pid()));
   }
 
   void deletePidFile() throws IOException {
@@ -99,7 +99,7 @@ final class NodeProcess {
   private boolean isSameStart(ProcessHandle handle, List<String> recorded) {
     if (recorded.size() > 2) {
       try {
-        return recorded.get(2).equals(liveness.start(handle.pid()));
+        return recorded.get(2).equals(liveness.startTime(handle.pid()));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -35,13 +35,13 @@ final class ProcessFaults {
   }
 
   void kill(Member member, long seconds) throws IOException, InterruptedException {
-    ProcessHandle process = running(member);
+    ProcessHandle process = requireRunning(member);
     resumeAfter(member, seconds);
     process.destroyForcibly();
   }
 
   void pause(Member member, long seconds) throws IOException, InterruptedException {
-    ProcessHandle process = running(member);
+    ProcessHandle process = requireRunning(member);
     resumeAfter(member, seconds);
     signal(process, "STOP");
   }
@@ -52,13 +52,13 @@ final class ProcessFaults {
     while (process.state() == NodeProcess.State.RUNNING) {
       Thread.sleep(POLL_MILLIS);
     }
-    end(cluster, member);
+    endFault(cluster, member);
     new Spawner(cluster, cluster.requireLayout(), serverFlags).start(member);
   }
 
   /** Ends a kill or pause fault. A node that crashed without an injected fault is not restarted. */
   void resume(Member member) throws IOException, InterruptedException {
-    if (end(cluster, member) && cluster.process(member).state() == NodeProcess.State.DEAD) {
+    if (endFault(cluster, member) && cluster.process(member).state() == NodeProcess.State.DEAD) {
       restart(member);
     }
   }
@@ -67,7 +67,7 @@ final class ProcessFaults {
    * Stops the node's timer and resumes the node if it is paused. Returns false if the node has no
    * fault.
    */
-  static boolean end(ClusterDirectory cluster, Member member)
+  static boolean endFault(ClusterDirectory cluster, Member member)
       throws IOException, InterruptedException {
     if (!stopTimer(cluster.timer(member))) {
       return false;
@@ -102,7 +102,7 @@ final class ProcessFaults {
     cluster.timer(member).record(Spawner.startDetached(words, cluster.log(member)).toHandle());
   }
 
-  private ProcessHandle running(Member member) {
+  private ProcessHandle requireRunning(Member member) {
     return cluster.process(member).running().orElseThrow(() -> notRunning(member));
   }
 

@@ -33,7 +33,7 @@ final class Readiness {
   static final String NODE_EXITED = "NODE_EXITED";
 
   private static final byte[] PROBE_KEY = "health".getBytes(UTF_8);
-  private static final String READY = "/health/ready";
+  private static final String READY_PATH = "/health/ready";
   private static final String TLS_HINT =
       "; if it uses TLS, specify the certificate to trust with --tls-ca";
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
@@ -76,14 +76,15 @@ final class Readiness {
         await(
             member,
             new EventHttpClient(member.events(), events, "", ATTEMPT_TIMEOUT),
-            READY,
+            READY_PATH,
             deadline);
       }
     }
     for (Member member : layout.members()) {
       if (layout.hasRing() && !cluster.isLeaving(member)) {
         // Health probes need neither the cache's password nor its certificates.
-        var http = new EventHttpClient(member.client(), new Transport.Clear(), "", ATTEMPT_TIMEOUT);
+        var http =
+            new EventHttpClient(member.client(), new Transport.Plaintext(), "", ATTEMPT_TIMEOUT);
         await(member, http, member.isAdded() ? "/readyz" : "/readyz/cache", deadline);
       }
     }
@@ -108,7 +109,7 @@ final class Readiness {
         probe.client().call(EtcdCall.RANGE, new EtcdMessage().with("key", PROBE_KEY));
         return;
       } catch (KvException e) {
-        pause(probe.member(), e.text(), deadline);
+        checkAndSleep(probe.member(), e.text(), deadline);
       }
     }
   }
@@ -120,20 +121,21 @@ final class Readiness {
       while (true) {
         String reason;
         try {
-          HttpResponse<String> page = http.get(path);
-          if (page.statusCode() < 300) {
+          HttpResponse<String> response = http.get(path);
+          if (response.statusCode() < 300) {
             return;
           }
           reason =
-              (http.address(path) + " returned " + page.statusCode() + " " + page.body()).strip();
+              (http.address(path) + " returned " + response.statusCode() + " " + response.body())
+                  .strip();
         } catch (IOException e) {
           reason =
               http.address(path)
                   + ": "
                   + Failures.reason(e)
-                  + (path.equals(READY) && mayUseTls(e) ? TLS_HINT : "");
+                  + (path.equals(READY_PATH) && mayUseTls(e) ? TLS_HINT : "");
         }
-        pause(member, reason, deadline);
+        checkAndSleep(member, reason, deadline);
       }
     }
   }
@@ -144,7 +146,7 @@ final class Readiness {
    * environment variable has enabled TLS.
    */
   private boolean mayUseTls(IOException failure) {
-    return events instanceof Transport.Clear && TransportErrors.isHangUp(failure);
+    return events instanceof Transport.Plaintext && TransportErrors.isHangUp(failure);
   }
 
   /** Waits until a member reports itself as the leader. */
@@ -158,18 +160,18 @@ final class Readiness {
             return new Leader(probe.member().name(), status.number("raftTerm"));
           }
         } catch (KvException e) {
-          pause(probe.member(), e.text(), deadline);
+          checkAndSleep(probe.member(), e.text(), deadline);
         }
       }
-      pause(layout.members().getFirst(), "no leader", deadline);
+      checkAndSleep(layout.members().getFirst(), "no leader", deadline);
     }
   }
 
-  private void pause(Member member, String reason, long deadline)
+  private void checkAndSleep(Member member, String reason, long deadline)
       throws InterruptedException, IOException {
     for (Map.Entry<Member, Process> entry : started.entrySet()) {
       if (!entry.getValue().isAlive() && !cluster.isLeaving(entry.getKey())) {
-        throw exited(cluster, entry.getKey(), entry.getValue());
+        throw nodeExitedError(cluster, entry.getKey(), entry.getValue());
       }
     }
     if (System.nanoTime() >= deadline) {
@@ -185,7 +187,7 @@ final class Readiness {
   }
 
   /** Returns the error for a node that has exited, including the end of its log. */
-  static CliError exited(ClusterDirectory cluster, Member member, Process process)
+  static CliError nodeExitedError(ClusterDirectory cluster, Member member, Process process)
       throws IOException {
     return new CliError(
         ExitCode.FAILED,

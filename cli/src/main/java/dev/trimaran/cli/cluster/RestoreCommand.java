@@ -87,9 +87,9 @@ public final class RestoreCommand implements Callable<Integer> {
     } else {
       restore.run(layout.members());
     }
-    cluster.write(layout, new Transport.Clear());
+    cluster.write(layout, new Transport.Plaintext());
     cluster.endRestore();
-    String start = "trimaran up " + cluster.option();
+    String start = "trimaran up " + cluster.dirOption();
     printer.result(
         Map.of("directory", cluster.path().toString(), "nodes", nodes, "start", start),
         "restored " + nodes + (nodes == 1 ? " node" : " nodes") + "; start with: " + start);

@@ -36,7 +36,7 @@ final class RingOptions {
           "--cache-vnodes is " + vnodes + ", but must be 1 or 256",
           "use --cache-vnodes 256 to shard the keys across all nodes");
     }
-    if (Spawner.value(serverFlags, "--cache-vnodes").isPresent()) {
+    if (Spawner.flagValue(serverFlags, "--cache-vnodes").isPresent()) {
       throw usage(
           "--cache-vnodes cannot follow --, because it must be saved in the cluster directory",
           "put it before --: trimaran up --cache-vnodes 256");

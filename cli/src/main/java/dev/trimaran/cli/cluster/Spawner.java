@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Starts nodes as background processes that keep running after the CLI exits. */
 final class Spawner {
 
-  static final String LOOPBACK = "127.0.0.1:";
+  static final String LOOPBACK_PREFIX = "127.0.0.1:";
 
   private final ClusterDirectory cluster;
   private final Layout layout;
@@ -90,7 +90,8 @@ final class Spawner {
       flags.addAll(
           List.of(
               "--cache-seeds",
-              joinInitialMembers(seed -> isWildcard ? LOOPBACK + seed.busPort() : seed.bus())));
+              joinInitialMembers(
+                  seed -> isWildcard ? LOOPBACK_PREFIX + seed.busPort() : seed.bus())));
     } else {
       roles.add("kv");
       flags.addAll(List.of("--listen-client", member.client()));
@@ -114,7 +115,7 @@ final class Spawner {
       flags.addAll(List.of("--cache-cluster-secret-file", absolute(cluster.secret())));
       if (isWildcard) {
         // A wildcard address cannot be advertised, so advertise the loopback address.
-        flags.addAll(List.of("--cache-bus-advertise", LOOPBACK + member.busPort()));
+        flags.addAll(List.of("--cache-bus-advertise", LOOPBACK_PREFIX + member.busPort()));
       }
     }
     flags.addAll(List.of("--roles", String.join(",", roles)));
@@ -161,7 +162,7 @@ final class Spawner {
   }
 
   /** Returns the value of a server flag. If the flag is repeated, the last value is returned. */
-  static Optional<String> value(List<String> flags, String name) {
+  static Optional<String> flagValue(List<String> flags, String name) {
     for (int i = flags.size() - 1; i >= 0; i--) {
       if (flags.get(i).startsWith(name + "=")) {
         return Optional.of(flags.get(i).substring(name.length() + 1));

@@ -172,7 +172,7 @@ public final class UpCommand implements Callable<Integer> {
               + " run trimaran down first");
     }
     Transport events = events(cluster, isDown);
-    List<Member> fresh =
+    List<Member> newMembers =
         layout.members().stream()
             .filter(member -> existing.isEmpty() && !Files.exists(cluster.data(member)))
             .toList();
@@ -185,7 +185,7 @@ public final class UpCommand implements Callable<Integer> {
     }
     cluster.write(layout, events);
     if (isDown) {
-      cluster.allowChaos(chaos, serverFlags);
+      cluster.setChaosAllowed(chaos, serverFlags);
     }
     Member first = layout.members().getFirst();
     boolean hasDashboard = stopped.contains(first) == PortCheck.isFree(layout.dashboardPort(first));
@@ -201,7 +201,7 @@ public final class UpCommand implements Callable<Integer> {
       leader = new Readiness(cluster, layout, started, events).await(timeout);
     } catch (CliError e) {
       if (existing.isEmpty() && e.code().equals(Readiness.NODE_EXITED)) {
-        undo(cluster, started, fresh);
+        rollBack(cluster, started, newMembers);
       }
       throw e;
     }
@@ -218,15 +218,15 @@ public final class UpCommand implements Callable<Integer> {
    * Rolls back a new cluster that failed to start, so that the next attempt can use different
    * options. The logs are kept.
    */
-  private static void undo(
-      ClusterDirectory cluster, Map<Member, Process> started, List<Member> fresh)
+  private static void rollBack(
+      ClusterDirectory cluster, Map<Member, Process> started, List<Member> newMembers)
       throws IOException {
     started.values().forEach(Process::destroyForcibly);
     for (Map.Entry<Member, Process> node : started.entrySet()) {
       node.getValue().onExit().join();
       cluster.process(node.getKey()).deletePidFile();
     }
-    for (Member member : fresh) {
+    for (Member member : newMembers) {
       cluster.clear(member);
     }
     cluster.deleteLayout();
@@ -238,11 +238,11 @@ public final class UpCommand implements Callable<Integer> {
    */
   private Transport events(ClusterDirectory cluster, boolean isDown) {
     if (authority != null) {
-      return new Transport.Private(authority);
+      return new Transport.CustomTls(authority);
     }
-    return Spawner.value(serverFlags, "--events-tls-cert")
-        .<Transport>map(certificate -> new Transport.Private(Path.of(certificate)))
-        .orElseGet(() -> isDown ? new Transport.Clear() : cluster.eventsTransport());
+    return Spawner.flagValue(serverFlags, "--events-tls-cert")
+        .<Transport>map(certificate -> new Transport.CustomTls(Path.of(certificate)))
+        .orElseGet(() -> isDown ? new Transport.Plaintext() : cluster.eventsTransport());
   }
 
   /**
@@ -265,29 +265,29 @@ public final class UpCommand implements Callable<Integer> {
       return layout;
     }
     Layout layout = existing.get();
-    List<String> different = new ArrayList<>();
+    List<String> conflicts = new ArrayList<>();
     if (nodes != null && nodes != layout.nodes()) {
-      different.add("--nodes " + layout.nodes());
+      conflicts.add("--nodes " + layout.nodes());
     }
     if (portBase != null && portBase != layout.portBase()) {
-      different.add("--port-base " + layout.portBase());
+      conflicts.add("--port-base " + layout.portBase());
     }
     if ((noCache && layout.cachePort() != 0)
         || (cachePort != null && cachePort != layout.cachePort())) {
-      different.add("--cache-port " + layout.cachePort());
+      conflicts.add("--cache-port " + layout.cachePort());
     }
     if ((noEvents && layout.eventsPort() != 0)
         || (eventsPort != null && eventsPort != layout.eventsPort())) {
-      different.add("--events-port " + layout.eventsPort());
+      conflicts.add("--events-port " + layout.eventsPort());
     }
     if (host != null && !host.equals(layout.host())) {
-      different.add("--host " + layout.host());
+      conflicts.add("--host " + layout.host());
     }
-    if (!different.isEmpty()) {
+    if (!conflicts.isEmpty()) {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "OTHER_LAYOUT",
-          directory.path + " already contains a cluster with " + String.join(" ", different),
+          directory.path + " already contains a cluster with " + String.join(" ", conflicts),
           "omit these flags to start that cluster, or choose another --dir");
     }
     return layout;

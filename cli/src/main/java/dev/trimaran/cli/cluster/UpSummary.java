@@ -64,7 +64,7 @@ record UpSummary(
     String nodes = members.size() == 1 ? "1 node" : members.size() + " nodes";
     String endpoints = join(layout.initialMembers(), Member::client);
     String flag =
-        cluster.path().equals(LocalCluster.DEFAULT_DIRECTORY) ? "" : " " + cluster.option();
+        cluster.path().equals(LocalCluster.DEFAULT_DIRECTORY) ? "" : " " + cluster.dirOption();
     out.printf(
         Locale.ROOT,
         "✓ %s up in %.1f s    leader %s (term %d)    directory %s%n",
@@ -94,7 +94,7 @@ record UpSummary(
     if (first.eventsPort() != 0) {
       String events = join(layout.initialMembers(), Member::events);
       String tls =
-          cluster.eventsTransport() instanceof Transport.Private(Path authority)
+          cluster.eventsTransport() instanceof Transport.CustomTls(Path authority)
               ? "true&tlsCaFile=" + authority
               : "false";
       out.printf("  KurrentDB esdb://%s?tls=%s%n", events, tls);

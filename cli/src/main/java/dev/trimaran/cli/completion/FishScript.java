@@ -26,7 +26,7 @@ final class FishScript {
       condition.append("__fish_seen_subcommand_from ").append(word).append("; and ");
     }
     String words = String.join(" ", command.getSubcommands().keySet());
-    String here =
+    String activeCondition =
         words.isEmpty()
             ? condition.append("true").toString()
             : condition + "not __fish_seen_subcommand_from " + words;
@@ -35,16 +35,18 @@ final class FishScript {
         .forEach((name, sub) ->
             line(
                 "complete -c trimaran -n '%s' -a %s -d %s"
-                    .formatted(here, name, quoted(sub.getCommandSpec()))));
+                    .formatted(activeCondition, name, quoted(sub.getCommandSpec()))));
     for (OptionSpec option : command.getCommandSpec().options()) {
-      line("complete -c trimaran -n '%s'%s -d %s".formatted(here, names(option), quoted(option)));
+      line(
+          "complete -c trimaran -n '%s'%s -d %s"
+              .formatted(activeCondition, names(option), quoted(option)));
     }
     command
         .getSubcommands()
         .forEach((name, sub) -> {
-          List<String> longer = new ArrayList<>(path);
-          longer.add(name);
-          append(sub, longer);
+          List<String> childPath = new ArrayList<>(path);
+          childPath.add(name);
+          append(sub, childPath);
         });
   }
 

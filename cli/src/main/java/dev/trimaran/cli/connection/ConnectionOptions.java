@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
  */
 public final class ConnectionOptions {
 
-  private static final String VARIABLE = "TRIMARAN_ENDPOINTS";
+  private static final String ENDPOINTS_VARIABLE = "TRIMARAN_ENDPOINTS";
 
   @Option(
       names = {"--endpoints", "--endpoint"},
@@ -56,7 +56,7 @@ public final class ConnectionOptions {
     if (directory != null) {
       return LocalCluster.existingEndpoints(directory);
     }
-    String variable = System.getenv(VARIABLE);
+    String variable = System.getenv(ENDPOINTS_VARIABLE);
     if (variable != null && !variable.isBlank()) {
       return Endpoints.parse(Service.KV, variable).addresses();
     }
@@ -75,7 +75,7 @@ public final class ConnectionOptions {
    * Returns the cache addresses of the local cluster, or an empty list if the user specified
    * endpoints.
    */
-  public List<String> caches() {
+  public List<String> cacheEndpoints() {
     return hasExplicitEndpoints()
         ? List.of()
         : LocalCluster.cacheEndpoints(
@@ -86,14 +86,14 @@ public final class ConnectionOptions {
    * Returns the event store addresses of the local cluster, or an empty list if the user specified
    * endpoints.
    */
-  public List<String> events() {
+  public List<String> eventsEndpoints() {
     return hasExplicitEndpoints()
         ? List.of()
         : LocalCluster.eventsEndpoints(
             directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
   }
 
-  /** Returns the transport for the addresses returned by {@link #events}. */
+  /** Returns the transport for the addresses returned by {@link #eventsEndpoints}. */
   public Transport eventsTransport() {
     return LocalCluster.eventsTransport(
         directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
@@ -104,7 +104,7 @@ public final class ConnectionOptions {
    * environment. Returns false if the addresses come from a cluster directory or from the default.
    */
   public boolean hasExplicitEndpoints() {
-    String variable = System.getenv(VARIABLE);
+    String variable = System.getenv(ENDPOINTS_VARIABLE);
     return endpoints != null || directory == null && variable != null && !variable.isBlank();
   }
 

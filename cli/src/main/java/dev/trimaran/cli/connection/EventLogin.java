@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 /** The {@code --user} option, which authenticates the CLI to the event store. */
 public final class EventLogin {
 
-  public static final String PASSWORD = "TRIMARAN_EVENTS_PASSWORD";
+  public static final String PASSWORD_VARIABLE = "TRIMARAN_EVENTS_PASSWORD";
 
   @Option(
       names = "--user",
@@ -35,10 +35,10 @@ public final class EventLogin {
   }
 
   private static String password() {
-    String password = System.getenv(PASSWORD);
+    String password = System.getenv(PASSWORD_VARIABLE);
     if (password == null || password.isEmpty()) {
       throw new CliError(
-          ExitCode.USAGE, "NO_PASSWORD", "--user needs a password", "set " + PASSWORD);
+          ExitCode.USAGE, "NO_PASSWORD", "--user needs a password", "set " + PASSWORD_VARIABLE);
     }
     return password;
   }

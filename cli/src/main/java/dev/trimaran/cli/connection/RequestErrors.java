@@ -14,7 +14,7 @@ final class RequestErrors {
 
   static CliError of(KvException failure, List<String> endpoints) {
     if (TransportErrors.isOtherProtocol(failure)) {
-      return Service.KV.notAt(String.join(", ", endpoints));
+      return Service.KV.wrongProtocolError(String.join(", ", endpoints));
     }
     return switch (failure.kind()) {
       case UNREACHABLE ->

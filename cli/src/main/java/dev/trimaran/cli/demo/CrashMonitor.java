@@ -33,18 +33,18 @@ final class CrashMonitor {
     Supplier<Set<String>> running = LocalCluster.running(cluster);
     Set<String> before = running.get();
     String leader = "";
-    long aliveNanos = System.nanoTime();
+    long lastSeenAliveNanos = System.nanoTime();
     try {
       for (int turn = 0; ; turn++) {
         long nanos = System.nanoTime();
         Set<String> now = running.get();
         for (String node : before) {
           if (!now.contains(node)) {
-            out.accept(verdict(node, leader, aliveNanos));
+            out.accept(describeCrash(node, leader, lastSeenAliveNanos));
           }
         }
         before = now;
-        aliveNanos = nanos;
+        lastSeenAliveNanos = nanos;
         if (turn % 20 == 0) {
           leader = LocalCluster.leader(cluster).orElse(leader);
         }
@@ -59,7 +59,8 @@ final class CrashMonitor {
    * Describes the result of a crash. The failover time is measured from the last moment at which
    * the crashed node was seen alive, so it is never underestimated.
    */
-  private String verdict(String dead, String leader, long aliveNanos) throws InterruptedException {
+  private String describeCrash(String dead, String leader, long lastSeenAliveNanos)
+      throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     Optional<String> next = LocalCluster.leader(cluster);
     for (; next.isEmpty(); next = LocalCluster.leader(cluster)) {
@@ -74,11 +75,18 @@ final class CrashMonitor {
     String leaderText =
         next.get().equals(leader)
             ? leader + " still leads"
-            : next.get() + " leads after " + (System.nanoTime() - aliveNanos) / 1_000_000 + " ms";
-    return dead + " killed, " + leaderText + ", " + losses(System.nanoTime() + TIMEOUT.toNanos());
+            : next.get()
+                + " leads after "
+                + (System.nanoTime() - lastSeenAliveNanos) / 1_000_000
+                + " ms";
+    return dead
+        + " killed, "
+        + leaderText
+        + ", "
+        + describeLosses(System.nanoTime() + TIMEOUT.toNanos());
   }
 
-  private String losses(long deadline) throws InterruptedException {
+  private String describeLosses(long deadline) throws InterruptedException {
     while (true) {
       try {
         return loads.stream().mapToInt(RecordedLoad::lost).sum() + " acknowledged writes lost";

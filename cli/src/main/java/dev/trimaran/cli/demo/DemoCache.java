@@ -18,7 +18,7 @@ import redis.clients.jedis.exceptions.JedisException;
 final class DemoCache implements RecordedLoad.Target {
 
   private static final int TIMEOUT_MS = 2_000;
-  private static final int BATCH = 1_000;
+  private static final int BATCH_SIZE = 1_000;
 
   private final List<String> endpoints;
   private int node;
@@ -65,11 +65,13 @@ final class DemoCache implements RecordedLoad.Target {
   @Override
   public BitSet read(int end) {
     BitSet found = new BitSet();
-    for (int first = 0; first < end; first += BATCH) {
+    for (int first = 0; first < end; first += BATCH_SIZE) {
       String[] keys =
-          IntStream.range(first, first + BATCH).mapToObj(i -> "demo:" + i).toArray(String[]::new);
+          IntStream.range(first, first + BATCH_SIZE)
+              .mapToObj(i -> "demo:" + i)
+              .toArray(String[]::new);
       List<?> values = (List<?>) send(Protocol.Command.MGET, keys);
-      for (int i = 0; i < BATCH; i++) {
+      for (int i = 0; i < BATCH_SIZE; i++) {
         byte[] wanted = Integer.toString(first + i).getBytes(UTF_8);
         found.set(first + i, Arrays.equals(wanted, (byte[]) values.get(i)));
       }

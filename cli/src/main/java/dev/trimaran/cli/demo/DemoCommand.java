@@ -52,7 +52,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
 
-  private static final String KEYS =
+  private static final String KEY_HELP =
       "k kill · p pause · c cut the leader · h heal · o open · q quit";
   private static final String FAULT_SECONDS = "15";
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -134,8 +134,8 @@ public final class DemoCommand implements Callable<Integer> {
    * even for a very slow machine.
    */
   private int start() throws IOException, InterruptedException {
-    long began = System.nanoTime();
-    new Output(console, OutputFormat.table).rewrite("starting " + NODES + " nodes ...");
+    long startNanos = System.nanoTime();
+    new Output(console, OutputFormat.table).updateProgress("starting " + NODES + " nodes ...");
     for (int attempt = 1; ; attempt++) {
       FreePorts ports = FreePorts.choose(NODES, portBase);
       List<String> words =
@@ -156,13 +156,13 @@ public final class DemoCommand implements Callable<Integer> {
       }
       if (exit == 0) {
         printSummary(
-            (System.nanoTime() - began) / 1e9,
+            (System.nanoTime() - startNanos) / 1e9,
             field(JsonReader.read(out.toByteArray()), "leader"),
             ports.taken());
         return exit;
       }
-      boolean isUndone = LocalCluster.endpoints(cluster).isEmpty();
-      if (attempt == MAX_START_ATTEMPTS || exit != ExitCode.FAILED.number() || !isUndone) {
+      boolean isRolledBack = LocalCluster.endpoints(cluster).isEmpty();
+      if (attempt == MAX_START_ATTEMPTS || exit != ExitCode.FAILED.number() || !isRolledBack) {
         Object error =
             JsonReader.read(err.toByteArray()) instanceof Map<?, ?> document
                 ? document.get("error")
@@ -192,7 +192,7 @@ public final class DemoCommand implements Callable<Integer> {
       for (char key = ' '; key != 'q' && !isStopping; key = keyboard.next()) {
         handleKey(key);
         new Output(console, OutputFormat.table)
-            .rewrite(
+            .updateProgress(
                 loads.stream().mapToInt(RecordedLoad::writes).sum()
                     + " writes, "
                     + loads.stream().mapToInt(RecordedLoad::errors).sum()
@@ -219,7 +219,7 @@ public final class DemoCommand implements Callable<Integer> {
               + taken.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     }
     printLine("  Try:  " + command + " fault slow n2 --dir " + cluster);
-    printLine("  " + KEYS);
+    printLine("  " + KEY_HELP);
   }
 
   private List<RecordedLoad> startLoads(EventLog log) {
@@ -270,13 +270,13 @@ public final class DemoCommand implements Callable<Integer> {
       case 'p' -> fault(console, "pause", "leader");
       case 'c' -> fault(console, "cut", "leader");
       case 'h' -> fault(console, "heal", "");
-      case 'o' -> open();
+      case 'o' -> openDashboard();
       default -> {}
     }
   }
 
   private void fault(Console target, String fault, String node) {
-    new Output(console, OutputFormat.table).rewrite("");
+    new Output(console, OutputFormat.table).updateProgress("");
     var errors = new Console(silent.in(), target.out(), console.err(), false);
     if (node.isEmpty()) {
       runSubcommand(errors, "fault", fault);
@@ -285,7 +285,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
   }
 
-  private void open() {
+  private void openDashboard() {
     String url = LocalCluster.dashboard(cluster);
     try {
       new ProcessBuilder(
@@ -307,7 +307,7 @@ public final class DemoCommand implements Callable<Integer> {
     if (isStopping) {
       return;
     }
-    new Output(console, OutputFormat.table).rewrite("");
+    new Output(console, OutputFormat.table).updateProgress("");
     console.out().println(line);
     console.out().flush();
   }
@@ -316,7 +316,7 @@ public final class DemoCommand implements Callable<Integer> {
   private void cleanUp() {
     isStopping = true;
     threads.forEach(Thread::interrupt);
-    new Output(console, OutputFormat.table).rewrite("");
+    new Output(console, OutputFormat.table).updateProgress("");
     try {
       try {
         if (log != null) {

@@ -11,7 +11,7 @@ import java.util.Locale;
 /** The demo's workload for the key-value store. */
 record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
 
-  private static final int BATCH = 2_000;
+  private static final int BATCH_SIZE = 2_000;
 
   private static byte[] key(int number) {
     return String.format(Locale.ROOT, "demo/%09d", number).getBytes(UTF_8);
@@ -26,8 +26,9 @@ record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
   @Override
   public BitSet read(int end) {
     BitSet found = new BitSet();
-    for (int first = 0; first < end; first += BATCH) {
-      var range = new EtcdMessage().with("key", key(first)).with("range_end", key(first + BATCH));
+    for (int first = 0; first < end; first += BATCH_SIZE) {
+      var range =
+          new EtcdMessage().with("key", key(first)).with("range_end", key(first + BATCH_SIZE));
       for (EtcdMessage each : client.call(EtcdCall.RANGE, range).messages("kvs")) {
         String value = new String(each.bytes("value"), UTF_8);
         if (value.matches("\\d{1,9}")) {

@@ -16,11 +16,11 @@ public enum EtcdCall {
   STATUS("maintenance/status", true);
 
   private final String path;
-  private final boolean safe;
+  private final boolean safeToRetry;
 
-  EtcdCall(String path, boolean safe) {
+  EtcdCall(String path, boolean safeToRetry) {
     this.path = path;
-    this.safe = safe;
+    this.safeToRetry = safeToRetry;
   }
 
   String path() {
@@ -28,7 +28,7 @@ public enum EtcdCall {
   }
 
   /** Returns whether the call can be retried safely when its outcome is unknown. */
-  boolean isSafe() {
-    return safe;
+  boolean isSafeToRetry() {
+    return safeToRetry;
   }
 }

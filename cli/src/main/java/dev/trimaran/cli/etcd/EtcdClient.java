@@ -1,6 +1,6 @@
 package dev.trimaran.cli.etcd;
 
-import dev.trimaran.cli.etcd.GatewayRequest.NoGateway;
+import dev.trimaran.cli.etcd.GatewayRequest.NoGatewayException;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdClient {
 
   private final KvClientConfig config;
-  private int endpoint;
+  private int endpointIndex;
 
   public EtcdClient(KvClientConfig config) {
     this.config = config;
@@ -38,8 +38,9 @@ public final class EtcdClient {
     @Nullable KvException failure = null;
     for (int i = 0; i < endpoints.size(); i++) {
       try {
-        return GatewayRequest.send(endpoints.get(endpoint), call, body, timeout(call, deadline));
-      } catch (NoGateway _) {
+        return GatewayRequest.send(
+            endpoints.get(endpointIndex), call, body, timeout(call, deadline));
+      } catch (NoGatewayException _) {
         failure = null;
         break;
       } catch (KvException e) {
@@ -48,7 +49,7 @@ public final class EtcdClient {
         }
         boolean isReached = e.kind() != KvException.Kind.UNREACHABLE;
         failure = isReached || failure == null ? e : failure;
-        endpoint = (endpoint + 1) % endpoints.size();
+        endpointIndex = (endpointIndex + 1) % endpoints.size();
       }
     }
     Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
@@ -65,8 +66,8 @@ public final class EtcdClient {
   /** Returns the timeout for the next attempt, in milliseconds. */
   private int timeout(EtcdCall call, long deadline) {
     long remaining = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
-    boolean isOneOfMany = call.isSafe() && config.endpoints().size() > 1;
-    long max = isOneOfMany ? config.attemptTimeout().toMillis() : Integer.MAX_VALUE;
+    boolean canTryAnotherEndpoint = call.isSafeToRetry() && config.endpoints().size() > 1;
+    long max = canTryAnotherEndpoint ? config.attemptTimeout().toMillis() : Integer.MAX_VALUE;
     return (int) Math.clamp(remaining, 1, max);
   }
 }

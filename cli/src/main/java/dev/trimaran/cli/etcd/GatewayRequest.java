@@ -23,13 +23,13 @@ final class GatewayRequest {
    * Thrown if the endpoint has no JSON gateway. In that case, the request is known to have had no
    * effect.
    */
-  static final class NoGateway extends Exception {
+  static final class NoGatewayException extends Exception {
 
     private static final long serialVersionUID = 1L;
   }
 
   private static final int OK = 200;
-  private static final int SERVER_ERRORS = 500;
+  private static final int FIRST_SERVER_ERROR_STATUS = 500;
 
   private final EtcdCall call;
   private final HttpURLConnection connection;
@@ -47,7 +47,7 @@ final class GatewayRequest {
    * @throws KvException if the call failed or its outcome is unknown
    */
   static EtcdMessage send(String endpoint, EtcdCall call, byte[] body, int millis)
-      throws NoGateway {
+      throws NoGatewayException {
     HttpURLConnection http;
     try {
       URL url = URI.create("http://" + endpoint + "/v3/" + call.path()).toURL();
@@ -65,7 +65,7 @@ final class GatewayRequest {
     http.setFixedLengthStreamingMode(body.length);
     http.setRequestProperty("Content-Type", "application/json");
     http.setRequestProperty("Connection", "close");
-    if (!call.isSafe()) {
+    if (!call.isSafeToRetry()) {
       // With this header, a server that has no gateway closes the connection before the body is
       // sent. We then know that the write was not applied.
       http.setRequestProperty("Expect", "100-continue");
@@ -73,7 +73,7 @@ final class GatewayRequest {
     return new GatewayRequest(call, http).send(body);
   }
 
-  private EtcdMessage send(byte[] body) throws NoGateway {
+  private EtcdMessage send(byte[] body) throws NoGatewayException {
     connect();
     OutputStream out = sendHeaders();
     try {
@@ -101,13 +101,13 @@ final class GatewayRequest {
   }
 
   /** Sends the headers. For a write, also waits for the server's 100 Continue response. */
-  private OutputStream sendHeaders() throws NoGateway {
+  private OutputStream sendHeaders() throws NoGatewayException {
     try {
       return connection.getOutputStream();
     } catch (SocketTimeoutException _) {
       throw timedOut(true);
     } catch (IOException _) {
-      throw new NoGateway();
+      throw new NoGatewayException();
     }
   }
 
@@ -115,12 +115,12 @@ final class GatewayRequest {
    * Returns the exception for a connection that broke after the client had started to send the
    * body.
    */
-  private KvException connectionLost(IOException e) throws NoGateway {
+  private KvException connectionLost(IOException e) throws NoGatewayException {
     if (e instanceof SocketTimeoutException) {
-      return timedOut(call.isSafe());
+      return timedOut(call.isSafeToRetry());
     }
-    if (call.isSafe()) {
-      throw new NoGateway();
+    if (call.isSafeToRetry()) {
+      throw new NoGatewayException();
     }
     return KvException.of(Status.UNAVAILABLE.withCause(e), false);
   }
@@ -130,13 +130,13 @@ final class GatewayRequest {
     return KvException.of(Status.DEADLINE_EXCEEDED.withDescription(text), safe);
   }
 
-  private EtcdMessage result(int status, byte[] response) throws NoGateway {
+  private EtcdMessage result(int status, byte[] response) throws NoGatewayException {
     EtcdMessage message;
     try {
       message = EtcdMessage.read(response);
     } catch (IOException _) {
-      if (call.isSafe() || status < SERVER_ERRORS && status != OK) {
-        throw new NoGateway();
+      if (call.isSafeToRetry() || status < FIRST_SERVER_ERROR_STATUS && status != OK) {
+        throw new NoGatewayException();
       }
       throw KvException.of(Status.UNKNOWN.withDescription("HTTP status " + status), false);
     }
@@ -145,18 +145,22 @@ final class GatewayRequest {
     if (status == OK && !message.has("error")) {
       return message.has("result") ? message.message("result") : message;
     }
-    if (status != OK && status < SERVER_ERRORS && !error.has("code") && !error.has("grpc_code")) {
-      throw new NoGateway(); // Another HTTP server, such as the dashboard, has rejected the path.
+    if (status != OK
+        && status < FIRST_SERVER_ERROR_STATUS
+        && !error.has("code")
+        && !error.has("grpc_code")) {
+      throw new NoGatewayException(); // Another HTTP server, such as the dashboard, has rejected
+                                      // the path.
     }
     throw rejection(error);
   }
 
-  private KvException rejection(EtcdMessage error) throws NoGateway {
+  private KvException rejection(EtcdMessage error) throws NoGatewayException {
     int code = (int) error.number(error.has("grpc_code") ? "grpc_code" : "code");
     String text = error.text(error.has("message") ? "message" : "error");
     if (text.equals("Not Found")) { // The gateway's error for an unknown path.
-      throw new NoGateway();
+      throw new NoGatewayException();
     }
-    return KvException.of(Status.fromCodeValue(code).withDescription(text), call.isSafe());
+    return KvException.of(Status.fromCodeValue(code).withDescription(text), call.isSafeToRetry());
   }
 }

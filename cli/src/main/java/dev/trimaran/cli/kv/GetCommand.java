@@ -55,9 +55,9 @@ public final class GetCommand implements Runnable {
     if (options.countOnly) {
       out.println(response.number("count"));
     } else if (options.keysOnly) {
-      response.messages("kvs").forEach(kv -> Kvs.line(out, kv.bytes("key")));
+      response.messages("kvs").forEach(kv -> Kvs.printLine(out, kv.bytes("key")));
     } else if (valuesOnly) {
-      response.messages("kvs").forEach(kv -> Kvs.line(out, kv.bytes("value")));
+      response.messages("kvs").forEach(kv -> Kvs.printLine(out, kv.bytes("value")));
     } else {
       KvResponses.printRead(out, response);
     }

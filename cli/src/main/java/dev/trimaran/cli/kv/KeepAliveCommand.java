@@ -56,7 +56,7 @@ final class KeepAliveCommand implements Callable<Integer> {
           throw new CliError(
               ExitCode.NOT_FOUND,
               "NOT_FOUND",
-              "lease " + LeaseSubcommand.name(lease) + " expired or was revoked",
+              "lease " + LeaseSubcommand.formatId(lease) + " expired or was revoked",
               "");
         }
         Map<String, Object> data = LeaseSubcommand.data(lease);

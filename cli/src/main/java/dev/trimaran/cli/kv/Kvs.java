@@ -58,12 +58,12 @@ final class Kvs {
 
   /** Prints the raw bytes of the key on one line and of the value on the next. */
   static void print(PrintStream out, EtcdMessage kv) {
-    line(out, kv.bytes("key"));
-    line(out, kv.bytes("value"));
+    printLine(out, kv.bytes("key"));
+    printLine(out, kv.bytes("value"));
   }
 
-  static void line(PrintStream out, byte[] line) {
-    out.write(line, 0, line.length);
+  static void printLine(PrintStream out, byte[] printLine) {
+    out.write(printLine, 0, printLine.length);
     out.println();
   }
 }

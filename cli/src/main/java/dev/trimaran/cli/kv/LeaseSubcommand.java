@@ -34,12 +34,12 @@ abstract sealed class LeaseSubcommand implements Runnable {
 
   static Map<String, Object> data(long id) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("id", name(id));
+    data.put("id", formatId(id));
     return data;
   }
 
   /** Formats a lease ID in hexadecimal, as etcdctl does. */
-  static String name(long id) {
+  static String formatId(long id) {
     return Long.toHexString(id);
   }
 
@@ -74,7 +74,10 @@ abstract sealed class LeaseSubcommand implements Runnable {
           .result(
               data,
               String.format(
-                  Locale.ROOT, "lease %s granted with TTL(%ds)", name(id), response.number("TTL")));
+                  Locale.ROOT,
+                  "lease %s granted with TTL(%ds)",
+                  formatId(id),
+                  response.number("TTL")));
     }
   }
 
@@ -97,7 +100,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
     public void run() {
       long lease = PutOptions.leaseId(id);
       connection.execute(EtcdCall.LEASE_REVOKE, new EtcdMessage().with("ID", lease));
-      output.on(console).result(data(lease), "lease " + name(lease) + " revoked");
+      output.on(console).result(data(lease), "lease " + formatId(lease) + " revoked");
     }
   }
 
@@ -129,7 +132,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
         throw new CliError(
             ExitCode.NOT_FOUND,
             "NOT_FOUND",
-            "lease " + name(lease) + " has expired, was revoked or never existed",
+            "lease " + formatId(lease) + " has expired, was revoked or never existed",
             "trimaran kv lease list");
       }
       Map<String, Object> data = data(lease);
@@ -147,13 +150,13 @@ abstract sealed class LeaseSubcommand implements Runnable {
 
     private String line(long lease, EtcdMessage response, List<String> attached) {
       if (response.number("TTL") < 0) {
-        return "lease " + name(lease) + " already expired";
+        return "lease " + formatId(lease) + " already expired";
       }
       String line =
           String.format(
               Locale.ROOT,
               "lease %s granted with TTL(%ds), remaining(%ds)",
-              name(lease),
+              formatId(lease),
               response.number("grantedTTL"),
               response.number("TTL"));
       return keys ? line + ", attached keys(" + String.join(" ", attached) + ")" : line;
@@ -176,7 +179,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
     public void run() {
       List<String> ids =
           connection.execute(EtcdCall.LEASES, new EtcdMessage()).messages("leases").stream()
-              .map(lease -> name(lease.number("ID")))
+              .map(lease -> formatId(lease.number("ID")))
               .toList();
       output.on(console).result(Map.of("leases", ids), out -> ids.forEach(out::println));
     }

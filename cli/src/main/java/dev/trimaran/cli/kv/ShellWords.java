@@ -31,12 +31,12 @@ final class ShellWords {
           "\\\\(?:([abfnrtv\\\\\"])|x([0-9a-fA-F]{2})|([0-7]{3})|u([0-9a-fA-F]{4})"
               + "|U([0-9a-fA-F]{8}))");
 
-  private static final String LETTERS = "abfnrtv\\\"";
+  private static final String ESCAPE_LETTERS = "abfnrtv\\\"";
   private static final String UNESCAPED = "\u0007\b\f\n\r\t\u000B\\\"";
 
   private ShellWords() {}
 
-  static List<String> of(String line) {
+  static List<String> split(String line) {
     List<String> words = new ArrayList<>();
     Matcher word = WORD.matcher(line.strip());
     int end = 0;
@@ -91,7 +91,7 @@ final class ShellWords {
 
   private static byte[] decodeEscape(Matcher escape) {
     if (escape.group(1) != null) {
-      return new byte[] {(byte) UNESCAPED.charAt(LETTERS.indexOf(escape.group(1)))};
+      return new byte[] {(byte) UNESCAPED.charAt(ESCAPE_LETTERS.indexOf(escape.group(1)))};
     }
     if (escape.group(2) != null) {
       return new byte[] {(byte) Integer.parseInt(escape.group(2), 16)};
@@ -100,11 +100,11 @@ final class ShellWords {
       return new byte[] {(byte) Integer.parseInt(escape.group(3), 8)};
     }
     String digits = escape.group(4) == null ? escape.group(5) : escape.group(4);
-    int letter = Integer.parseUnsignedInt(digits, 16);
-    if (!Character.isValidCodePoint(letter) || (letter >= 0xD800 && letter < 0xE000)) {
+    int codePoint = Integer.parseUnsignedInt(digits, 16);
+    if (!Character.isValidCodePoint(codePoint) || (codePoint >= 0xD800 && codePoint < 0xE000)) {
       throw syntaxError(escape.group() + " is not a valid Unicode character");
     }
-    return Character.toString(letter).getBytes(UTF_8);
+    return Character.toString(codePoint).getBytes(UTF_8);
   }
 
   private static CliError syntaxError(String message) {

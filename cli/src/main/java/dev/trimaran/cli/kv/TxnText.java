@@ -25,7 +25,7 @@ final class TxnText {
               + "|[^\"'`\\s]\\S*)\\s*");
 
   /** Typographic quotes, which word processors and some terminals substitute for plain quotes. */
-  private static final String TYPOGRAPHIC =
+  private static final String TYPOGRAPHIC_QUOTES =
       "\u201C\u201D\u201E\u201F\u2018\u2019\u201A\u00AB\u00BB";
 
   private TxnText() {}
@@ -65,7 +65,7 @@ final class TxnText {
   }
 
   static EtcdMessage operation(String line) {
-    List<String> words = ShellWords.of(line);
+    List<String> words = ShellWords.split(line);
     if (words.isEmpty()) {
       throw syntaxError("an operation is empty");
     }
@@ -104,7 +104,7 @@ final class TxnText {
   }
 
   private static String operand(String word) {
-    if (TYPOGRAPHIC.indexOf(word.charAt(0)) >= 0) {
+    if (TYPOGRAPHIC_QUOTES.indexOf(word.charAt(0)) >= 0) {
       throw syntaxError("the quotes around " + word + " are typographic quotes; use \" instead");
     }
     return ShellWords.unquote(word);

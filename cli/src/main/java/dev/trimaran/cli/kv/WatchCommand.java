@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class WatchCommand implements Runnable {
 
-  private static final int QUEUED_RESPONSES = 1024;
+  private static final int MAX_QUEUED_RESPONSES = 1024;
 
   private final Console console;
 
@@ -80,9 +80,9 @@ public final class WatchCommand implements Runnable {
             .setStartRevision(revision)
             .setPrevKv(previous)
             .build();
-    BlockingQueue<QueueItem> queue = new LinkedBlockingQueue<>(QUEUED_RESPONSES);
+    BlockingQueue<QueueItem> queue = new LinkedBlockingQueue<>(MAX_QUEUED_RESPONSES);
     try (KvClient client = KvClient.connect(connection.config());
-        Watch _ = client.watch(request, new Enqueue(queue))) {
+        Watch _ = client.watch(request, new QueueingListener(queue))) {
       print(queue);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -109,7 +109,7 @@ public final class WatchCommand implements Runnable {
   /**
    * Queues the responses. A full queue blocks the stream, which applies backpressure to the server.
    */
-  private record Enqueue(BlockingQueue<QueueItem> queue) implements WatchListener {
+  private record QueueingListener(BlockingQueue<QueueItem> queue) implements WatchListener {
 
     @Override
     public void response(WatchResponse response) {

@@ -36,7 +36,7 @@ public final class CliError extends RuntimeException {
   }
 
   /** Returns whether it is certain that the operation had no effect. */
-  public boolean definite() {
+  public boolean isDefinite() {
     return !code.equals("INDEFINITE");
   }
 

@@ -40,7 +40,7 @@ public final class Failures {
    * Describes an I/O exception. For a file system exception, the description is its {@link
    * #reason}. For any other exception, it is the exception's own message, if there is one.
    */
-  public static String ofFile(IOException failure) {
+  public static String describe(IOException failure) {
     return failure instanceof FileSystemException || failure.getMessage() == null
         ? reason(failure)
         : failure.getMessage();

@@ -121,7 +121,7 @@ public final class JsonReader {
     boolean ascii = true;
     while (position < bytes.length && bytes[position] != '"') {
       if (bytes[position] == '\\') {
-        return escaped(from);
+        return readEscapedString(from);
       }
       if (bytes[position] >= 0 && bytes[position] < ' ') {
         throw syntaxError();
@@ -142,7 +142,7 @@ public final class JsonReader {
   /**
    * Reads a string that starts at {@code from} and has an escape sequence at the current position.
    */
-  private String escaped(int from) throws IOException {
+  private String readEscapedString(int from) throws IOException {
     StringBuilder text = new StringBuilder();
     int plain = from;
     while (position < bytes.length && bytes[position] != '"') {

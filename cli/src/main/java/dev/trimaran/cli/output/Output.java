@@ -45,7 +45,7 @@ public final class Output {
   }
 
   /** Overwrites the current progress line, but only for text output in a terminal. */
-  public void rewrite(String line) {
+  public void updateProgress(String line) {
     if (console.terminal() && format == OutputFormat.table) {
       console.err().print("\r\u001b[K" + line);
       console.err().flush();
@@ -63,7 +63,7 @@ public final class Output {
     body.put("code", error.code());
     body.put("message", error.message());
     body.put("hint", error.hint());
-    body.put("definite", error.definite());
+    body.put("definite", error.isDefinite());
     Map<String, Object> document = Map.of("error", body);
     switch (format) {
       case table -> {

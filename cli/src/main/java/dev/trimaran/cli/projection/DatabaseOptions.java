@@ -25,7 +25,7 @@ final class DatabaseOptions {
    * Matches the JDBC URL of a database that is stored in a local file. URLs of in-memory databases
    * and database servers do not match.
    */
-  private static final Pattern FILE =
+  private static final Pattern FILE_URL =
       Pattern.compile(
           "jdbc:(?:sqlite:(?:file:)?(?<sqlite>[^:?][^?]*)(?:\\?.*)?"
               + "|h2:(?:file:|(?!\\w{2,}:))(?<h2>[^;]+)(?:;.*)?)");
@@ -54,12 +54,12 @@ final class DatabaseOptions {
    * Fails if the database file does not exist, so that a mistyped name does not create a database.
    */
   private void requireFile() {
-    Matcher named = FILE.matcher(url);
-    if (!named.matches()) {
+    Matcher matcher = FILE_URL.matcher(url);
+    if (!matcher.matches()) {
       return;
     }
-    boolean isH2 = named.group("h2") != null;
-    String name = isH2 ? named.group("h2") + ".mv.db" : named.group("sqlite");
+    boolean isH2 = matcher.group("h2") != null;
+    String name = isH2 ? matcher.group("h2") + ".mv.db" : matcher.group("sqlite");
     Path file = Path.of(name.replaceFirst("^~(?=/)", System.getProperty("user.home", "~")));
     if (!Files.exists(file)) {
       throw new CliError(
@@ -84,8 +84,8 @@ final class DatabaseOptions {
    * events.
    */
   void requireComplete(String name) {
-    List<Quarantined> waiting = state(name).quarantined();
-    if (!waiting.isEmpty()) {
+    List<Quarantined> quarantined = state(name).quarantined();
+    if (!quarantined.isEmpty()) {
       throw new CliError(
           ExitCode.FAILED,
           "QUARANTINED",
@@ -93,8 +93,8 @@ final class DatabaseOptions {
               Locale.ROOT,
               "%s is missing the events of %d streams in quarantine; first error: %s",
               name,
-              waiting.size(),
-              waiting.getFirst().error()),
+              quarantined.size(),
+              quarantined.getFirst().error()),
           "trimaran proj explain " + name + " --db " + withoutPassword(url));
     }
   }

@@ -8,10 +8,10 @@ import java.util.Locale;
 /** A progress bar that is redrawn in place on a terminal. */
 final class ProgressBar {
 
-  private static final int WIDTH = 30;
+  private static final int BAR_LENGTH = 30;
 
   private final Output output;
-  private long first = -1;
+  private long firstPosition = -1;
 
   ProgressBar(Output output) {
     this.output = output;
@@ -22,34 +22,34 @@ final class ProgressBar {
    * first call.
    */
   void show(long position, long head, Duration elapsed) {
-    if (first < 0 && position >= 0) {
-      first = position;
+    if (firstPosition < 0 && position >= 0) {
+      firstPosition = position;
     }
-    double rate = (position - first) / Math.max(1e-3, elapsed.toNanos() / 1e9);
+    double rate = (position - firstPosition) / Math.max(1e-3, elapsed.toNanos() / 1e9);
     long remainingMillis = rate > 0 ? (long) ((head - position) / rate * 1000) : 0;
     show(new Progress(Math.max(0, position), head, rate, Duration.ofMillis(remainingMillis)));
   }
 
   void show(Progress progress) {
-    output.rewrite(line(progress));
+    output.updateProgress(line(progress));
   }
 
   static String line(Progress progress) {
-    double share = progress.head() == 0 ? 1 : (double) progress.position() / progress.head();
-    int full = (int) Math.clamp(Math.round(share * WIDTH), 0, WIDTH);
+    double fraction = progress.head() == 0 ? 1 : (double) progress.position() / progress.head();
+    int full = (int) Math.clamp(Math.round(fraction * BAR_LENGTH), 0, BAR_LENGTH);
     return String.format(
         Locale.ROOT,
         "[%s%s] %3.0f %%  %,d of %,d  %,.0f/s  %d s left",
         "#".repeat(full),
-        "-".repeat(WIDTH - full),
-        share * 100,
+        "-".repeat(BAR_LENGTH - full),
+        fraction * 100,
         progress.position(),
         progress.head(),
         progress.perSecond(),
         progress.left().toSeconds());
   }
 
-  void end() {
-    output.rewrite("");
+  void clear() {
+    output.updateProgress("");
   }
 }

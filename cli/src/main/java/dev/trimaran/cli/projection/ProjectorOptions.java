@@ -25,10 +25,10 @@ final class ProjectorOptions {
    * report failures themselves. This field keeps the logger from being garbage collected, which
    * would reset its level.
    */
-  private static final Logger TOOLKIT = Logger.getLogger("dev.trimaran.events.toolkit");
+  private static final Logger TOOLKIT_LOGGER = Logger.getLogger("dev.trimaran.events.toolkit");
 
   static {
-    TOOLKIT.setLevel(Level.OFF);
+    TOOLKIT_LOGGER.setLevel(Level.OFF);
   }
 
   @Mixin final DatabaseOptions database = new DatabaseOptions();

@@ -45,7 +45,7 @@ final class RebuildCommand implements Runnable {
         projector.projector(log).rebuild(projection, workers.count, bar::show);
         return true;
       } finally {
-        bar.end();
+        bar.clear();
       }
     });
     var state = projector.database.state(projection.name());

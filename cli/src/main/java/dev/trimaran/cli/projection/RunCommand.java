@@ -76,18 +76,18 @@ final class RunCommand implements Runnable {
     long last = log.read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()).last();
     var bar = new ProgressBar(printer);
     String lastReported = "";
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     while (!running.await(last, POLL_INTERVAL)) {
-      bar.show(running.position(), last + 1, Duration.ofNanos(System.nanoTime() - began));
+      bar.show(running.position(), last + 1, Duration.ofNanos(System.nanoTime() - startNanos));
       Optional<Throwable> failure = running.failure();
       if (once && failure.filter(Projector::isPermanent).isPresent()) {
-        bar.end();
+        bar.clear();
         throw new ProjectionException(
             name + " cannot continue: " + failure.get().getMessage(), failure.get());
       }
       lastReported = reportFailure(failure, lastReported, printer);
     }
-    bar.end();
+    bar.clear();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("projection", name);
     data.put("position", running.position());

@@ -9,7 +9,7 @@ final class WorkersOption {
 
   @Option(
       names = "--workers",
-      converter = Range.class,
+      converter = CountConverter.class,
       paramLabel = "N",
       defaultValue = "1",
       description =
@@ -17,7 +17,7 @@ final class WorkersOption {
   int count = 1;
 
   /** Converter that rejects an invalid count during parsing, before a database is created. */
-  static final class Range implements ITypeConverter<Integer> {
+  static final class CountConverter implements ITypeConverter<Integer> {
     private static final int MAX_WORKERS = 64;
 
     @Override

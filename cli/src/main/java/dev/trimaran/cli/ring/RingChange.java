@@ -87,19 +87,19 @@ abstract sealed class RingChange implements Callable<Integer> {
             "'" + flags.getFirst() + "' is a server flag, but this command does not start a node",
             "trimaran ring add " + name);
       }
-      Optional<Fields> known = before.node(name);
+      Optional<RingReply> existing = before.node(name);
       boolean isMember =
           starter.isEmpty()
-              && known.filter(node -> node.text("state").equals("active")).isPresent();
+              && existing.filter(node -> node.text("state").equals("active")).isPresent();
       if (starter.isEmpty()
-          || known.filter(node -> node.text("state").equals("leaving")).isPresent()) {
-        Fields.fetch(connection, List.of("ADD", name));
+          || existing.filter(node -> node.text("state").equals("leaving")).isPresent()) {
+        RingReply.fetch(connection, List.of("ADD", name));
       }
-      Move move = new Move(connection, printer(), before, name);
+      DataMoveMonitor move = new DataMoveMonitor(connection, printer(), before, name);
       if (starter.isPresent()) {
         printer().progress("starting " + name + " ...");
         move.awaitJoin(
-            starter.get().start(name, flags), known.map(node -> node.number("run")).orElse(0L));
+            starter.get().start(name, flags), existing.map(node -> node.number("run")).orElse(0L));
       } else if (local().isPresent()) {
         local().get().setLeaving(name, false);
       }
@@ -125,15 +125,15 @@ abstract sealed class RingChange implements Callable<Integer> {
     }
 
     private void report(String name, RingState ring, boolean wasMember) {
-      Fields node = ring.node(name).orElseGet(() -> Fields.of(null));
-      long holds = node.number("in_sets_of");
+      RingReply node = ring.node(name).orElseGet(() -> RingReply.of(null));
+      long storedVnodes = node.number("in_sets_of");
       String detail;
       if (noWait) {
         detail = "its data is moving in the background; see trimaran ring show";
       } else if (ring.vnodes().size() > 1) {
         detail =
             "it holds "
-                + holds
+                + storedVnodes
                 + " of "
                 + ring.vnodes().size()
                 + " virtual nodes, "
@@ -141,7 +141,7 @@ abstract sealed class RingChange implements Callable<Integer> {
                 + " as primary";
       } else {
         detail =
-            holds > 0
+            storedVnodes > 0
                 ? "it holds all keys"
                 : "it serves clients, and receives a replica if another node fails";
       }
@@ -191,13 +191,13 @@ abstract sealed class RingChange implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
       RingState before = RingState.fetch(connection);
       boolean isVoter = before.node(name).filter(node -> node.number("voter") == 1).isPresent();
-      Fields.fetch(connection, lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
+      RingReply.fetch(connection, lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
       Optional<LocalRing> local = local();
       if (local.isPresent()) {
         local.get().setLeaving(name, true);
       }
       if (!noWait) {
-        new Move(connection, printer(), before, name)
+        new DataMoveMonitor(connection, printer(), before, name)
             .awaitEmpty(() -> !lost && local.filter(ring -> ring.isRunning(name)).isPresent());
       }
       Map<String, Object> data = new LinkedHashMap<>();

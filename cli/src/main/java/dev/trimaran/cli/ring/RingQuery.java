@@ -50,7 +50,7 @@ abstract sealed class RingQuery implements Runnable {
     @Override
     public void run() {
       RingState ring = RingState.fetch(connection);
-      printer().result(ring.data(), out -> new RingPicture(ring).print(out, ranges));
+      printer().result(ring.data(), out -> new RingPrinter(ring).print(out, ranges));
     }
   }
 
@@ -71,14 +71,14 @@ abstract sealed class RingQuery implements Runnable {
 
     @Override
     public void run() {
-      Fields location = Fields.fetch(connection, List.of("LOOKUP", key));
+      RingReply location = RingReply.fetch(connection, List.of("LOOKUP", key));
       Table table =
           new Table("SLOT", "VNODE", "PRIMARY", "REPLICAS", "EPOCH")
               .row(
                   location.number("slot"),
                   location.number("vnode"),
-                  RingPicture.orDash(location.text("primary")),
-                  RingPicture.orDash(String.join(",", RingState.replicas(location))),
+                  RingPrinter.orDash(location.text("primary")),
+                  RingPrinter.orDash(String.join(",", RingState.replicas(location))),
                   location.number("epoch"));
       printer().result(location.data(), table::print);
     }
@@ -116,13 +116,13 @@ abstract sealed class RingQuery implements Runnable {
       List<String> words = new ArrayList<>(List.of("PLAN"));
       removed.forEach(name -> words.addAll(List.of("REMOVE", name)));
       added.forEach(name -> words.addAll(List.of("ADD", name)));
-      Fields plan = Fields.fetch(connection, words);
+      RingReply plan = RingReply.fetch(connection, words);
       printer().result(plan.data(), out -> print(out, plan));
     }
 
-    private static void print(PrintStream out, Fields plan) {
+    private static void print(PrintStream out, RingReply plan) {
       Table table = new Table("NODE", "HOLDS", "WOULD HOLD", "WOULD BE PRIMARY OF");
-      for (Fields node : plan.parts("nodes")) {
+      for (RingReply node : plan.parts("nodes")) {
         table.row(
             node.text("name"),
             node.number("holds"),

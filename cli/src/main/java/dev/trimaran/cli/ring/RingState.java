@@ -12,7 +12,7 @@ import java.util.Optional;
  * The state of the cache cluster (the ring) as seen by one node, parsed from the reply to {@code
  * RING SHOW}. A virtual node is a shard that covers a range of hash slots.
  */
-record RingState(Fields reply) {
+record RingState(RingReply reply) {
 
   static final int SLOTS = 16_384;
 
@@ -20,27 +20,27 @@ record RingState(Fields reply) {
   record Range(int firstSlot, int lastSlot, String primary, List<String> replicas) {}
 
   static RingState fetch(CacheOptions connection) {
-    return new RingState(Fields.fetch(connection, List.of("SHOW")));
+    return new RingState(RingReply.fetch(connection, List.of("SHOW")));
   }
 
-  List<Fields> nodes() {
+  List<RingReply> nodes() {
     return reply.parts("nodes");
   }
 
-  Optional<Fields> node(String name) {
+  Optional<RingReply> node(String name) {
     return nodes().stream().filter(node -> node.text("name").equals(name)).findFirst();
   }
 
-  List<Fields> vnodes() {
+  List<RingReply> vnodes() {
     return reply.parts("vnodes");
   }
 
-  static boolean isAlive(Fields node) {
+  static boolean isAlive(RingReply node) {
     return node.text("health").equals("alive");
   }
 
   /** Returns the in-sync replicas of a virtual node, excluding its primary. */
-  static List<String> replicas(Fields vnode) {
+  static List<String> replicas(RingReply vnode) {
     return vnode.texts("in_sync").stream()
         .filter(name -> !name.equals(vnode.text("primary")))
         .sorted()
@@ -58,7 +58,7 @@ record RingState(Fields reply) {
   }
 
   List<Range> ranges() {
-    List<Fields> vnodes = vnodes();
+    List<RingReply> vnodes = vnodes();
     List<Range> ranges = new ArrayList<>();
     for (int vnode = 0; vnode < vnodes.size(); vnode++) {
       int width = SLOTS / vnodes.size();

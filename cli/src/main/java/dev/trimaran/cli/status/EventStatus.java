@@ -31,7 +31,7 @@ record EventStatus(
     long applied) {
 
   private static final int UNAUTHORIZED = 401;
-  private static final String PREFIX = "trimaran_events_";
+  private static final String METRIC_PREFIX = "trimaran_events_";
 
   /**
    * Fetches the status of the event store at {@code host:port}.
@@ -48,9 +48,9 @@ record EventStatus(
             ExitCode.DENIED,
             "DENIED",
             "the event store at " + endpoint + " requires authentication to read its metrics",
-            "specify a user with --user and set the password in " + EventLogin.PASSWORD);
+            "specify a user with --user and set the password in " + EventLogin.PASSWORD_VARIABLE);
       }
-      if (!response.body().contains(PREFIX)) {
+      if (!response.body().contains(METRIC_PREFIX)) {
         throw unreachable(
             endpoint, "its reply (HTTP " + response.statusCode() + ") has no event metrics");
       }
@@ -76,9 +76,9 @@ record EventStatus(
     Map<String, Long> numbers = new HashMap<>();
     for (String line : text.lines().toList()) {
       int space = line.indexOf(' ');
-      if (line.startsWith(PREFIX) && space > 0) {
+      if (line.startsWith(METRIC_PREFIX) && space > 0) {
         double value = Double.parseDouble(line.substring(space + 1));
-        numbers.put(line.substring(PREFIX.length(), space), (long) value);
+        numbers.put(line.substring(METRIC_PREFIX.length(), space), (long) value);
       }
     }
     return new EventStatus(

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class StatusCommand implements Callable<Integer> {
 
-  private static final long WATCH_MILLIS = 1000;
+  private static final long WATCH_INTERVAL_MILLIS = 1000;
 
   private final Console console;
 
@@ -56,22 +56,23 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    boolean answered = report();
+    boolean hasResponse = report();
     while (watch && !console.out().checkError()) {
-      Thread.sleep(WATCH_MILLIS);
+      Thread.sleep(WATCH_INTERVAL_MILLIS);
       console.out().println();
       report();
     }
-    return answered ? ExitCode.OK.number() : ExitCode.UNREACHABLE.number();
+    return hasResponse ? ExitCode.OK.number() : ExitCode.UNREACHABLE.number();
   }
 
   private boolean report() {
     Map<String, EndpointStatus> reports = EndpointStatus.ofEach(connection.config());
     OtherMembers others = addOtherMembers(reports);
-    CacheStatusReport cache = CacheStatusReport.of(connection.caches(), connection.timeout());
+    CacheStatusReport cache =
+        CacheStatusReport.of(connection.cacheEndpoints(), connection.timeout());
     EventStatusReport events =
         EventStatusReport.of(
-            connection.events(),
+            connection.eventsEndpoints(),
             connection.eventsTransport(),
             login.credentials(),
             connection.timeout());
@@ -97,7 +98,8 @@ public final class StatusCommand implements Callable<Integer> {
     }
     events.failures().values().forEach(printer::error);
     cache.errors().forEach(printer::error);
-    boolean answered = reports.values().stream().anyMatch(r -> r instanceof EndpointStatus.Answer);
+    boolean hasResponse =
+        reports.values().stream().anyMatch(r -> r instanceof EndpointStatus.Answer);
     reports.forEach((endpoint, report) -> {
       if (report instanceof EndpointStatus.NoAnswer(KvException reason)) {
         CliError error = connection.error(reason);
@@ -106,7 +108,7 @@ public final class StatusCommand implements Callable<Integer> {
                 error.exit(), error.code(), endpoint + ": " + reason.text(), error.hint()));
       }
     });
-    return answered;
+    return hasResponse;
   }
 
   /**

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 final class BackupCommand implements Callable<Integer> {
 
   private static final long PART_BYTES = 256L << 20;
-  private static final long PROGRESS_NANOS = 1_000_000_000L;
+  private static final long PROGRESS_INTERVAL_NANOS = 1_000_000_000L;
 
   private final Console console;
 
@@ -79,7 +79,7 @@ final class BackupCommand implements Callable<Integer> {
               after.bytes() - before.bytes()));
       return ExitCode.OK.number();
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "NO_BACKUP", Failures.ofFile(e), "");
+      throw new CliError(ExitCode.FAILED, "NO_BACKUP", Failures.describe(e), "");
     }
   }
 
@@ -88,7 +88,9 @@ final class BackupCommand implements Callable<Integer> {
    * resumed, provided that the failed attempt copied at least one entry.
    */
   private long transfer(BackupWriter writer, Output printer) throws IOException {
-    var transfer = new BackupTransfer(writer, (last, goal) -> reportProgress(printer, last, goal));
+    var transfer =
+        new BackupTransfer(
+            writer, (last, targetIndex) -> reportProgress(printer, last, targetIndex));
     while (true) {
       long before = writer.lastIndex();
       try {
@@ -110,11 +112,16 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private void reportProgress(Output printer, long last, long goal) {
-    if (System.nanoTime() - lastReportNanos >= PROGRESS_NANOS) {
+  private void reportProgress(Output printer, long last, long targetIndex) {
+    if (System.nanoTime() - lastReportNanos >= PROGRESS_INTERVAL_NANOS) {
       lastReportNanos = System.nanoTime();
       printer.progress(
-          String.format(Locale.ROOT, "%d of %d entries (%d %%)", last, goal, 100 * last / goal));
+          String.format(
+              Locale.ROOT,
+              "%d of %d entries (%d %%)",
+              last,
+              targetIndex,
+              100 * last / targetIndex));
     }
   }
 }

@@ -49,7 +49,7 @@ final class EventClient implements AutoCloseable {
   /** Idle time after which a keepalive ping is sent to the node. */
   private static final int KEEP_ALIVE_SECONDS = 20;
 
-  private static final int STATS_MS = 250;
+  private static final int STATS_INTERVAL_MILLIS = 250;
 
   private final ManagedChannel channel;
   private final Metadata headers;
@@ -122,12 +122,12 @@ final class EventClient implements AutoCloseable {
    */
   Iterator<ReadResp> read(String stream, long from, boolean backwards, @Nullable Long max) {
     return max == null
-        ? follow(Requests.read(stream, from, backwards, Long.MAX_VALUE))
+        ? readWithoutTimeout(Requests.read(stream, from, backwards, Long.MAX_VALUE))
         : read(Requests.read(stream, from, backwards, Math.max(0, max)));
   }
 
   /** Reads the events that the request selects, without a timeout. */
-  Iterator<ReadResp> follow(ReadReq request) {
+  Iterator<ReadResp> readWithoutTimeout(ReadReq request) {
     return streams().read(request);
   }
 
@@ -141,7 +141,7 @@ final class EventClient implements AutoCloseable {
         StreamsGrpc.newStub(channel)
             .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
             .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-            .append(new Completing<>(future));
+            .append(new FutureObserver<>(future));
     messages.forEach(call::onNext);
     call.onCompleted();
     return await(future);
@@ -158,7 +158,7 @@ final class EventClient implements AutoCloseable {
     }
   }
 
-  private record Completing<T>(CompletableFuture<T> future) implements StreamObserver<T> {
+  private record FutureObserver<T>(CompletableFuture<T> future) implements StreamObserver<T> {
     @Override
     public void onNext(T response) {
       future.complete(response);
@@ -206,7 +206,7 @@ final class EventClient implements AutoCloseable {
   Iterator<StatsResp> stats() {
     return MonitoringGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-        .stats(StatsReq.newBuilder().setRefreshTimePeriodInMs(STATS_MS).build());
+        .stats(StatsReq.newBuilder().setRefreshTimePeriodInMs(STATS_INTERVAL_MILLIS).build());
   }
 
   /**
@@ -247,7 +247,7 @@ final class EventClient implements AutoCloseable {
     StreamObserver<SubjectKey> call =
         SubjectsGrpc.newStub(channel)
             .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-            .import_(new Completing<>(future));
+            .import_(new FutureObserver<>(future));
     keys.forEach(call::onNext);
     call.onCompleted();
     return await(future);

@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
  */
 public final class EventOptions {
 
-  private static final String ENDPOINTS = "TRIMARAN_EVENTS_ENDPOINTS";
-  private static final String AUTHORITY = "TRIMARAN_EVENTS_TLS_CA";
+  private static final String ENDPOINTS_VARIABLE = "TRIMARAN_EVENTS_ENDPOINTS";
+  private static final String TLS_CA_VARIABLE = "TRIMARAN_EVENTS_TLS_CA";
   private static final String DEFAULT_ENDPOINT = "127.0.0.1:2113";
 
   /**
@@ -94,7 +94,7 @@ public final class EventOptions {
     if (directory != null) {
       return Optional.of(directory);
     }
-    return variable(ENDPOINTS).isPresent()
+    return variable(ENDPOINTS_VARIABLE).isPresent()
             || LocalCluster.eventsEndpoints(LocalCluster.DEFAULT_DIRECTORY).isEmpty()
         ? Optional.empty()
         : Optional.of(LocalCluster.DEFAULT_DIRECTORY);
@@ -106,7 +106,7 @@ public final class EventOptions {
     }
     Path cluster = local().orElse(null);
     if (cluster == null) {
-      return Endpoints.parse(Service.EVENTS, variable(ENDPOINTS).orElse(DEFAULT_ENDPOINT));
+      return Endpoints.parse(Service.EVENTS, variable(ENDPOINTS_VARIABLE).orElse(DEFAULT_ENDPOINT));
     }
     List<String> found = LocalCluster.eventsEndpoints(cluster);
     if (found.isEmpty()) {
@@ -125,18 +125,20 @@ public final class EventOptions {
 
   private Transport transport() {
     if (authority != null) {
-      return new Transport.Private(authority);
+      return new Transport.CustomTls(authority);
     }
-    Endpoints named = endpoints();
+    Endpoints selected = endpoints();
     Transport known =
-        named
+        selected
             .transport()
-            .filter(requested -> !(requested instanceof Transport.Public))
+            .filter(requested -> !(requested instanceof Transport.DefaultTls))
             .or(() -> local().map(LocalCluster::eventsTransport))
-            .or(() -> variable(AUTHORITY).map(file -> new Transport.Private(Path.of(file))))
-            .orElseGet(Transport.Clear::new);
-    boolean isTlsRequested = tls || named.isEncrypted();
-    return isTlsRequested && known instanceof Transport.Clear ? new Transport.Public() : known;
+            .or(() -> variable(TLS_CA_VARIABLE).map(file -> new Transport.CustomTls(Path.of(file))))
+            .orElseGet(Transport.Plaintext::new);
+    boolean isTlsRequested = tls || selected.isEncrypted();
+    return isTlsRequested && known instanceof Transport.Plaintext
+        ? new Transport.DefaultTls()
+        : known;
   }
 
   /**
@@ -145,8 +147,8 @@ public final class EventOptions {
    * esdb://user:password@host}.
    */
   private String credentials() {
-    Endpoints named = endpoints();
-    return login.credentials(named.user(), named.password());
+    Endpoints selected = endpoints();
+    return login.credentials(selected.user(), selected.password());
   }
 
   /**
@@ -212,15 +214,15 @@ public final class EventOptions {
   <T> Map<String, T> executeOnEach(BiFunction<String, EventClient, T> work, T unreachableResult) {
     List<String> addresses = endpoints().addresses();
     Map<String, T> results = new LinkedHashMap<>();
-    boolean answered = false;
+    boolean hasResponse = false;
     for (int i = 0; i < addresses.size(); i++) {
       String address = addresses.get(i);
       try (EventClient client = open(address)) {
         results.put(address, work.apply(address, client));
-        answered = true;
+        hasResponse = true;
       } catch (StatusRuntimeException e) {
         boolean isUnreachable = e.getStatus().getCode() == Status.Code.UNAVAILABLE;
-        if (!isUnreachable || !answered && i == addresses.size() - 1) {
+        if (!isUnreachable || !hasResponse && i == addresses.size() - 1) {
           throw error(e, addresses);
         }
         results.put(address, unreachableResult);
@@ -315,7 +317,7 @@ public final class EventOptions {
           ExitCode.NOT_FOUND, errorCode(kind), text, "read the stream, then try again");
     }
     if (TransportErrors.isOtherProtocol(failure) && !isTrimaranExtension(text)) {
-      return Service.EVENTS.notAt(String.join(", ", addresses));
+      return Service.EVENTS.wrongProtocolError(String.join(", ", addresses));
     }
     return switch (status.getCode()) {
       case UNAVAILABLE -> unreachable(failure, String.join(", ", addresses));
@@ -325,7 +327,7 @@ public final class EventOptions {
               ExitCode.DENIED,
               "DENIED",
               text,
-              "specify a user with --user and set the password in " + EventLogin.PASSWORD);
+              "specify a user with --user and set the password in " + EventLogin.PASSWORD_VARIABLE);
       default -> new CliError(ExitCode.FAILED, status.getCode().name(), text, "");
     };
   }
@@ -353,7 +355,7 @@ public final class EventOptions {
     Throwable root = TransportErrors.root(failure);
     String reason = root == failure ? failure.getStatus().getDescription() : root.getMessage();
     boolean maybeEncrypted =
-        transport() instanceof Transport.Clear && TransportErrors.isHangUp(failure);
+        transport() instanceof Transport.Plaintext && TransportErrors.isHangUp(failure);
     return TransportErrors.of(addresses, failure)
         .orElseGet(() ->
             new CliError(

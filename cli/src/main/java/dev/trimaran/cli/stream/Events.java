@@ -25,7 +25,7 @@ final class Events {
    * other streams. If the response contains a link whose target no longer exists, this method
    * returns the link itself.
    */
-  static ReadResp.ReadEvent.RecordedEvent of(ReadResp response) {
+  static ReadResp.ReadEvent.RecordedEvent recordedEvent(ReadResp response) {
     ReadResp.ReadEvent read = response.getEvent();
     return read.hasEvent() ? read.getEvent() : read.getLink();
   }
@@ -86,7 +86,7 @@ final class Events {
   /** Prints {@code revision@stream type data}. For binary data, only the size is printed. */
   static void print(PrintStream out, ReadResp.ReadEvent.RecordedEvent event) {
     ByteString bytes = event.getData();
-    String shown = bytes.isValidUtf8() ? bytes.toStringUtf8() : bytes.size() + " bytes";
+    String text = bytes.isValidUtf8() ? bytes.toStringUtf8() : bytes.size() + " bytes";
     out.println(
         event.getStreamRevision()
             + "@"
@@ -94,6 +94,6 @@ final class Events {
             + "  "
             + event.getMetadataOrDefault("type", "")
             + "  "
-            + (shown.indexOf('\n') < 0 ? shown : Json.write(shown)));
+            + (text.indexOf('\n') < 0 ? text : Json.write(text)));
   }
 }

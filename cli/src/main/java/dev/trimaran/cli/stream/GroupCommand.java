@@ -124,7 +124,7 @@ abstract sealed class GroupCommand implements Runnable {
         while (responses.hasNext()) {
           ReadResp response = responses.next();
           if (response.hasEvent()) {
-            var event = Events.of(response);
+            var event = Events.recordedEvent(response);
             printer().result(Events.data(event), out -> Events.print(out, event));
           }
         }

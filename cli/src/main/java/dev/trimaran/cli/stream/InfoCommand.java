@@ -47,7 +47,7 @@ final class InfoCommand implements Runnable {
     while (metadata.hasNext()) {
       ReadResp response = metadata.next();
       if (response.hasEvent()) {
-        info.put("metadata", Events.of(response).getData().toStringUtf8());
+        info.put("metadata", Events.recordedEvent(response).getData().toStringUtf8());
       }
     }
     return info;
@@ -62,7 +62,7 @@ final class InfoCommand implements Runnable {
         throw Events.streamNotFound(stream);
       }
       if (response.hasEvent()) {
-        Map<String, Object> event = Events.data(Events.of(response));
+        Map<String, Object> event = Events.data(Events.recordedEvent(response));
         info.put(name + "_revision", event.getOrDefault("revision", ""));
         info.put(name + "_position", event.getOrDefault("position", ""));
         info.put(name + "_created", event.getOrDefault("created", ""));

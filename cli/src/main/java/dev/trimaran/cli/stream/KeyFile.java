@@ -34,7 +34,7 @@ final class KeyFile {
    * encoded as a key with an empty subject, and the lower 64 bits of its ID hold the format version
    * minus one.
    */
-  private static final SubjectKey END =
+  private static final SubjectKey END_MARKER =
       SubjectKey.newBuilder().setIdMost(-1).setIdLeast(VERSION - 1).build();
 
   private final Path path;
@@ -54,7 +54,7 @@ final class KeyFile {
       if (next == null) {
         throw new IOException(path + " is truncated or is not a key file");
       }
-      if (!next.equals(END)) {
+      if (!next.equals(END_MARKER)) {
         throw new IOException(
             path
                 + " has format version "
@@ -68,7 +68,7 @@ final class KeyFile {
   }
 
   private static boolean isEnd(SubjectKey key) {
-    return key.getSubject().isEmpty() && key.getIdMost() == END.getIdMost();
+    return key.getSubject().isEmpty() && key.getIdMost() == END_MARKER.getIdMost();
   }
 
   /**
@@ -81,12 +81,12 @@ final class KeyFile {
     if (!Files.exists(path)) {
       return;
     }
-    Set<SubjectKey> known = new HashSet<>();
-    exported.forEach(key -> known.add(withoutBytes(key)));
+    Set<SubjectKey> exportedKeys = new HashSet<>();
+    exported.forEach(key -> exportedKeys.add(withoutKeyMaterial(key)));
     long lost =
         read().stream()
-            .filter(key -> !known.contains(withoutBytes(key)))
-            .filter(key -> !known.contains(erased(key.getSubject())))
+            .filter(key -> !exportedKeys.contains(withoutKeyMaterial(key)))
+            .filter(key -> !exportedKeys.contains(erased(key.getSubject())))
             .count();
     if (lost > 0) {
       throw new CliError(
@@ -112,7 +112,7 @@ final class KeyFile {
    * Returns the key without its key material. The material is encrypted with the cluster's master
    * key and changes whenever the master key does, so it must be ignored when keys are compared.
    */
-  private static SubjectKey withoutBytes(SubjectKey key) {
+  private static SubjectKey withoutKeyMaterial(SubjectKey key) {
     return key.toBuilder().clearWrapped().build();
   }
 
@@ -126,7 +126,7 @@ final class KeyFile {
       for (SubjectKey key : keys) {
         key.writeDelimitedTo(out);
       }
-      END.writeDelimitedTo(out);
+      END_MARKER.writeDelimitedTo(out);
       out.flush();
       channel.force(true);
     }

@@ -78,7 +78,7 @@ final class KeysCommand implements Callable<Integer> {
       }
       return ExitCode.OK.number();
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "BAD_FILE", Failures.ofFile(e), "");
+      throw new CliError(ExitCode.FAILED, "BAD_FILE", Failures.describe(e), "");
     }
   }
 

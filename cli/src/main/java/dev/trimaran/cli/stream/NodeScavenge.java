@@ -22,24 +22,24 @@ record NodeScavenge(
     long takenMs,
     String blockedReason) {
 
-  private static final String PREFIX = "es-scavenge-";
-  private static final int WIDTH = 30;
+  private static final String STAT_PREFIX = "es-scavenge-";
+  private static final int BAR_LENGTH = 30;
   private static final String UNREACHABLE = "unreachable";
 
   /** Returns whether the node reports scavenge progress in its statistics. */
   static boolean isReported(Map<String, String> stats) {
-    return stats.containsKey(PREFIX + "id");
+    return stats.containsKey(STAT_PREFIX + "id");
   }
 
   static NodeScavenge of(Map<String, String> stats) {
     return new NodeScavenge(
-        stats.getOrDefault(PREFIX + "id", ""),
-        stats.getOrDefault(PREFIX + "state", "idle"),
+        stats.getOrDefault(STAT_PREFIX + "id", ""),
+        stats.getOrDefault(STAT_PREFIX + "state", "idle"),
         number(stats, "segments"),
         number(stats, "done"),
         number(stats, "savedBytes"),
         number(stats, "takenMs"),
-        stats.getOrDefault(PREFIX + "trouble", ""));
+        stats.getOrDefault(STAT_PREFIX + "trouble", ""));
   }
 
   /**
@@ -51,7 +51,7 @@ record NodeScavenge(
   }
 
   private static long number(Map<String, String> stats, String name) {
-    String text = stats.getOrDefault(PREFIX + name, "0");
+    String text = stats.getOrDefault(STAT_PREFIX + name, "0");
     return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
   }
 
@@ -61,14 +61,14 @@ record NodeScavenge(
 
   /** Returns a progress bar for a terminal. */
   String bar(String endpoint) {
-    int full = segments == 0 ? 0 : (int) (WIDTH * done / segments);
+    int full = segments == 0 ? 0 : (int) (BAR_LENGTH * done / segments);
     String line =
         String.format(
             Locale.ROOT,
             "%s [%s%s] %d/%d segments, %s",
             endpoint,
             "#".repeat(full),
-            " ".repeat(WIDTH - full),
+            " ".repeat(BAR_LENGTH - full),
             done,
             segments,
             saved());
@@ -87,8 +87,8 @@ record NodeScavenge(
    * Returns whether the given scavenge needs no further action on this node. That is the case if
    * the node has completed the scavenge, or if the node is unreachable and will run it later.
    */
-  boolean isSettled(String run) {
-    return id.equals(run) && (state.equals("completed") || state.equals(UNREACHABLE));
+  boolean isSettled(String scavengeId) {
+    return id.equals(scavengeId) && (state.equals("completed") || state.equals(UNREACHABLE));
   }
 
   private String saved() {

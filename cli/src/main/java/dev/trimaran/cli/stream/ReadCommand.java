@@ -86,7 +86,7 @@ final class ReadCommand implements Runnable {
       throw Events.streamNotFound(stream);
     }
     if (response.hasEvent()) {
-      var event = Events.of(response);
+      var event = Events.recordedEvent(response);
       printer.result(Events.data(event), out -> Events.print(out, event));
       advance(Events.revisionOrPosition(stream, response.getEvent()));
     }

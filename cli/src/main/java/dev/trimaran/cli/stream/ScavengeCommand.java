@@ -73,11 +73,11 @@ final class ScavengeCommand implements Runnable {
       printer.result(Map.of("id", id, "result", outcome), outcome + ": " + id);
       return;
     }
-    Map<String, NodeScavenge> ended =
+    Map<String, NodeScavenge> results =
         connection.executeOnEach(
             (endpoint, client) -> await(endpoint, client, id, printer),
             NodeScavenge.unreachable(id));
-    report(printer, id, ended);
+    report(printer, id, results);
   }
 
   private static String now(EventClient client) {
@@ -102,27 +102,27 @@ final class ScavengeCommand implements Runnable {
             "read the stream $scavenges-" + id);
       }
       NodeScavenge now = NodeScavenge.of(stats);
-      boolean ours = now.id().equals(id);
-      if (ours) {
-        printer.rewrite(now.bar(endpoint) + (now.isRunning() ? "" : "\n"));
+      boolean isRequestedScavenge = now.id().equals(id);
+      if (isRequestedScavenge) {
+        printer.updateProgress(now.bar(endpoint) + (now.isRunning() ? "" : "\n"));
       } else {
         others++;
       }
-      if (ours && !now.isRunning() || others > MAX_OTHER_REPORTS) {
+      if (isRequestedScavenge && !now.isRunning() || others > MAX_OTHER_REPORTS) {
         return now;
       }
     }
   }
 
-  private static void report(Output printer, String id, Map<String, NodeScavenge> ended) {
+  private static void report(Output printer, String id, Map<String, NodeScavenge> results) {
     List<Map<String, Object>> nodes =
-        ended.entrySet().stream().map(each -> each.getValue().data(each.getKey())).toList();
+        results.entrySet().stream().map(each -> each.getValue().data(each.getKey())).toList();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("id", id);
     data.put("nodes", nodes);
     printer.result(
-        data, out -> ended.forEach((endpoint, node) -> out.println(node.summary(endpoint))));
-    for (NodeScavenge node : ended.values()) {
+        data, out -> results.forEach((endpoint, node) -> out.println(node.summary(endpoint))));
+    for (NodeScavenge node : results.values()) {
       if (!node.isSettled(id)) {
         throw new CliError(
             ExitCode.FAILED,

@@ -67,13 +67,14 @@ final class TailCommand implements Runnable {
         ReadResp.ReadEvent last = Events.first(client.read(Requests.read(stream, -1, true, 1)));
         after = last == null ? -1 : Events.revisionOrPosition(stream, last);
       }
-      Iterator<ReadResp> responses = client.follow(Requests.read(stream, after, false, -1));
+      Iterator<ReadResp> responses =
+          client.readWithoutTimeout(Requests.read(stream, after, false, -1));
       while (maxEvents > 0 && responses.hasNext() && !console.out().checkError()) {
         ReadResp response = responses.next();
         if (response.hasEvent()) {
           maxEvents--;
           after = Events.revisionOrPosition(stream, response.getEvent());
-          var event = Events.of(response);
+          var event = Events.recordedEvent(response);
           printer.result(Events.data(event), out -> Events.print(out, event));
         }
       }

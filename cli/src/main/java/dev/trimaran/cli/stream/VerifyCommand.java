@@ -77,7 +77,7 @@ final class VerifyCommand implements Callable<Integer> {
                   backup.parts()));
       return ExitCode.OK.number();
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "BAD_BACKUP", Failures.ofFile(e), "");
+      throw new CliError(ExitCode.FAILED, "BAD_BACKUP", Failures.describe(e), "");
     }
   }
 }

@@ -87,7 +87,7 @@ public record Endpoints(
 
   /** Returns whether the URL requires TLS. */
   public boolean isEncrypted() {
-    return transport.filter(requested -> !(requested instanceof Transport.Clear)).isPresent();
+    return transport.filter(requested -> !(requested instanceof Transport.Plaintext)).isPresent();
   }
 
   private static Endpoints parseUrl(Service service, String text) {
@@ -144,7 +144,7 @@ public record Endpoints(
    */
   private static Optional<Transport> transport(Service service, String scheme, String query) {
     boolean tls = !Set.of("", "http", "etcd", "redis", "valkey").contains(scheme);
-    boolean verifies = true;
+    boolean verifiesCertificate = true;
     String authority = "";
     for (String parameter : query.isEmpty() ? new String[0] : query.split("&")) {
       Checks.argument(service == Service.EVENTS, "parameters after ? are not supported");
@@ -152,7 +152,7 @@ public record Endpoints(
       String value = pair.length < 2 ? "" : decoded(pair[1]);
       switch (pair[0].toLowerCase(Locale.ROOT)) {
         case "tls" -> tls = isTrue(pair[0], value);
-        case "tlsverifycert" -> verifies = isTrue(pair[0], value);
+        case "tlsverifycert" -> verifiesCertificate = isTrue(pair[0], value);
         case "tlscafile" -> authority = value;
         default ->
             throw new IllegalArgumentException(
@@ -160,12 +160,15 @@ public record Endpoints(
       }
     }
     if (!tls) {
-      return scheme.isEmpty() ? Optional.empty() : Optional.of(new Transport.Clear());
+      return scheme.isEmpty() ? Optional.empty() : Optional.of(new Transport.Plaintext());
     }
     Checks.argument(
-        verifies, "certificates are always verified; specify the node's certificate in tlsCaFile");
+        verifiesCertificate,
+        "certificates are always verified; specify the node's certificate in tlsCaFile");
     return Optional.of(
-        authority.isEmpty() ? new Transport.Public() : new Transport.Private(Path.of(authority)));
+        authority.isEmpty()
+            ? new Transport.DefaultTls()
+            : new Transport.CustomTls(Path.of(authority)));
   }
 
   private static boolean isTrue(String name, String value) {
@@ -187,11 +190,11 @@ public record Endpoints(
   }
 
   private static CliError invalidAddress(Service service, String text, String reason) {
-    String shown = text.replaceFirst("^(\\s*[A-Za-z+]+://)?.*@", "$1***@");
+    String redacted = text.replaceFirst("^(\\s*[A-Za-z+]+://)?.*@", "$1***@");
     return new CliError(
         ExitCode.USAGE,
         "BAD_ENDPOINT",
-        "cannot use the address '" + shown + "': " + reason,
+        "cannot use the address '" + redacted + "': " + reason,
         "specify a host and a port, as in --endpoints 127.0.0.1:" + service.defaultPort());
   }
 

@@ -32,13 +32,13 @@ public final class EventHttpClient implements AutoCloseable {
   public EventHttpClient(
       String endpoint, Transport transport, String credentials, Duration timeout) {
     this.endpoint = endpoint;
-    this.scheme = transport instanceof Transport.Clear ? "http://" : "https://";
+    this.scheme = transport instanceof Transport.Plaintext ? "http://" : "https://";
     this.credentials = credentials;
     this.timeout = timeout;
     HttpClient.Builder builder =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
-    if (transport instanceof Transport.Private(Path file)) {
-      builder.sslContext(Authorities.context(file));
+    if (transport instanceof Transport.CustomTls(Path file)) {
+      builder.sslContext(TrustedCertificates.context(file));
     }
     this.client = builder.build();
   }
@@ -64,9 +64,9 @@ public final class EventHttpClient implements AutoCloseable {
     try {
       return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {
-      Optional<CliError> disagreement = TransportErrors.of(endpoint, e);
-      if (disagreement.isPresent()) {
-        throw disagreement.get();
+      Optional<CliError> tlsError = TransportErrors.of(endpoint, e);
+      if (tlsError.isPresent()) {
+        throw tlsError.get();
       }
       throw e;
     }

@@ -50,7 +50,7 @@ public enum Service {
   }
 
   /** Returns the error for a server that responds with a protocol other than this service's. */
-  public CliError notAt(String address) {
+  public CliError wrongProtocolError(String address) {
     return new CliError(
         ExitCode.UNREACHABLE,
         "WRONG_PORT",

@@ -9,25 +9,27 @@ import java.nio.file.Path;
 public sealed interface Transport {
 
   /** An unencrypted connection. */
-  record Clear() implements Transport {}
+  record Plaintext() implements Transport {}
 
   /** TLS that trusts the JVM's default certificate authorities. */
-  record Public() implements Transport {}
+  record DefaultTls() implements Transport {}
 
   /**
    * TLS that trusts only the certificates in a file.
    *
    * @param file a PEM file with CA certificates or the nodes' own certificates
    */
-  record Private(Path file) implements Transport {}
+  record CustomTls(Path file) implements Transport {}
 
   /** Returns the corresponding gRPC credentials. */
   default ChannelCredentials credentials() {
     return switch (this) {
-      case Clear _ -> InsecureChannelCredentials.create();
-      case Public _ -> TlsChannelCredentials.create();
-      case Private(Path file) ->
-          TlsChannelCredentials.newBuilder().trustManager(Authorities.of(file)).build();
+      case Plaintext _ -> InsecureChannelCredentials.create();
+      case DefaultTls _ -> TlsChannelCredentials.create();
+      case CustomTls(Path file) ->
+          TlsChannelCredentials.newBuilder()
+              .trustManager(TrustedCertificates.trustManagers(file))
+              .build();
     };
   }
 }

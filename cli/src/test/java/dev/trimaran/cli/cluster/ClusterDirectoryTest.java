@@ -21,6 +21,6 @@ class ClusterDirectoryTest {
         "~/c, --dir '~/c'"
       })
   void theOptionCanBePastedIntoAShell(String path, String option) {
-    assertThat(new ClusterDirectory(Path.of(path)).option()).isEqualTo(option);
+    assertThat(new ClusterDirectory(Path.of(path)).dirOption()).isEqualTo(option);
   }
 }

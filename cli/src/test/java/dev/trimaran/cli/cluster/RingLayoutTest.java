@@ -67,7 +67,7 @@ class RingLayoutTest {
   void aRemovedNodeIsGoneOnceItsProcessHasEndedByItself() throws IOException {
     ClusterDirectory cluster = new ClusterDirectory(temporary);
     Layout layout = THREE.with(new Layout.Ring(256, 7001, List.of(4, 5)));
-    cluster.write(layout, new Transport.Clear());
+    cluster.write(layout, new Transport.Plaintext());
     assertThat(temporary.resolve("cluster.properties")).content().contains("format=2");
     Files.createDirectories(temporary.resolve("n4"));
     LocalRing ring = LocalRing.in(temporary).orElseThrow();

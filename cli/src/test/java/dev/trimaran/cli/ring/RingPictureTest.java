@@ -36,7 +36,7 @@ class RingPictureTest {
             "vnodes",
             vnodes);
     var out = new ByteArrayOutputStream();
-    new RingPicture(new RingState(Fields.of(reply)))
+    new RingPrinter(new RingState(RingReply.of(reply)))
         .print(new PrintStream(out, true, UTF_8), listed);
     return out.toString(UTF_8);
   }

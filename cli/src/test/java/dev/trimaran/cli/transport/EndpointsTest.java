@@ -37,12 +37,12 @@ class EndpointsTest {
         .isEqualTo(
             new Endpoints(
                 List.of("a:1"),
-                Optional.of(new Transport.Clear()),
+                Optional.of(new Transport.Plaintext()),
                 "ann",
                 "p@s+s,",
                 Optional.of(3)));
     assertThat(Endpoints.parse(Service.EVENTS, "esdb://a:1?tls=true&tlsCaFile=/ca.pem").transport())
-        .contains(new Transport.Private(Path.of("/ca.pem")));
+        .contains(new Transport.CustomTls(Path.of("/ca.pem")));
   }
 
   @ParameterizedTest

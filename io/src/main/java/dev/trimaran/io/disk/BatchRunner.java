@@ -31,8 +31,8 @@ final class BatchRunner {
   void run(Deque<Operation> batch) {
     while (!batch.isEmpty()) {
       switch (batch.remove()) {
-        case Write write -> finishRun(write, batch);
-        case Sync sync -> finishRun(sync, batch);
+        case Write write -> runMerged(write, batch);
+        case Sync sync -> runMerged(sync, batch);
         case Zeros zeros ->
             runSingle(zeros, () -> zeros.file().writeZeros(zeros.position(), zeros.length()));
         case WriteAgain rewrite ->
@@ -59,7 +59,7 @@ final class BatchRunner {
         .done(earlierFailure != null ? earlierFailure : file.recordFailure(attempt(action)));
   }
 
-  private void finishRun(OfFile first, Deque<Operation> batch) {
+  private void runMerged(OfFile first, Deque<Operation> batch) {
     OpenFile file = first.file();
     run.add(first);
     while (batch.peek() instanceof OfFile next
@@ -70,13 +70,15 @@ final class BatchRunner {
     }
     IOException earlierFailure = file.earlierFailure();
     IOException failure =
-        earlierFailure != null ? earlierFailure : file.recordFailure(attempt(() -> writeRun(file)));
+        earlierFailure != null
+            ? earlierFailure
+            : file.recordFailure(attempt(() -> writeMerged(file)));
     while (!run.isEmpty()) {
       run.remove().completion().done(failure);
     }
   }
 
-  private void writeRun(OpenFile file) throws IOException {
+  private void writeMerged(OpenFile file) throws IOException {
     boolean sync = false;
     gather.clear();
     for (OfFile operation : run) {

@@ -37,13 +37,13 @@ import org.slf4j.LoggerFactory;
  */
 final class WindowsFileNames implements FileNames {
 
-  static final String TRASH = ".trash";
+  static final String TRASH_DIRECTORY = ".trash";
 
   /**
    * The prefix added to the name of a file that is moved to the trash because another file replaces
    * it. At startup, such a file is restored if its replacement is missing.
    */
-  static final String REPLACED = "replaced-";
+  static final String REPLACED_PREFIX = "replaced-";
 
   private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
 
@@ -58,7 +58,7 @@ final class WindowsFileNames implements FileNames {
 
   private WindowsFileNames(Path root) {
     this.root = root;
-    this.trash = root.resolve(TRASH);
+    this.trash = root.resolve(TRASH_DIRECTORY);
   }
 
   /**
@@ -78,11 +78,12 @@ final class WindowsFileNames implements FileNames {
 
   private void restoreOrDiscard(Path file) throws IOException {
     String name = String.valueOf(file.getFileName());
-    if (!name.startsWith(REPLACED)) {
+    if (!name.startsWith(REPLACED_PREFIX)) {
       purge(file);
       return;
     }
-    Path original = root.resolve(URLDecoder.decode(name.substring(REPLACED.length()), UTF_8));
+    Path original =
+        root.resolve(URLDecoder.decode(name.substring(REPLACED_PREFIX.length()), UTF_8));
     if (Files.notExists(original)) {
       move(file, original);
     } else {
@@ -122,7 +123,7 @@ final class WindowsFileNames implements FileNames {
 
   private void replaceOpenFile(Path source, Path target) throws IOException {
     String path = root.relativize(target).toString();
-    Path old = trash.resolve(REPLACED + URLEncoder.encode(path, UTF_8));
+    Path old = trash.resolve(REPLACED_PREFIX + URLEncoder.encode(path, UTF_8));
     move(target, old);
     try {
       move(source, target);

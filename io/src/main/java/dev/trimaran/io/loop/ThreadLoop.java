@@ -34,10 +34,10 @@ final class ThreadLoop implements Loops.Loop, Runnable {
    * The lock that is held during a poll. The state may change to POLLING or PARKED only while this
    * lock is held.
    */
-  private final ReentrantLock polling = new ReentrantLock();
+  private final ReentrantLock pollLock = new ReentrantLock();
 
   /** The time of the next poll, unless the loop is woken earlier. */
-  private volatile long due = Poller.IDLE;
+  private volatile long nextPollNanos = Poller.IDLE;
 
   private volatile boolean running = true;
 
@@ -69,10 +69,10 @@ final class ThreadLoop implements Loops.Loop, Runnable {
   public void stop() {
     running = false;
     wakeThread();
-    if (Thread.currentThread() != thread && !polling.isHeldByCurrentThread()) {
+    if (Thread.currentThread() != thread && !pollLock.isHeldByCurrentThread()) {
       joinUninterruptibly();
-      polling.lock(); // another thread may still poll inline
-      polling.unlock();
+      pollLock.lock(); // another thread may still poll inline
+      pollLock.unlock();
     }
   }
 
@@ -84,7 +84,7 @@ final class ThreadLoop implements Loops.Loop, Runnable {
   @Override
   public void run() {
     while (running) {
-      polling.lock();
+      pollLock.lock();
       if (pollAndUnlock()) {
         park();
       }
@@ -96,18 +96,18 @@ final class ThreadLoop implements Loops.Loop, Runnable {
    * same time, if a scheduled poll became due.
    */
   private void pollInline() {
-    if (!polling.tryLock()) {
+    if (!pollLock.tryLock()) {
       wakeThread(); // the running poll may have missed the new work
       return;
     }
     if (state.get() != WOKEN) {
-      polling.unlock();
+      pollLock.unlock();
       return;
     }
-    long previousDue = due;
+    long previousDue = nextPollNanos;
     if (!pollAndUnlock()) {
       wakeThread(); // more work arrived; leave it to the loop's own thread
-    } else if (isBefore(due, previousDue)) {
+    } else if (isBefore(nextPollNanos, previousDue)) {
       LockSupport.unpark(thread); // the next poll is due earlier than the thread expects
     }
   }
@@ -117,9 +117,9 @@ final class ThreadLoop implements Loops.Loop, Runnable {
   }
 
   /**
-   * Polls once and releases the lock {@code polling}, which the caller must hold.
+   * Polls once and releases the lock {@code pollLock}, which the caller must hold.
    *
-   * @return true if the loop can sleep until {@code due} or the next wakeup
+   * @return true if the loop can sleep until {@code nextPollNanos} or the next wakeup
    */
   @SuppressWarnings("CatchingUnchecked") // any exception from a poller stops its loop
   private boolean pollAndUnlock() {
@@ -130,7 +130,7 @@ final class ThreadLoop implements Loops.Loop, Runnable {
       running = false;
       failure = cause;
     } finally {
-      polling.unlock();
+      pollLock.unlock();
     }
     try {
       onFailure.failed(failure);
@@ -150,13 +150,13 @@ final class ThreadLoop implements Loops.Loop, Runnable {
     } finally {
       LoopThread.runDeferred();
     }
-    due = next;
+    nextPollNanos = next;
     return (next == Poller.IDLE || next - now > 0) && state.compareAndSet(POLLING, PARKED);
   }
 
   private void park() {
     while (state.get() == PARKED) {
-      long until = due;
+      long until = nextPollNanos;
       if (until == Poller.IDLE) {
         LockSupport.park(this);
       } else {

@@ -110,7 +110,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
       }
       return false;
     }
-    Peer connectedPeer = dialed != null ? dialed : network.accepted(hello.from());
+    Peer connectedPeer = dialed != null ? dialed : network.getOrCreatePeer(hello.from());
     if (dialed == null) {
       send(context, network.hello(hello.from(), ""));
     }
@@ -147,7 +147,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private String peerName() {
-    Peer known = peer != null ? peer : dialed;
-    return known == null ? "an unidentified peer" : known.id.toString();
+    Peer knownPeer = peer != null ? peer : dialed;
+    return knownPeer == null ? "an unidentified peer" : knownPeer.id.toString();
   }
 }

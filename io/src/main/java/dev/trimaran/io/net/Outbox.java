@@ -29,7 +29,7 @@ final class Outbox implements Runnable {
   private volatile @Nullable Channel channel;
 
   /** The number of batches written to the socket; only the event loop changes it. */
-  private long written;
+  private long batchesWritten;
 
   Outbox(EventLoop loop, int maxBytes) {
     this.loop = loop;
@@ -65,8 +65,8 @@ final class Outbox implements Runnable {
     return bytes.get();
   }
 
-  long written() {
-    return written;
+  long batchesWritten() {
+    return batchesWritten;
   }
 
   @Override
@@ -104,7 +104,7 @@ final class Outbox implements Runnable {
     target
         .write(batch)
         .addListener(done -> {
-          written++;
+          batchesWritten++;
           bytes.addAndGet(-batchBytes);
         });
   }

@@ -29,7 +29,7 @@ final class Peer {
   private boolean dialing;
   private boolean removed;
   private int attempts;
-  private long writtenBefore;
+  private long batchesAtLastCheck;
 
   /** Whether the peer sends keepalives. Older releases do not. */
   private boolean sendsKeepalives;
@@ -176,8 +176,9 @@ final class Peer {
     if (channel == null) {
       return;
     }
-    boolean madeProgress = outbox.queuedBytes() == 0 || outbox.written() != writtenBefore;
-    writtenBefore = outbox.written();
+    boolean madeProgress =
+        outbox.queuedBytes() == 0 || outbox.batchesWritten() != batchesAtLastCheck;
+    batchesAtLastCheck = outbox.batchesWritten();
     stalledChecks = madeProgress ? 0 : stalledChecks + 1;
     silentChecks = sendsKeepalives ? silentChecks + 1 : 0;
     if (stalledChecks >= CHECKS_PER_TIMEOUT || silentChecks > CHECKS_PER_TIMEOUT) {

@@ -250,7 +250,7 @@ public final class TcpNetwork implements Network, Closeable {
     return peers.containsKey(peer) || peers.size() < MAX_PEERS;
   }
 
-  Peer accepted(NodeId from) {
+  Peer getOrCreatePeer(NodeId from) {
     return peers.computeIfAbsent(from, key -> new Peer(key, this));
   }
 

@@ -127,9 +127,9 @@ class WindowsDiskTest extends DiskConformance {
   void aCrashDuringAReplacementLeavesTheOldOrTheNewFile() throws IOException {
     openWith("wal/finished", "new");
     disk.close();
-    Path trash = root.resolve(WindowsFileNames.TRASH);
-    Files.writeString(trash.resolve(WindowsFileNames.REPLACED + "wal%2Ffinished"), "old");
-    Files.writeString(trash.resolve(WindowsFileNames.REPLACED + "wal%2Finterrupted"), "old");
+    Path trash = root.resolve(WindowsFileNames.TRASH_DIRECTORY);
+    Files.writeString(trash.resolve(WindowsFileNames.REPLACED_PREFIX + "wal%2Ffinished"), "old");
+    Files.writeString(trash.resolve(WindowsFileNames.REPLACED_PREFIX + "wal%2Finterrupted"), "old");
     Files.writeString(trash.resolve("deleted"), "old");
 
     disk = FileDisk.open(root, "test");

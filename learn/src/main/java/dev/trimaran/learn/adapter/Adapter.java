@@ -73,9 +73,9 @@ final class Adapter implements Consensus {
   private void dispatch(Input input) {
     switch (input) {
       case Input.Tick _ -> tick();
-      case Input.Received i -> received(i.from(), i.message());
-      case Input.Proposed i -> proposed(i.proposals());
-      case Input.ReadRequested i -> reads.requested(i.id(), status);
+      case Input.Received i -> onMessage(i.from(), i.message());
+      case Input.Proposed i -> onProposals(i.proposals());
+      case Input.ReadRequested i -> reads.onReadRequested(i.id(), status);
       case Input.TransferRequested i ->
           node.emit(new Effect.TransferEnded(i.id(), transferFailure(i.target())));
       case Input.Persisted i -> node.persisted(i.sequence());
@@ -98,13 +98,13 @@ final class Adapter implements Consensus {
    * leader that transfers to itself.
    */
   private @Nullable Refusal transferFailure(NodeId target) {
-    if (!leads()) {
+    if (!isLeader()) {
       return Refusal.NO_LEADER;
     }
     return target.equals(node.self()) ? null : Refusal.TRANSFER_FAILED;
   }
 
-  private boolean leads() {
+  private boolean isLeader() {
     return status.role() == Role.LEADER;
   }
 
@@ -117,7 +117,7 @@ final class Adapter implements Consensus {
     reads.rejectAll();
     node.catchUp.clear();
     node.emit(new Effect.RoleChanged(now.role(), now.term(), now.leader()));
-    if (guarded && leads()) {
+    if (guarded && isLeader()) {
       // Append a no-op entry (Raft paper, section 8). Committing it also commits the entries of
       // earlier terms, and reads cannot be served until then.
       node.log().append(Entry.noop(node.log().lastIndex() + 1, now.term()));
@@ -145,23 +145,23 @@ final class Adapter implements Consensus {
   private void timeout() {
     if (install.isInstalling()) {
       node.resetElectionTimer(node.electionTicks());
-    } else if (guarded && !leads() && !node.peers().isEmpty()) {
+    } else if (guarded && !isLeader() && !node.peers().isEmpty()) {
       guards.requestPreVotes(status.term());
     } else {
       raft.onElectionTimeout();
     }
   }
 
-  private void received(NodeId from, Message message) {
+  private void onMessage(NodeId from, Message message) {
     switch (message) {
       case Message.VoteRequest m when m.pre() -> guards.respondToPreVote(from, m, status);
       case Message.VoteRequest m -> vote(from, m);
-      case Message.VoteResponse m when m.pre() -> preVoted(from, m);
+      case Message.VoteResponse m when m.pre() -> onPreVoteResponse(from, m);
       case Message.VoteResponse m -> raft.onVoteReply(from, new VoteReply(m.term(), m.granted()));
       case Message.AppendRequest m -> append(from, m);
-      case Message.AppendResponse m -> appended(from, m);
+      case Message.AppendResponse m -> onAppendResponse(from, m);
       case Message.SnapshotChunk m -> chunk(from, m);
-      case Message.SnapshotResponse m -> chunkAnswered(from, m);
+      case Message.SnapshotResponse m -> onSnapshotResponse(from, m);
       case Message.TimeoutNow m -> {
         if (m.term() == status.term() && !install.isInstalling()) {
           node.asTransfer(raft::onElectionTimeout);
@@ -173,7 +173,7 @@ final class Adapter implements Consensus {
       case Message.ReadIndexRequest m -> reads.onReadIndexRequest(from, m.context(), status);
       case Message.ReadIndexResponse m -> reads.onReadIndexResponse(m);
       case Message.RejoinRequest _ -> {
-        if (leads() && node.catchUp.rejoin(from, status.term())) {
+        if (isLeader() && node.catchUp.rejoin(from, status.term())) {
           raft.onNewEntries();
         }
       }
@@ -191,7 +191,7 @@ final class Adapter implements Consensus {
     node.sendDurable(from, new Message.VoteResponse(reply.term(), false, reply.granted()));
   }
 
-  private void preVoted(NodeId from, Message.VoteResponse vote) {
+  private void onPreVoteResponse(NodeId from, Message.VoteResponse vote) {
     if (!vote.granted() && vote.term() > status.term()) {
       raft.onVoteReply(from, new VoteReply(vote.term(), false));
     } else if (vote.granted()
@@ -204,7 +204,9 @@ final class Adapter implements Consensus {
 
   private void append(NodeId from, Message.AppendRequest request) {
     AppendReply reply =
-        deliver(from, install.isInstalling() ? heartbeat(request.term()) : trimmed(request));
+        deliver(
+            from,
+            install.isInstalling() ? heartbeat(request.term()) : withoutCompactedEntries(request));
     long echo = reply.term() == request.term() ? request.readContext() : 0;
     if (reply.success()) {
       node.sendDurable(
@@ -223,7 +225,7 @@ final class Adapter implements Consensus {
     AppendReply reply =
         requireNonNull(raft.onAppendEntries(from, request), "onAppendEntries returned null");
     if (reply.term() == request.term()) {
-      guards.leaderHeard();
+      guards.recordLeaderContact();
     }
     return reply;
   }
@@ -232,7 +234,7 @@ final class Adapter implements Consensus {
    * Returns the request without the entries that this node's snapshot already covers. Those entries
    * are committed, so they are known to match the leader's log.
    */
-  private AppendEntries trimmed(Message.AppendRequest request) {
+  private AppendEntries withoutCompactedEntries(Message.AppendRequest request) {
     long base = node.stored.snapshotIndex();
     if (request.prevIndex() >= base) {
       return new AppendEntries(
@@ -252,18 +254,18 @@ final class Adapter implements Consensus {
     return new AppendEntries(term, base, node.log().termAt(base), List.of(), 0);
   }
 
-  private void appended(NodeId from, Message.AppendResponse response) {
+  private void onAppendResponse(NodeId from, Message.AppendResponse response) {
     long index = response.success() ? response.matchIndex() : response.hintIndex();
-    replied(from, new AppendReply(response.term(), response.success(), index));
-    if (leads() && response.term() == status.term()) {
-      reads.echoed(from, response.readContext());
+    onAppendReply(from, new AppendReply(response.term(), response.success(), index));
+    if (isLeader() && response.term() == status.term()) {
+      reads.onHeartbeatAcknowledged(from, response.readContext());
     }
   }
 
-  private void replied(NodeId from, AppendReply reply) {
-    boolean current = leads() && reply.term() == status.term();
+  private void onAppendReply(NodeId from, AppendReply reply) {
+    boolean current = isLeader() && reply.term() == status.term();
     if (current) {
-      guards.followerHeard(from);
+      guards.recordFollowerContact(from);
     }
     if (!current || node.catchUp.shouldDeliver(from, reply)) {
       raft.onAppendReply(from, reply);
@@ -279,17 +281,18 @@ final class Adapter implements Consensus {
     }
   }
 
-  private void chunkAnswered(NodeId from, Message.SnapshotResponse response) {
+  private void onSnapshotResponse(NodeId from, Message.SnapshotResponse response) {
     if (response.term() > status.term()) {
-      replied(from, new AppendReply(response.term(), false, 0));
-    } else if (response.term() == status.term() && node.catchUp.chunkAnswered(from, response)) {
-      replied(from, new AppendReply(response.term(), true, response.snapshotIndex()));
+      onAppendReply(from, new AppendReply(response.term(), false, 0));
+    } else if (response.term() == status.term()
+        && node.catchUp.onSnapshotResponse(from, response)) {
+      onAppendReply(from, new AppendReply(response.term(), true, response.snapshotIndex()));
     }
   }
 
-  private void proposed(List<Proposal> proposals) {
+  private void onProposals(List<Proposal> proposals) {
     NodeId leader = status.leader();
-    if (leads() || leader == null || leader.equals(node.self())) {
+    if (isLeader() || leader == null || leader.equals(node.self())) {
       appendProposals(node.self(), proposals);
     } else {
       node.sendNow(leader, new Message.ForwardedProposals(status.term(), proposals));
@@ -299,7 +302,7 @@ final class Adapter implements Consensus {
   private void appendProposals(NodeId origin, List<Proposal> proposals) {
     LabLog log = node.log();
     long max = (long) node.limits.maxBatchEntries() * node.limits.maxInflightMessages();
-    if (leads() && log.lastIndex() - log.commitIndex() < max) {
+    if (isLeader() && log.lastIndex() - log.commitIndex() < max) {
       for (Proposal proposal : proposals) {
         log.append(
             new Entry(log.lastIndex() + 1, status.term(), EntryKind.COMMAND, proposal.data()));
@@ -307,7 +310,7 @@ final class Adapter implements Consensus {
       raft.onNewEntries();
       return;
     }
-    Refusal reason = leads() ? Refusal.OVERLOADED : Refusal.NO_LEADER;
+    Refusal reason = isLeader() ? Refusal.OVERLOADED : Refusal.NO_LEADER;
     List<Long> ids = proposals.stream().map(Proposal::id).toList();
     if (origin.equals(node.self())) {
       node.emit(new Effect.ProposalsRefused(ids, reason, status.leader()));

@@ -53,7 +53,7 @@ final class CatchUp {
   }
 
   /** Returns whether this follower's replies count toward a majority. */
-  boolean counts(NodeId follower) {
+  boolean countsTowardMajority(NodeId follower) {
     return !rejoining.containsKey(follower);
   }
 
@@ -62,7 +62,7 @@ final class CatchUp {
     AppendEntries request = voter == null ? original : from(voter.next, original.term());
     if (request.prevLogIndex() >= 0 && request.prevLogIndex() < node.log().base()) {
       if (!transfers.containsKey(to)) {
-        begin(to);
+        startTransfer(to);
       }
       heartbeat(to, request.term());
       return;
@@ -138,7 +138,7 @@ final class CatchUp {
   }
 
   /** Starts to send the latest snapshot. */
-  private void begin(NodeId to) {
+  private void startTransfer(NodeId to) {
     var transfer = new Transfer();
     transfer.index = node.stored.snapshotIndex();
     transfers.put(to, transfer);
@@ -172,12 +172,12 @@ final class CatchUp {
 
   void chunkFailed(Input.SnapshotChunkFailed failed) {
     if (transfer(failed.to(), failed.snapshotIndex()) != null) {
-      begin(failed.to());
+      startTransfer(failed.to());
     }
   }
 
   /** Handles the reply to a chunk, and returns whether the follower has installed the snapshot. */
-  boolean chunkAnswered(NodeId from, Message.SnapshotResponse response) {
+  boolean onSnapshotResponse(NodeId from, Message.SnapshotResponse response) {
     Transfer transfer = transfer(from, response.snapshotIndex());
     if (transfer == null) {
       return false;

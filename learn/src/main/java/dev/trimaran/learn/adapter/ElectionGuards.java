@@ -18,18 +18,18 @@ final class ElectionGuards {
   private final LabNode node;
   private final Set<NodeId> preVotes = new HashSet<>();
   private final Set<NodeId> heard = new HashSet<>();
-  private int sinceLeader;
+  private int ticksSinceLeaderContact;
   private int leadingTicks;
 
   ElectionGuards(LabNode node) {
     this.node = node;
   }
 
-  void leaderHeard() {
-    sinceLeader = 0;
+  void recordLeaderContact() {
+    ticksSinceLeaderContact = 0;
   }
 
-  void followerHeard(NodeId follower) {
+  void recordFollowerContact(NodeId follower) {
     heard.add(follower);
   }
 
@@ -38,12 +38,13 @@ final class ElectionGuards {
    * contact with a majority.
    */
   boolean tick(Status status) {
-    sinceLeader = Math.min(sinceLeader + 1, node.electionTicks());
+    ticksSinceLeaderContact = Math.min(ticksSinceLeaderContact + 1, node.electionTicks());
     leadingTicks = status.role() == Role.LEADER ? leadingTicks + 1 : 0;
     if (leadingTicks < node.electionTicks()) {
       return false;
     }
-    boolean lost = heard.stream().filter(node.catchUp::counts).count() + 1 < node.majority();
+    boolean lost =
+        heard.stream().filter(node.catchUp::countsTowardMajority).count() + 1 < node.majority();
     heard.clear();
     leadingTicks = 0;
     return lost;
@@ -78,7 +79,7 @@ final class ElectionGuards {
   void respondToPreVote(NodeId from, Message.VoteRequest request, Status status) {
     boolean hasLeader =
         status.role() == Role.LEADER
-            || (status.leader() != null && sinceLeader < node.electionTicks());
+            || (status.leader() != null && ticksSinceLeaderContact < node.electionTicks());
     boolean granted =
         !hasLeader
             && request.term() > status.term()

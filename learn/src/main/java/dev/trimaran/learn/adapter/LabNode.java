@@ -31,9 +31,9 @@ final class LabNode implements Node {
    * The maximum number of messages that the learner's code may send while handling one event.
    * Exceeding it indicates an endless loop.
    */
-  private static final int MAX_EFFECTS = 100_000;
+  private static final int MAX_MESSAGES_PER_INPUT = 100_000;
 
-  private record Held(long sequence, Effect.Send send) {}
+  private record HeldMessage(long sequence, Effect.Send send) {}
 
   final RaftLog stored;
   final RaftLimits limits;
@@ -45,10 +45,10 @@ final class LabNode implements Node {
   private final NodeId self;
   private final List<NodeId> peers;
   private final LabLog log;
-  private final ArrayDeque<Held> held = new ArrayDeque<>();
+  private final ArrayDeque<HeldMessage> held = new ArrayDeque<>();
   private List<Effect> effects = new ArrayList<>();
   private HardState saved;
-  private boolean unwritten;
+  private boolean hasUnsavedState;
   private long issued;
   private long durable;
   private int sent;
@@ -100,7 +100,7 @@ final class LabNode implements Node {
   @Override
   public void save(long term, @Nullable NodeId votedFor) {
     var state = new HardState(term, votedFor);
-    unwritten |= !state.equals(saved);
+    hasUnsavedState |= !state.equals(saved);
     saved = state;
   }
 
@@ -178,23 +178,24 @@ final class LabNode implements Node {
   }
 
   void sendDurable(NodeId to, Message message) {
-    if (++sent > MAX_EFFECTS) {
-      throw new IllegalStateException("more than " + MAX_EFFECTS + " messages in one call");
+    if (++sent > MAX_MESSAGES_PER_INPUT) {
+      throw new IllegalStateException(
+          "more than " + MAX_MESSAGES_PER_INPUT + " messages in one call");
     }
     write();
     if (issued == durable) {
       sendNow(to, message);
     } else {
-      held.add(new Held(issued, new Effect.Send(to, message)));
+      held.add(new HeldMessage(issued, new Effect.Send(to, message)));
     }
   }
 
   /** Requests a disk write if the term, the vote or the log has changed since the last write. */
   void write() {
-    if (unwritten || stored.hasUnissued()) {
+    if (hasUnsavedState || stored.hasUnsubmittedEntries()) {
       issued++;
-      emit(new Effect.Persist(issued, unwritten ? saved : null, stored.issue(issued)));
-      unwritten = false;
+      emit(new Effect.Persist(issued, hasUnsavedState ? saved : null, stored.issue(issued)));
+      hasUnsavedState = false;
     }
   }
 

@@ -27,7 +27,7 @@ final class Reads {
     context = node.randomness.nextLong();
   }
 
-  void requested(long id, Status status) {
+  void onReadRequested(long id, Status status) {
     if (status.role() == Role.LEADER) {
       node.rounds.add(new ReadRounds.Read(node.self(), id));
     } else if (status.leader() != null) {
@@ -56,15 +56,18 @@ final class Reads {
    * Records that a follower has acknowledged a heartbeat. {@code echo} identifies the round of
    * heartbeats that it acknowledged.
    */
-  void echoed(NodeId from, long echo) {
-    if (node.rounds.echo(from, echo)) {
+  void onHeartbeatAcknowledged(NodeId from, long echo) {
+    if (node.rounds.recordEcho(from, echo)) {
       confirm();
     }
   }
 
   private void confirm() {
     long echoes =
-        node.peers().stream().filter(node.rounds::hasEchoed).filter(node.catchUp::counts).count();
+        node.peers().stream()
+            .filter(node.rounds::hasEchoed)
+            .filter(node.catchUp::countsTowardMajority)
+            .count();
     if (echoes + 1 >= node.majority()) {
       answer(node.rounds.takeRound(), node.rounds.index());
     }

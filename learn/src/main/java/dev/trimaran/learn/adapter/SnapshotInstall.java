@@ -49,7 +49,7 @@ final class SnapshotInstall {
       return;
     }
     if (chunk.offset() == incoming.nextOffset()) {
-      incoming.writing(chunk.data().length, chunk.last());
+      incoming.startWriting(chunk.data().length, chunk.last());
       node.emit(new Effect.WriteSnapshotChunk(meta, chunk.offset(), chunk.data()));
     } else {
       reply(from, meta, false);
@@ -66,7 +66,7 @@ final class SnapshotInstall {
         || incoming.nextOffset() != written.nextOffset()) {
       return;
     }
-    incoming.written();
+    incoming.finishWriting();
     if (incoming.phase() == IncomingSnapshot.Phase.WAITING) {
       reply(leader, meta, false);
     }
@@ -84,7 +84,7 @@ final class SnapshotInstall {
     if (currentTerm != term || isAlreadyInLog(meta)) {
       incoming.end();
     } else if (!node.stored.isApplying()) {
-      incoming.installing();
+      incoming.startInstalling();
       node.emit(new Effect.InstallSnapshot(meta));
     }
   }

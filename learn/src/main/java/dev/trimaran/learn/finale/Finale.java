@@ -2,11 +2,11 @@ package dev.trimaran.learn.finale;
 
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import dev.trimaran.chaos.process.cluster.Member;
-import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.cluster.NodeProbe;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
@@ -71,8 +71,8 @@ public final class Finale {
           group,
           program,
           List.of("--consensus", consensus, "--consensus-path", classes.toString()));
-      finale.play();
-    } catch (NoService | KvException e) {
+      finale.runStages();
+    } catch (UnavailableException | KvException e) {
       out.accept("FAILED: " + e.getMessage());
       out.accept("The logs of the three nodes are in " + group.directory());
       return false;
@@ -102,24 +102,24 @@ public final class Finale {
     }
   }
 
-  private void play() throws InterruptedException {
+  private void runStages() throws InterruptedException {
     out.accept("Starting n1 with your Raft, n2 and n3 with the production core ...");
     start(0, 1, 2);
     var writers = new Writers(servers.stream().map(one -> one.member().endpoint()).toList());
     try (writers) {
-      lead(writers, "your Raft leads two production nodes");
+      writeWithLearnerAsLeader(writers, "your Raft leads two production nodes");
       kill(1);
-      lead(writers, "n2 is killed; your Raft continues with n3");
+      writeWithLearnerAsLeader(writers, "n2 is killed; your Raft continues with n3");
       start(1);
       kill(0);
       write(writers);
       report(writers, "your node is killed; n2 and n3 continue");
       start(0);
       kill(2);
-      lead(writers, "your node restarts and leads; n3 is killed");
+      writeWithLearnerAsLeader(writers, "your node restarts and leads; n3 is killed");
       kill(0, 1);
       start(0, 1, 2);
-      lead(writers, "all nodes are killed; your Raft leads again");
+      writeWithLearnerAsLeader(writers, "all nodes are killed; your Raft leads again");
     }
     Set<String> keys = writers.acknowledged();
     for (ServerProcess server : servers) {
@@ -159,7 +159,7 @@ public final class Finale {
    * Makes n1 the leader and waits for a batch of writes to be acknowledged. Starts over if n1 loses
    * its leadership in the meantime.
    */
-  private void lead(Writers writers, String stage) throws InterruptedException {
+  private void writeWithLearnerAsLeader(Writers writers, String stage) throws InterruptedException {
     for (int tries = 0; tries < 5; tries++) {
       await("your node did not become the leader", this::handOver);
       long term = termLedBy(0);
@@ -169,7 +169,8 @@ public final class Finale {
         return;
       }
     }
-    throw new NoService("your node lost its leadership five times, although no fault was injected");
+    throw new UnavailableException(
+        "your node lost its leadership five times, although no fault was injected");
   }
 
   private long termLedBy(int node) {
@@ -226,11 +227,12 @@ public final class Finale {
     while (!condition.getAsBoolean()) {
       for (ServerProcess server : running) {
         if (!server.isAlive()) {
-          throw new NoService(server.member().name() + " exited unexpectedly:\n" + server.tail());
+          throw new UnavailableException(
+              server.member().name() + " exited unexpectedly:\n" + server.tail());
         }
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new NoService(failure + " within " + TIMEOUT.toSeconds() + " s");
+        throw new UnavailableException(failure + " within " + TIMEOUT.toSeconds() + " s");
       }
       Thread.sleep(POLL_MILLIS);
     }
@@ -249,7 +251,7 @@ public final class Finale {
           .forEach(found -> lost.remove(found.getKey().toStringUtf8()));
     }
     if (!lost.isEmpty()) {
-      throw new NoService(
+      throw new UnavailableException(
           member.name()
               + " is missing "
               + lost.size()

@@ -94,7 +94,7 @@ public final class Attempt {
   }
 
   /** Records the start of a run with this seed. */
-  void running(long next, boolean recorded) {
+  void startRun(long next, boolean recorded) {
     recording = recorded;
     seed = OptionalLong.of(next);
     progress.incrementAndGet();

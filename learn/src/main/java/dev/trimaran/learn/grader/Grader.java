@@ -30,7 +30,7 @@ public final class Grader {
    * The number of consecutive times that the watchdog may find the learner's thread blocked. After
    * that, the thread is considered to be blocked forever.
    */
-  private static final int MAX_WAITING = 20;
+  private static final int MAX_BLOCKED_POLLS = 20;
 
   private static final long POLL_MILLIS = 200;
 
@@ -52,7 +52,7 @@ public final class Grader {
         });
     PrintStream out = System.out;
     PrintStream err = System.err;
-    var prints = new PrintStream(new Prints(attempt), true, UTF_8);
+    var prints = new PrintStream(new OutputCapture(attempt), true, UTF_8);
     System.setOut(prints);
     System.setErr(prints);
     Thread thread = Thread.ofPlatform().daemon().name("learner").start(task);
@@ -84,7 +84,7 @@ public final class Grader {
           since = used;
         }
         waiting = thread.getState() == Thread.State.RUNNABLE ? 0 : waiting + 1;
-        if (used - since > TIMEOUT.toNanos() || waiting > MAX_WAITING) {
+        if (used - since > TIMEOUT.toNanos() || waiting > MAX_BLOCKED_POLLS) {
           String detail = "a call does not return" + attempt.place(thread.getStackTrace());
           return failed(attempt, new Violation(CodeRules.ENDS, detail), Story.silent());
         }

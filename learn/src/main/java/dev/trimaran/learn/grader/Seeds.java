@@ -17,23 +17,23 @@ import java.util.function.Predicate;
 public final class Seeds {
 
   /** The number of seeds that a step normally runs, starting with seed 1. */
-  public static final int COUNT = 1000;
+  public static final int DEFAULT_SEED_COUNT = 1000;
 
-  private static final int MAX_TRIALS = 400;
+  private static final int MAX_SHRINK_ATTEMPTS = 400;
 
   /**
    * Executes a plan. The implementation must accept any plan from which some actions have been
    * removed.
    */
   @FunctionalInterface
-  public interface Play<A> {
+  public interface PlanRunner<A> {
     void play(long seed, List<A> plan, Story story);
   }
 
   private Seeds() {}
 
   public static <A> void run(
-      Attempt attempt, int count, Function<Randomness, List<A>> planner, Play<A> play) {
+      Attempt attempt, int count, Function<Randomness, List<A>> planner, PlanRunner<A> play) {
     long first = attempt.onlySeed().orElse(1);
     int seeds = attempt.onlySeed().isPresent() ? 1 : count;
     for (int i = 0; i < seeds; i++) {
@@ -43,7 +43,7 @@ public final class Seeds {
       Optional<Rule> rule = trial.apply(plan);
       if (rule.isPresent()) {
         List<A> shortest = shrink(plan, part -> trial.apply(part).equals(rule));
-        attempt.running(seed, true);
+        attempt.startRun(seed, true);
         play.play(seed, shortest, attempt.story());
         throw new Violation(
             CodeRules.DETERMINISM,
@@ -54,8 +54,8 @@ public final class Seeds {
   }
 
   private static <A> Optional<Rule> violatedRule(
-      Attempt attempt, long seed, List<A> plan, Play<A> play) {
-    attempt.running(seed, false);
+      Attempt attempt, long seed, List<A> plan, PlanRunner<A> play) {
+    attempt.startRun(seed, false);
     try {
       play.play(seed, plan, Story.silent());
       return Optional.empty();
@@ -72,7 +72,7 @@ public final class Seeds {
     List<A> best = plan;
     int trials = 0;
     for (int size = Math.max(1, plan.size() / 2); size > 0; size /= 2) {
-      for (int end = best.size(); end > 0 && trials < MAX_TRIALS; end -= size) {
+      for (int end = best.size(); end > 0 && trials < MAX_SHRINK_ATTEMPTS; end -= size) {
         List<A> rest = new ArrayList<>(best);
         rest.subList(Math.max(0, end - size), end).clear();
         trials++;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Story {
 
-  private static final int ALWAYS_KEPT = 3;
+  private static final int ALWAYS_KEPT_LINES = 3;
 
   private final boolean recording;
   private final BitSet minor = new BitSet();
@@ -65,7 +65,7 @@ public final class Story {
   public List<String> shortened(int max) {
     Deque<String> kept = new ArrayDeque<>();
     for (int i = lines.size() - 1; i >= 0 && kept.size() < max; i--) {
-      if (!minor.get(i) || kept.size() < ALWAYS_KEPT || kept.size() + i < max) {
+      if (!minor.get(i) || kept.size() < ALWAYS_KEPT_LINES || kept.size() + i < max) {
         kept.addFirst(lines.get(i));
       }
     }

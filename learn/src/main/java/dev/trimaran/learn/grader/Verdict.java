@@ -26,7 +26,7 @@ public sealed interface Verdict {
      * The maximum number of trace lines that {@link #explain} shows unless the whole trace is
      * requested.
      */
-    public static final int SHORT_TRACE = 15;
+    public static final int MAX_SHORT_TRACE_LINES = 15;
 
     /** Returns the lines that describe the rule, the violation and the trace. */
     public List<String> explain(boolean wholeTrace) {
@@ -36,7 +36,7 @@ public sealed interface Verdict {
           number -> text.add("Seed " + number + ": " + detail),
           () -> text.add("Observed: " + detail));
       int all = story.lines().size();
-      List<String> lines = story.shortened(wholeTrace ? all : SHORT_TRACE);
+      List<String> lines = story.shortened(wholeTrace ? all : MAX_SHORT_TRACE_LINES);
       if (!lines.isEmpty()) {
         text.add("");
         text.add(

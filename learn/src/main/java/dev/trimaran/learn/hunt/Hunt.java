@@ -49,23 +49,23 @@ public record Hunt(
    *
    * @param finding the violation, or empty if no rule was violated
    */
-  public record Played(Story story, Optional<Cluster.Finding> finding) {}
+  public record RecordedRun(Story story, Optional<Cluster.Finding> finding) {}
 
   /** Runs the scenario on three nodes. The seed determines the message delays. */
-  public Played play(long seed) {
+  public RecordedRun play(long seed) {
     return play(seed, Set.of(bug));
   }
 
-  Played play(long seed, Set<PlantedBug> bugs) {
+  RecordedRun play(long seed, Set<PlantedBug> bugs) {
     ConsensusFactory core =
         (self, initial, raft, restored, random) ->
             new RaftCore(self, initial, new Settings(raft, bugs), restored, random);
     Story story = Story.recording();
-    var cluster = new Cluster(Setup.of(3, core, limits, Setup.Judging.NOTED), seed, story);
+    var cluster = new Cluster(Setup.of(3, core, limits, Setup.ViolationPolicy.NOTED), seed, story);
     if (bugs.contains(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC)) {
       cluster.reportWritesEarly();
     }
     script.accept(cluster);
-    return new Played(story, cluster.finding());
+    return new RecordedRun(story, cluster.finding());
   }
 }

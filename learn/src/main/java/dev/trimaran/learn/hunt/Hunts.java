@@ -51,7 +51,7 @@ public final class Hunts {
               "Two nodes think they are the leader",
               PlantedBug.READ_WITHOUT_QUORUM,
               Setup.SCRIPTED,
-              cluster -> oldLeaderReads(cluster, () -> cluster.links().separate(1)),
+              cluster -> oldLeaderReads(cluster, () -> cluster.links().partition(1)),
               List.of(
                   "Two leaders in different terms are not a bug. But this implementation serves a"
                       + " read",
@@ -92,7 +92,7 @@ public final class Hunts {
           new Hunt(
               "A second term",
               PlantedBug.COMMIT_EARLIER_TERM_BY_COUNTING,
-              Setup.ONE_BY_ONE,
+              Setup.SCRIPTED_SINGLE_ENTRY,
               Hunts::secondTerm,
               List.of(
                   "This leader commits an entry from an earlier term because a majority has stored"
@@ -117,13 +117,13 @@ public final class Hunts {
 
   private static void elect(Cluster cluster, int node) {
     cluster.timeOut(node);
-    cluster.runUntil(100, () -> cluster.leads(node));
+    cluster.runUntil(100, () -> cluster.isLeader(node));
   }
 
   /** Makes n1 the leader, with one entry that is committed on all nodes. */
-  private static void establish(Cluster cluster) {
+  private static void establishLeader(Cluster cluster) {
     elect(cluster.startAll(), 1);
-    cluster.runUntil(100, () -> cluster.all(view -> view.committed() == 1));
+    cluster.runUntil(100, () -> cluster.allMatch(view -> view.committed() == 1));
   }
 
   private static void threeCandidates(Cluster cluster) {
@@ -137,8 +137,8 @@ public final class Hunts {
   }
 
   private static void nodeThatWasAway(Cluster cluster) {
-    establish(cluster);
-    cluster.links().separate(3);
+    establishLeader(cluster);
+    cluster.links().partition(3);
     cluster.propose(1);
     cluster.run(12);
     cluster.crash(1);
@@ -149,16 +149,16 @@ public final class Hunts {
 
   private static void slowDisk(Cluster cluster) {
     cluster.startAll().slowDisk(2, 50);
-    cluster.links().separate(3);
+    cluster.links().partition(3);
     elect(cluster, 1);
     cluster.crash(2);
-    cluster.links().separate(1);
+    cluster.links().partition(1);
     cluster.start(2);
     elect(cluster, 3);
   }
 
   private static void oldLeaderReads(Cluster cluster, Runnable fault) {
-    establish(cluster);
+    establishLeader(cluster);
     cluster.run(10);
     fault.run();
     cluster.links().cut(2, 1);
@@ -172,9 +172,9 @@ public final class Hunts {
   }
 
   private static void oldLeaderReturns(Cluster cluster) {
-    cluster.preset(1, new HardState(1, new NodeId(1)), 1, 1);
-    cluster.preset(2, new HardState(2, new NodeId(2)), 1, 2);
-    cluster.preset(3, new HardState(2, new NodeId(2)), 1, 2);
+    cluster.initializeDisk(1, new HardState(1, new NodeId(1)), 1, 1);
+    cluster.initializeDisk(2, new HardState(2, new NodeId(2)), 1, 2);
+    cluster.initializeDisk(3, new HardState(2, new NodeId(2)), 1, 2);
     elect(cluster.startAll(), 3);
     cluster.run(15);
   }
@@ -183,7 +183,7 @@ public final class Hunts {
     cluster.startAll().crash(3);
     elect(cluster, 1);
     cluster.runUntil(100, () -> cluster.view(1).committed() == 1);
-    cluster.links().separate(1);
+    cluster.links().partition(1);
     cluster.start(3);
     elect(cluster, 2);
     cluster.read(2);
@@ -191,22 +191,22 @@ public final class Hunts {
   }
 
   private static void leaderLosesPower(Cluster cluster) {
-    establish(cluster);
+    establishLeader(cluster);
     cluster.slowDisk(1, 50);
-    cluster.links().separate(3);
+    cluster.links().partition(3);
     cluster.propose(1);
     cluster.run(12);
     cluster.crash(1);
-    cluster.links().separate(2);
+    cluster.links().partition(2);
     cluster.start(1);
     elect(cluster, 3);
   }
 
   private static void secondTerm(Cluster cluster) {
-    cluster.preset(1, new HardState(2, null), 1);
-    cluster.preset(2, new HardState(2, new NodeId(3)));
-    cluster.preset(3, new HardState(2, new NodeId(3)), 2);
-    cluster.startAll().links().separate(3);
+    cluster.initializeDisk(1, new HardState(2, null), 1);
+    cluster.initializeDisk(2, new HardState(2, new NodeId(3)));
+    cluster.initializeDisk(3, new HardState(2, new NodeId(3)), 2);
+    cluster.startAll().links().partition(3);
     elect(cluster, 1);
     cluster.run(30);
   }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class Libraries {
 
   /** One class from each library, used to locate that library on the class path. */
-  private static final List<Class<?>> ONE_OF_EACH =
+  private static final List<Class<?>> LIBRARY_CLASSES =
       List.of(
           Libraries.class, NodeId.class, Consensus.class, ConsensusFactory.class, Decider.class);
 
@@ -31,7 +31,7 @@ final class Libraries {
 
   /** Returns the JAR file or class directory of each library. */
   static List<Path> paths() {
-    return ONE_OF_EACH.stream().map(Libraries::location).distinct().toList();
+    return LIBRARY_CLASSES.stream().map(Libraries::location).distinct().toList();
   }
 
   private static Path location(Class<?> type) {

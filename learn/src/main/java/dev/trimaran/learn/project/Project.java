@@ -22,18 +22,18 @@ import java.util.stream.Stream;
  */
 public final class Project {
 
-  private static final String PROGRESS = ".learn/progress.properties";
+  private static final String PROGRESS_FILE = ".learn/progress.properties";
 
   private final Path root;
   private final Properties progress = new Properties();
 
   private Project(Path root) throws IOException {
     this.root = root;
-    if (Files.exists(root.resolve(PROGRESS))) {
-      try (Reader reader = Files.newBufferedReader(root.resolve(PROGRESS))) {
+    if (Files.exists(root.resolve(PROGRESS_FILE))) {
+      try (Reader reader = Files.newBufferedReader(root.resolve(PROGRESS_FILE))) {
         progress.load(reader);
       } catch (IllegalArgumentException | CharacterCodingException _) {
-        throw damaged();
+        throw corruptProgressFile();
       }
     }
   }
@@ -41,7 +41,7 @@ public final class Project {
   /** Returns the project in this directory or its nearest ancestor. */
   public static Project find(Path directory) throws IOException {
     for (Path at = directory.toAbsolutePath().normalize(); at != null; at = at.getParent()) {
-      if (Files.isRegularFile(at.resolve(PROGRESS))) {
+      if (Files.isRegularFile(at.resolve(PROGRESS_FILE))) {
         return new Project(at);
       }
     }
@@ -56,7 +56,9 @@ public final class Project {
   /** Creates a project or adds a week to it, and makes that week the current week. */
   public static Project init(Path directory, Week week) throws IOException {
     Path root = directory.toAbsolutePath().normalize();
-    if (Files.exists(root) && !Files.exists(root.resolve(PROGRESS)) && !isEmptyDirectory(root)) {
+    if (Files.exists(root)
+        && !Files.exists(root.resolve(PROGRESS_FILE))
+        && !isEmptyDirectory(root)) {
       throw new LearnException(
           root + " is neither empty nor an exercise project\n  next: choose a new directory");
     }
@@ -135,13 +137,13 @@ public final class Project {
     try {
       return Integer.parseInt(progress.getProperty(key, "0"));
     } catch (NumberFormatException _) {
-      throw damaged();
+      throw corruptProgressFile();
     }
   }
 
-  private LearnException damaged() {
+  private LearnException corruptProgressFile() {
     return new LearnException(
-        root.resolve(PROGRESS)
+        root.resolve(PROGRESS_FILE)
             + " is damaged\n"
             + "  next: empty that file, and run `trimaran learn init` again; your code is not"
             + " affected");
@@ -153,7 +155,7 @@ public final class Project {
 
   /** Writes the progress file atomically. */
   public void save() throws IOException {
-    Path file = root.resolve(PROGRESS);
+    Path file = root.resolve(PROGRESS_FILE);
     Files.createDirectories(file.getParent());
     Path draft = file.resolveSibling("draft-" + ProcessHandle.current().pid());
     try (Writer writer = Files.newBufferedWriter(draft)) {

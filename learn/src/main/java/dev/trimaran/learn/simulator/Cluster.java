@@ -43,7 +43,7 @@ public final class Cluster {
   /**
    * The maximum number of messages per node and tick. A correct implementation sends one or two.
    */
-  private static final int MAX_MESSAGES = 100;
+  private static final int MAX_MESSAGES_PER_TICK = 100;
 
   private static final Input TICK = new Input.Tick();
 
@@ -95,8 +95,8 @@ public final class Cluster {
     after(TICK_MILLIS, this::tick);
   }
 
-  private Dice dice(int owner) {
-    return new Dice(seed, owner, () -> now);
+  private TimeKeyedRandomness dice(int owner) {
+    return new TimeKeyedRandomness(seed, owner, () -> now);
   }
 
   public int size() {
@@ -126,7 +126,7 @@ public final class Cluster {
   }
 
   /** Initializes a node's disk before it starts. {@code terms} lists the term of each log entry. */
-  public void preset(int node, HardState state, long... terms) {
+  public void initializeDisk(int node, HardState state, long... terms) {
     Machine machine = machine(node);
     machine.stored = state;
     for (long term : terms) {
@@ -172,7 +172,7 @@ public final class Cluster {
         machine.factory.create(machine.id, configuration, setup.limits(), restored, dice(node));
     machine.consensus = story.isRecording() ? traced(consensus, restored) : consensus;
     machine.view = consensus.view();
-    invariants.started(machine);
+    invariants.checkStart(machine);
     if (machine.incarnation > 0 || machine.stored.term() > 0) {
       narrate("n" + node + " starts  => " + Narration.state(machine));
     }
@@ -215,28 +215,29 @@ public final class Cluster {
   /** Makes a node's election timer expire now, unless the node is the leader. */
   public void timeOut(int node) {
     Machine machine = machine(node);
-    if (machine.isUp() && !machine.leads()) {
-      turn(machine, new Input.Received(machine.id, new Message.TimeoutNow(view(node).term())));
+    if (machine.isUp() && !machine.isLeader()) {
+      processInput(
+          machine, new Input.Received(machine.id, new Message.TimeoutNow(view(node).term())));
     }
   }
 
   public void propose(int node) {
     byte[] command = ("command " + ++requests).getBytes(UTF_8);
-    turn(machine(node), new Input.Proposed(List.of(new Proposal(requests, command))));
+    processInput(machine(node), new Input.Proposed(List.of(new Proposal(requests, command))));
   }
 
   public void read(int node) {
-    turn(machine(node), new Input.ReadRequested(++requests));
+    processInput(machine(node), new Input.ReadRequested(++requests));
   }
 
   /** Delivers a message immediately. */
   public void deliver(int from, int to, Message message) {
-    turn(machine(to), new Input.Received(machine(from).id, message));
+    processInput(machine(to), new Input.Received(machine(from).id, message));
   }
 
   /**
    * Returns the messages sent since the last call. Messages are collected only if the setup uses
-   * {@link Setup.Judging#NONE}.
+   * {@link Setup.ViolationPolicy#NONE}.
    */
   public List<Effect.Send> takeSent() {
     List<Effect.Send> taken = List.copyOf(sent);
@@ -257,15 +258,15 @@ public final class Cluster {
     return machine(node).log.stream().map(Entry::term).toList();
   }
 
-  public boolean leads(int node) {
-    return machine(node).leads();
+  public boolean isLeader(int node) {
+    return machine(node).isLeader();
   }
 
   /** Returns the running leader with the highest term, or 0 if there is no leader. */
   public int leader() {
     int leader = 0;
     for (Machine machine : machines) {
-      if (machine.leads() && (leader == 0 || machine.view().term() > view(leader).term())) {
+      if (machine.isLeader() && (leader == 0 || machine.view().term() > view(leader).term())) {
         leader = machine.number;
       }
     }
@@ -273,7 +274,7 @@ public final class Cluster {
   }
 
   /** Returns whether the condition holds for every running node. */
-  public boolean all(Predicate<View> condition) {
+  public boolean allMatch(Predicate<View> condition) {
     for (Machine machine : machines) {
       if (machine.isUp() && !condition.test(machine.view())) {
         return false;
@@ -323,7 +324,7 @@ public final class Cluster {
     messagesAtTick = messages;
     after(TICK_MILLIS, this::tick);
     for (Machine machine : machines) {
-      turn(machine, TICK);
+      processInput(machine, TICK);
     }
   }
 
@@ -336,7 +337,7 @@ public final class Cluster {
    * that take no time, their completion is processed too. All of this appears as one line in the
    * {@link Story}.
    */
-  private void turn(Machine machine, Input input) {
+  private void processInput(Machine machine, Input input) {
     if (!machine.isUp() || (now < machine.pausedUntil && !(input instanceof Input.Persisted))) {
       return;
     }
@@ -347,37 +348,40 @@ public final class Cluster {
         next = step(machine, next, recorded);
       }
     } catch (RuntimeException e) {
-      narrate("n" + machine.number + " " + Narration.turn(input, List.of()) + "  => fails");
+      narrate(
+          "n" + machine.number + " " + Narration.describeEvent(input, List.of()) + "  => fails");
       throw e;
     }
     boolean hasNewViolation =
-        finding == null && setup.judging() != Setup.Judging.NONE && isBroken();
+        finding == null && setup.violationPolicy() != Setup.ViolationPolicy.NONE && hasViolation();
     boolean isScriptedInput =
-        setup.judging() == Setup.Judging.NONE && input instanceof Input.Received;
+        setup.violationPolicy() == Setup.ViolationPolicy.NONE && input instanceof Input.Received;
     if (recorded != null
         && (hasNewViolation
             || isScriptedInput
             || Narration.isNoteworthy(before, machine.view(), input, recorded))) {
-      String action = Narration.turn(input, recorded);
+      String action = Narration.describeEvent(input, recorded);
       narrate("n" + machine.number + " " + action + "  => " + Narration.state(machine));
-      if (!isScriptedInput && !Narration.changes(before, machine.view())) {
+      if (!isScriptedInput && !Narration.hasStateChanged(before, machine.view())) {
         story.markMinor();
       }
     }
     reportViolation();
   }
 
-  private boolean isBroken() {
-    return invariants.first() != null;
+  private boolean hasViolation() {
+    return invariants.firstViolation() != null;
   }
 
   private void reportViolation() {
-    Violation violation = invariants.first();
-    if (violation == null || finding != null || setup.judging() == Setup.Judging.NONE) {
+    Violation violation = invariants.firstViolation();
+    if (violation == null
+        || finding != null
+        || setup.violationPolicy() == Setup.ViolationPolicy.NONE) {
       return;
     }
     finding = new Finding(violation, story.lines().size());
-    if (setup.judging() == Setup.Judging.STRICT) {
+    if (setup.violationPolicy() == Setup.ViolationPolicy.STRICT) {
       throw violation;
     }
   }
@@ -403,9 +407,9 @@ public final class Cluster {
       }
     }
     machine.view = consensus.view();
-    Machine.cut(machine.log, machine.view().lastIndex());
+    Machine.truncate(machine.log, machine.view().lastIndex());
     Input next = written == 0 ? null : sync(machine, written);
-    invariants.stepped(machine, before, input, effects);
+    invariants.checkStep(machine, before, input, effects);
     if (recorded != null) {
       recorded.addAll(effects);
     }
@@ -425,7 +429,7 @@ public final class Cluster {
               && !machine.writes.isEmpty()
               && machine.writes.getFirst().sequence() <= sequence) {
             machine.sync(sequence);
-            turn(machine, new Input.Persisted(sequence));
+            processInput(machine, new Input.Persisted(sequence));
           }
         });
     return reportsEarly ? new Input.Persisted(sequence) : null;
@@ -433,10 +437,10 @@ public final class Cluster {
 
   private void send(int from, Effect.Send send) {
     int recent = ++messages - messagesAtTick;
-    if (recent > MAX_MESSAGES * size()) {
+    if (recent > MAX_MESSAGES_PER_TICK * size()) {
       throw new Violation(RaftRules.NO_STORM, recent + " messages within 10 ms");
     }
-    if (setup.judging() == Setup.Judging.NONE) {
+    if (setup.violationPolicy() == Setup.ViolationPolicy.NONE) {
       sent.add(send);
       return;
     }

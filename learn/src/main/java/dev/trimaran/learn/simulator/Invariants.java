@@ -49,7 +49,7 @@ final class Invariants {
   /** The highest commit index that a leader has sent. */
   private long announced;
 
-  private @Nullable Violation first;
+  private @Nullable Violation firstViolation;
 
   Invariants(List<Machine> machines) {
     this.machines = machines;
@@ -57,8 +57,8 @@ final class Invariants {
     Arrays.fill(acknowledged, new Slot(0, 0));
   }
 
-  @Nullable Violation first() {
-    return first;
+  @Nullable Violation firstViolation() {
+    return firstViolation;
   }
 
   void allow(Rule rule) {
@@ -66,12 +66,12 @@ final class Invariants {
   }
 
   private void recordViolation(Rule rule, String detail, Object... arguments) {
-    if (first == null && !allowed.contains(rule)) {
-      first = new Violation(rule, String.format(Locale.ROOT, detail, arguments));
+    if (firstViolation == null && !allowed.contains(rule)) {
+      firstViolation = new Violation(rule, String.format(Locale.ROOT, detail, arguments));
     }
   }
 
-  void started(Machine node) {
+  void checkStart(Machine node) {
     if (node.view().term() < node.stored.term()) {
       recordViolation(
           RaftRules.TERMS,
@@ -80,14 +80,14 @@ final class Invariants {
           node.view().term(),
           node.stored.term());
     }
-    written(node, node.log);
+    checkWritten(node, node.log);
   }
 
   /**
    * Checks the invariants after a node has processed {@code input}. The node's log and view have
    * already been updated.
    */
-  void stepped(Machine node, View before, Input input, List<Effect> effects) {
+  void checkStep(Machine node, View before, Input input, List<Effect> effects) {
     if (input instanceof Input.Received received) {
       received(node, before, received.from(), received.message());
     } else if (input instanceof Input.ReadRequested read) {
@@ -99,12 +99,12 @@ final class Invariants {
           RaftRules.TERMS, "the term of n%d decreased from %d", node.number, before.term());
     }
     if (now.role() == Role.LEADER) {
-      leading(node, before);
+      checkLeader(node, before);
     }
     for (Effect effect : effects) {
       switch (effect) {
-        case Effect.Persist write -> written(node, write.entries());
-        case Effect.Send send -> sent(node, send.to(), send.message());
+        case Effect.Persist write -> checkWritten(node, write.entries());
+        case Effect.Send send -> checkSent(node, send.to(), send.message());
         case Effect.ReadReady ready -> read(node, ready);
         default -> {}
       }
@@ -159,7 +159,7 @@ final class Invariants {
     }
   }
 
-  private void leading(Machine node, View before) {
+  private void checkLeader(Machine node, View before) {
     long term = node.view().term();
     Leadership leader = leaders.get(term);
     if (leader == null || before.role() != Role.LEADER || before.term() != term) {
@@ -171,7 +171,7 @@ final class Invariants {
             node.number,
             term);
       }
-      elected(node, term);
+      checkElection(node, term);
       leader = new Leadership(node.number, new ArrayList<>(node.log));
       leaders.put(term, leader);
     }
@@ -184,7 +184,7 @@ final class Invariants {
     }
   }
 
-  private void elected(Machine node, long term) {
+  private void checkElection(Machine node, long term) {
     int count = 1 + grants.getOrDefault(new Voter(node.number, term), Set.of()).size();
     if (count <= machines.size() / 2) {
       recordViolation(
@@ -206,7 +206,7 @@ final class Invariants {
     }
   }
 
-  private void written(Machine node, List<Entry> entries) {
+  private void checkWritten(Machine node, List<Entry> entries) {
     for (Entry entry : entries) {
       if (Machine.termAt(node.log, entry.index()) != entry.term()) {
         continue; // A later write in the same step has replaced this entry.
@@ -227,16 +227,16 @@ final class Invariants {
     }
   }
 
-  private void sent(Machine node, NodeId to, Message message) {
+  private void checkSent(Machine node, NodeId to, Message message) {
     switch (message) {
-      case Message.VoteRequest m when !m.pre() -> voted(node, m.term(), node.id);
-      case Message.VoteResponse m when !m.pre() && m.granted() -> voted(node, m.term(), to);
+      case Message.VoteRequest m when !m.pre() -> checkVote(node, m.term(), node.id);
+      case Message.VoteResponse m when !m.pre() && m.granted() -> checkVote(node, m.term(), to);
       case Message.AppendResponse m when m.success() -> acknowledged(node, m);
       default -> {}
     }
   }
 
-  private void voted(Machine node, long term, NodeId candidate) {
+  private void checkVote(Machine node, long term, NodeId candidate) {
     NodeId earlier = votes.putIfAbsent(new Voter(node.number, term), candidate);
     if (earlier != null && !earlier.equals(candidate)) {
       recordViolation(

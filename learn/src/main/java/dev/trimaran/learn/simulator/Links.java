@@ -6,21 +6,21 @@ import java.util.function.IntFunction;
 /** The simulated network links between the nodes, with their partitions, delays and losses. */
 public final class Links {
 
-  private static final int CALM_DELAY_MILLIS = 3;
+  private static final int DEFAULT_DELAY_MILLIS = 3;
 
   private final boolean[][] cut;
   private final int[][] extraMillis;
-  private final Dice[][] dice;
+  private final TimeKeyedRandomness[][] dice;
   private final Consumer<String> story;
   private int lossPercent;
-  private int repeatPercent;
-  private int delayMillis = CALM_DELAY_MILLIS;
+  private int duplicatePercent;
+  private int delayMillis = DEFAULT_DELAY_MILLIS;
 
-  Links(int nodes, IntFunction<Dice> diceOf, Consumer<String> story) {
+  Links(int nodes, IntFunction<TimeKeyedRandomness> diceOf, Consumer<String> story) {
     this.story = story;
     cut = new boolean[nodes + 1][nodes + 1];
     extraMillis = new int[nodes + 1][nodes + 1];
-    dice = new Dice[nodes + 1][nodes + 1];
+    dice = new TimeKeyedRandomness[nodes + 1][nodes + 1];
     for (int from = 1; from <= nodes; from++) {
       for (int to = 1; to <= nodes; to++) {
         dice[from][to] = diceOf.apply(100 * from + to);
@@ -29,7 +29,7 @@ public final class Links {
   }
 
   /** Partitions these nodes from all others, and restores every other link. */
-  public void separate(int... group) {
+  public void partition(int... group) {
     var inside = new boolean[cut.length];
     var names = new StringBuilder();
     for (int node : group) {
@@ -75,9 +75,9 @@ public final class Links {
    * Makes all links lose, duplicate and delay messages. {@code loss} and {@code repeat} are
    * percentages. The delays are random, so messages are also reordered.
    */
-  public void worsen(int loss, int repeat, int maxDelayMillis) {
+  public void makeUnreliable(int loss, int repeat, int maxDelayMillis) {
     lossPercent = loss;
-    repeatPercent = repeat;
+    duplicatePercent = repeat;
     delayMillis = maxDelayMillis;
     story.accept(
         "links lose "
@@ -90,14 +90,14 @@ public final class Links {
   }
 
   /** Removes all network faults. */
-  public void calm() {
+  public void removeFaults() {
     heal();
-    if (lossPercent + repeatPercent > 0 || delayMillis != CALM_DELAY_MILLIS) {
+    if (lossPercent + duplicatePercent > 0 || delayMillis != DEFAULT_DELAY_MILLIS) {
       story.accept("all links are reliable again");
     }
     lossPercent = 0;
-    repeatPercent = 0;
-    delayMillis = CALM_DELAY_MILLIS;
+    duplicatePercent = 0;
+    delayMillis = DEFAULT_DELAY_MILLIS;
   }
 
   boolean isCut(int from, int to) {
@@ -110,7 +110,7 @@ public final class Links {
     if (cut[from][to] || roll < lossPercent) {
       return 0;
     }
-    return roll < lossPercent + repeatPercent ? 2 : 1;
+    return roll < lossPercent + duplicatePercent ? 2 : 1;
   }
 
   int delay(int from, int to) {

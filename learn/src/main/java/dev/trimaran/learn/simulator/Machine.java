@@ -54,7 +54,7 @@ final class Machine {
     return requireNonNull(view, "the node has never started");
   }
 
-  boolean leads() {
+  boolean isLeader() {
     return isUp() && view().role() == Role.LEADER;
   }
 
@@ -83,12 +83,12 @@ final class Machine {
 
   private static void overwrite(List<Entry> log, List<Entry> entries) {
     if (!entries.isEmpty()) {
-      cut(log, entries.getFirst().index() - 1);
+      truncate(log, entries.getFirst().index() - 1);
       log.addAll(entries);
     }
   }
 
-  static void cut(List<Entry> log, long lastIndex) {
+  static void truncate(List<Entry> log, long lastIndex) {
     while (log.size() > lastIndex) {
       log.removeLast();
     }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class Narration {
 
-  private static final int SHOWN_ENTRIES = 12;
+  private static final int MAX_DISPLAYED_ENTRIES = 12;
 
   private Narration() {}
 
@@ -36,7 +36,9 @@ final class Narration {
           case Input.Received(_, Message.AppendResponse _) -> true;
           default -> false;
         };
-    return !routine || changes(before, after) || effects.stream().anyMatch(Narration::isNoteworthy);
+    return !routine
+        || hasStateChanged(before, after)
+        || effects.stream().anyMatch(Narration::isNoteworthy);
   }
 
   private static boolean isNoteworthy(Effect effect) {
@@ -48,7 +50,7 @@ final class Narration {
     };
   }
 
-  static boolean changes(View before, View after) {
+  static boolean hasStateChanged(View before, View after) {
     return !visibleState(before).equals(visibleState(after));
   }
 
@@ -67,7 +69,7 @@ final class Narration {
    * Describes an event that a node received, and the node's reaction to it. Outgoing AppendEntries
    * requests are omitted, because they are shown when they arrive.
    */
-  static String turn(Input input, List<Effect> effects) {
+  static String describeEvent(Input input, List<Effect> effects) {
     boolean startsElection =
         input instanceof Input.Tick
             && effects.stream().anyMatch(e -> e instanceof Effect.Send(_, Message.VoteRequest _));
@@ -139,7 +141,7 @@ final class Narration {
     text.append(", term ").append(view.term());
     text.append(view.vote() == null ? "" : ", voted n" + view.vote());
     if (!node.log.isEmpty()) {
-      int hidden = Math.max(0, node.log.size() - SHOWN_ENTRIES);
+      int hidden = Math.max(0, node.log.size() - MAX_DISPLAYED_ENTRIES);
       text.append(hidden == 0 ? ", log" : ", log (" + hidden + " more)");
       node.log.stream().skip(hidden).forEach(entry -> text.append(' ').append(entry.term()));
       text.append(", commit ").append(view.committed());

@@ -10,13 +10,14 @@ import java.util.List;
  *
  * @param nodes the consensus implementation of n1, n2, ...
  */
-public record Setup(List<ConsensusFactory> nodes, RaftLimits limits, Judging judging) {
+public record Setup(
+    List<ConsensusFactory> nodes, RaftLimits limits, ViolationPolicy violationPolicy) {
 
   /**
    * Limits with an election timeout of 100 to 200 ms, a heartbeat every 30 ms, and three entries
    * per message.
    */
-  public static final RaftLimits LIVELY = limits(10, 3);
+  public static final RaftLimits SHORT_TIMEOUTS = limits(10, 3);
 
   /**
    * Limits with an election timeout of at least a minute. Elections then never start on their own,
@@ -25,10 +26,10 @@ public record Setup(List<ConsensusFactory> nodes, RaftLimits limits, Judging jud
   public static final RaftLimits SCRIPTED = limits(6000, 3);
 
   /** Same as {@link #SCRIPTED}, but with one entry per message. */
-  public static final RaftLimits ONE_BY_ONE = limits(6000, 1);
+  public static final RaftLimits SCRIPTED_SINGLE_ENTRY = limits(6000, 1);
 
   /** How a violated invariant is handled. */
-  public enum Judging {
+  public enum ViolationPolicy {
     /** The violation aborts the run. */
     STRICT,
     /** The run continues, and {@link Cluster#finding} returns the violation. */
@@ -41,8 +42,9 @@ public record Setup(List<ConsensusFactory> nodes, RaftLimits limits, Judging jud
   }
 
   /** Returns a setup with {@code count} nodes of the same implementation. */
-  public static Setup of(int count, ConsensusFactory kind, RaftLimits limits, Judging judging) {
-    return new Setup(Collections.nCopies(count, kind), limits, judging);
+  public static Setup of(
+      int count, ConsensusFactory kind, RaftLimits limits, ViolationPolicy violationPolicy) {
+    return new Setup(Collections.nCopies(count, kind), limits, violationPolicy);
   }
 
   private static RaftLimits limits(int electionTicks, int batch) {

@@ -100,7 +100,8 @@ final class AggregateWeek {
         String old = events < stream.size() ? " on the old state after " + events + " events" : "";
         story.add("%s%s returns %s", command, old, describe(actual));
       }
-      Optional<List<ShowEvent>> expected = new Hall(stream.subList(0, events)).outcome(command);
+      Optional<List<ShowEvent>> expected =
+          new ShowModel(stream.subList(0, events)).outcome(command);
       if (!expected.equals(actual)) {
         throw new Violation(rule, "expected " + describe(expected) + ", got " + describe(actual));
       }
@@ -200,9 +201,9 @@ final class AggregateWeek {
   private static void seeds(Attempt attempt) {
     Seeds.run(
         attempt,
-        Seeds.COUNT,
+        Seeds.DEFAULT_SEED_COUNT,
         random ->
-            Stream.generate(() -> new Action(Hall.draw(random), random.nextInt(4)))
+            Stream.generate(() -> new Action(ShowModel.randomCommand(random), random.nextInt(4)))
                 .limit(50)
                 .toList(),
         (_, plan, story) -> {

@@ -104,7 +104,7 @@ final class ElectionWeeks {
   }
 
   private static void stand(Attempt attempt) {
-    Bench bench = Bench.follower(attempt, 0);
+    NodeFixture bench = NodeFixture.follower(attempt, 0);
     for (long term = 1; term <= 2; term++) {
       bench.cluster.timeOut(1);
       bench.expectState(STAND, Role.CANDIDATE, term);
@@ -121,7 +121,7 @@ final class ElectionWeeks {
   }
 
   private static void vote(Attempt attempt) {
-    Bench bench = Bench.follower(attempt, 0);
+    NodeFixture bench = NodeFixture.follower(attempt, 0);
     Message.VoteResponse first = bench.requestVote(2, 1, 0, 0);
     ONE_VOTE.expect("a vote for the first candidate", true, first.granted());
     TERMS.expect("the term of the reply", 1L, first.term());
@@ -134,13 +134,13 @@ final class ElectionWeeks {
     TERMS.expect("a vote in an earlier term", false, late.granted());
     TERMS.expect("the term of the reply", 2L, late.term());
 
-    bench = Bench.candidate(attempt, 1);
+    bench = NodeFixture.candidate(attempt, 1);
     ONE_VOTE.expect(
         "a candidate's vote for another candidate", false, bench.requestVote(2, 1, 0, 0).granted());
   }
 
   private static void count(Attempt attempt) {
-    Bench bench = Bench.candidate(attempt, 1);
+    NodeFixture bench = NodeFixture.candidate(attempt, 1);
     bench.voteReply(2, 1, true);
     bench.voteReply(3, 1, false);
     bench.expectState(MAJORITY, Role.CANDIDATE, 1);
@@ -150,7 +150,7 @@ final class ElectionWeeks {
     bench.expectState(MAJORITY, Role.LEADER, 1);
     MAJORITY.expect("the leader returned by status()", new NodeId(1), bench.view().leader());
 
-    bench = Bench.candidate(attempt, 1);
+    bench = NodeFixture.candidate(attempt, 1);
     bench.voteReply(2, 1, true);
     bench.cluster.timeOut(1);
     bench.voteReply(3, 2, true);
@@ -160,14 +160,14 @@ final class ElectionWeeks {
   }
 
   private static void heartbeat(Attempt attempt) {
-    Bench bench = Bench.leader(attempt, 1);
+    NodeFixture bench = NodeFixture.leader(attempt, 1);
     for (int round = 0; round < 2; round++) {
-      bench.waitABit();
+      bench.advanceTwoHeartbeats();
       var beats = bench.sent(Message.AppendRequest.class);
       HEARTBEATS.expect("nodes that got a heartbeat", List.of(2, 3, 4, 5), keys(beats));
     }
 
-    bench = Bench.candidate(attempt, 2);
+    bench = NodeFixture.candidate(attempt, 2);
     Message.AppendResponse stale = bench.heartbeat(3, 1);
     TERMS.expect("success for a leader of an earlier term", false, stale.success());
     TERMS.expect("the term of the reply", 2L, stale.term());
@@ -178,7 +178,7 @@ final class ElectionWeeks {
     ONE_VOTE.expect("a second vote in term 2", false, bench.requestVote(3, 2, 0, 0).granted());
     bench.voteReply(4, 2, true);
     bench.voteReply(5, 2, true);
-    bench.waitABit();
+    bench.advanceTwoHeartbeats();
     bench.expectState(MAJORITY, Role.FOLLOWER, 2);
     HEARTBEATS.expect(
         "nodes that got a heartbeat from a follower",
@@ -187,20 +187,20 @@ final class ElectionWeeks {
   }
 
   private static void terms(Attempt attempt) {
-    List<Consumer<Bench>> messages =
+    List<Consumer<NodeFixture>> messages =
         List.of(
             bench -> bench.requestVote(2, 5, 9, 4),
             bench -> bench.voteReply(4, 5, false),
             bench -> bench.heartbeat(2, 5),
             bench -> bench.appendReply(2, 5, false, 0));
-    for (Consumer<Bench> message : messages) {
-      Bench bench = Bench.leader(attempt, 2);
+    for (Consumer<NodeFixture> message : messages) {
+      NodeFixture bench = NodeFixture.leader(attempt, 2);
       message.accept(bench);
       bench.expectState(TERMS, Role.FOLLOWER, 5);
       TERMS.require(
           !new NodeId(1).equals(bench.view().leader()),
           "the node's status still names it as the leader");
-      bench = Bench.candidate(attempt, 2);
+      bench = NodeFixture.candidate(attempt, 2);
       message.accept(bench);
       bench.expectState(TERMS, Role.FOLLOWER, 5);
     }
@@ -218,7 +218,7 @@ final class ElectionWeeks {
     int leader = RaftRuns.awaitLeader(cluster);
     long term = cluster.view(leader).term();
     int elected = cluster.now();
-    boolean changed = cluster.runUntil(2000, () -> !cluster.all(view -> view.term() == term));
+    boolean changed = cluster.runUntil(2000, () -> !cluster.allMatch(view -> view.term() == term));
     HEARTBEATS.require(!changed, "a new election started although nothing failed");
     attempt.note("leader elected after %d ms", elected);
   }
@@ -228,7 +228,7 @@ final class ElectionWeeks {
     for (int round = 0; round < 4; round++) {
       int old = RaftRuns.awaitLeader(cluster);
       cluster.run(500);
-      cluster.links().separate(old);
+      cluster.links().partition(old);
       boolean replaced =
           cluster.runUntil(5000, () -> cluster.leader() != old && cluster.leader() != 0);
       LEADER_ELECTED.require(replaced, "no new leader after 5 s%s", cluster.states());
@@ -241,7 +241,7 @@ final class ElectionWeeks {
         1 + last % 3,
         last,
         new Message.AppendResponse(cluster.view(last).term() + 1, false, 0, 0, 0, 0));
-    cluster.links().separate(last);
+    cluster.links().partition(last);
     LEADER_ELECTED.require(
         cluster.runUntil(5000, () -> cluster.view(last).role() == Role.CANDIDATE),
         "n%d stepped down and heard from no leader for 5 s, but never started an election",
@@ -252,14 +252,16 @@ final class ElectionWeeks {
     ConsensusFactory kind = RaftRuns.bare(attempt);
     RaftRuns.seeds(
         attempt,
-        Seeds.COUNT,
+        Seeds.DEFAULT_SEED_COUNT,
         NETWORK,
         (seed, story) ->
-            RaftRuns.sizedBySeed(kind, Setup.LIVELY, seed, story).allow(DURABLE).startAll());
+            RaftRuns.sizedBySeed(kind, Setup.SHORT_TIMEOUTS, seed, story)
+                .allow(DURABLE)
+                .startAll());
   }
 
   private static void remember(Attempt attempt) {
-    Bench bench = Bench.follower(attempt, 3);
+    NodeFixture bench = NodeFixture.follower(attempt, 3);
     TERMS.expect("the term after startup", 3L, bench.view().term());
     bench.requestVote(2, 3, 0, 0);
     DURABLE.expect(
@@ -282,16 +284,16 @@ final class ElectionWeeks {
   private static void upToDate(Attempt attempt) {
     List<Boolean> grants = List.of(true, true, false, false, true, true);
     for (int i = 0; i < grants.size(); i++) {
-      Bench bench = Bench.follower(attempt, 7, Figure7.follower(i));
+      NodeFixture bench = NodeFixture.follower(attempt, 7, Figure7.follower(i));
       UP_TO_DATE.expect("the vote", grants.get(i), bench.requestVote(2, 8, 10, 6).granted());
       TERMS.expect("the term after the vote request", 8L, bench.view().term());
     }
-    Bench bench = Bench.follower(attempt, 7, Figure7.leader());
+    NodeFixture bench = NodeFixture.follower(attempt, 7, Figure7.leader());
     UP_TO_DATE.expect(
         "a vote for a longer, older log", false, bench.requestVote(3, 8, 11, 3).granted());
     UP_TO_DATE.expect("a vote for an equal log", true, bench.requestVote(2, 8, 10, 6).granted());
 
-    bench = Bench.candidate(attempt, 8, Figure7.leader());
+    bench = NodeFixture.candidate(attempt, 8, Figure7.leader());
     for (Message.VoteRequest request : bench.sent(Message.VoteRequest.class).values()) {
       UP_TO_DATE.expect("lastLogIndex in the vote request", 10L, request.lastIndex());
       UP_TO_DATE.expect("lastLogTerm in the vote request", 6L, request.lastTerm());
@@ -299,7 +301,7 @@ final class ElectionWeeks {
   }
 
   private static void timer(Attempt attempt) {
-    Bench rejecting = Bench.followerWithShortTimeout(attempt, 2, 1, 2);
+    NodeFixture rejecting = NodeFixture.followerWithShortTimeout(attempt, 2, 1, 2);
     boolean startedElection = false;
     for (int round = 0; round < 40 && !startedElection; round++) {
       rejecting.requestVote(2, rejecting.view().term() + 1, 1, 1);
@@ -312,7 +314,7 @@ final class ElectionWeeks {
         "for 2 s, the node rejected every request that it received, but it never started an"
             + " election");
 
-    Bench voter = Bench.followerWithShortTimeout(attempt, 2);
+    NodeFixture voter = NodeFixture.followerWithShortTimeout(attempt, 2);
     for (long term = 3; term < 23; term++) {
       voter.requestVote(2, term, 0, 0);
       boolean early = voter.cluster.runUntil(50, () -> voter.view().role() == Role.CANDIDATE);
@@ -339,14 +341,14 @@ final class ElectionWeeks {
     kinds.addAll(List.of(Kind.CRASH, Kind.CRASH, Kind.SLOW_DISK));
     RaftRuns.seeds(
         attempt,
-        Seeds.COUNT,
+        Seeds.DEFAULT_SEED_COUNT,
         kinds,
         (seed, story) -> {
-          Cluster cluster = RaftRuns.sizedBySeed(kind, Setup.LIVELY, seed, story);
+          Cluster cluster = RaftRuns.sizedBySeed(kind, Setup.SHORT_TIMEOUTS, seed, story);
           var random = new SeededRandomness(~seed);
           for (int node = 1; node <= cluster.size(); node++) {
             int logIndex = random.nextInt(Figure7.FOLLOWERS);
-            cluster.preset(node, new HardState(7, null), Figure7.follower(logIndex));
+            cluster.initializeDisk(node, new HardState(7, null), Figure7.follower(logIndex));
           }
           return cluster.startAll();
         });

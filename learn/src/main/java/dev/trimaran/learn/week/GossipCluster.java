@@ -86,7 +86,7 @@ final class GossipCluster {
   final int[] silentUntil;
 
   int lossPercent;
-  boolean mayDeclareLivingDead;
+  boolean allowsFalseDeaths;
   int period;
   int messages;
 
@@ -185,13 +185,13 @@ final class GossipCluster {
   }
 
   /** Partitions the first {@code first} members from the others. Passing 0 heals the network. */
-  void separate(int first) {
+  void partition(int first) {
     for (int i = 0; i < size(); i++) {
       for (int j = 0; j < size(); j++) {
         cut[i][j] = (i < first) != (j < first);
       }
     }
-    mayDeclareLivingDead |= first > 0;
+    allowsFalseDeaths |= first > 0;
     narrate(
         first == 0
             ? "the network heals"
@@ -223,7 +223,7 @@ final class GossipCluster {
    * Describes the first case in which a live member is wrong about another member's health. Returns
    * empty if all live members are right.
    */
-  Optional<String> error() {
+  Optional<String> firstWrongBelief() {
     for (int i = 0; i < size(); i++) {
       for (int j = 0; j < size() && !isCrashed(i); j++) {
         if (beliefs[i][j].health() != (isCrashed(j) ? Health.DEAD : Health.ALIVE)) {
@@ -290,7 +290,7 @@ final class GossipCluster {
           name,
           now);
       NO_FALSE_DEATH.require(
-          now.health() != Health.DEAD || isCrashed(other) || mayDeclareLivingDead,
+          now.health() != Health.DEAD || isCrashed(other) || allowsFalseDeaths,
           "%s believes %s, but that member is alive",
           name,
           now);

@@ -182,14 +182,14 @@ final class GossipWeek {
     }
   }
 
-  private static int awaitTruth(GossipCluster cluster) {
+  private static int awaitConvergence(GossipCluster cluster) {
     int start = cluster.period;
-    cluster.runUntil(TIMEOUT_PERIODS, () -> cluster.error().isEmpty());
+    cluster.runUntil(TIMEOUT_PERIODS, () -> cluster.firstWrongBelief().isEmpty());
     TRUTH.require(
-        cluster.error().isEmpty(),
+        cluster.firstWrongBelief().isEmpty(),
         "after %d periods without faults, %s",
         TIMEOUT_PERIODS,
-        cluster.error().orElse(""));
+        cluster.firstWrongBelief().orElse(""));
     return cluster.period - start;
   }
 
@@ -201,7 +201,7 @@ final class GossipWeek {
       double load = cluster.messages / (5.0 * size);
       LOAD.require(load <= 4, "%.1f messages per member and period, although nothing failed", load);
       cluster.crash(2);
-      times.add(awaitTruth(cluster) + " periods with " + size);
+      times.add(awaitConvergence(cluster) + " periods with " + size);
     }
     attempt.note("detected by all after %s members", String.join(", ", times));
   }
@@ -211,8 +211,9 @@ final class GossipWeek {
     cluster.narrate("the link between m1 and m2 is cut");
     cluster.cut[0][1] = true;
     cluster.cut[1][0] = true;
-    cluster.runUntil(60, () -> cluster.error().isPresent());
-    INDIRECT.require(cluster.error().isEmpty(), "%s", cluster.error().orElse(""));
+    cluster.runUntil(60, () -> cluster.firstWrongBelief().isPresent());
+    INDIRECT.require(
+        cluster.firstWrongBelief().isEmpty(), "%s", cluster.firstWrongBelief().orElse(""));
   }
 
   /**
@@ -224,7 +225,7 @@ final class GossipWeek {
     for (int round = 0; round < 12; round++) {
       cluster.pause(3, 4);
       cluster.runUntil(5, () -> false);
-      awaitTruth(cluster);
+      awaitConvergence(cluster);
     }
     long refutations = cluster.member(3).about("m4").incarnation();
     NO_FALSE_DEATH.require(
@@ -234,18 +235,18 @@ final class GossipWeek {
 
   private static void partition(Attempt attempt) {
     GossipCluster cluster = cluster(attempt, 5);
-    cluster.separate(2);
+    cluster.partition(2);
     cluster.runUntil(60, () -> false);
     TRUTH.expect("m5, as m1 sees it", Health.DEAD, cluster.member(0).about("m5").health());
-    cluster.separate(0);
-    attempt.note("converged after %d periods", awaitTruth(cluster));
+    cluster.partition(0);
+    attempt.note("converged after %d periods", awaitConvergence(cluster));
   }
 
   private static void seeds(Attempt attempt) {
     Function<GossipNode, Gossip> factory = attempt.factory(Gossip.class, GossipNode.class);
     Seeds.run(
         attempt,
-        Seeds.COUNT,
+        Seeds.DEFAULT_SEED_COUNT,
         random ->
             Stream.generate(() ->
                     new Action(
@@ -262,8 +263,8 @@ final class GossipWeek {
             cluster.runPeriod();
           }
           cluster.lossPercent = 0;
-          cluster.separate(0);
-          awaitTruth(cluster);
+          cluster.partition(0);
+          awaitConvergence(cluster);
         });
   }
 
@@ -271,11 +272,11 @@ final class GossipWeek {
     switch (action.fault()) {
       case CRASH -> cluster.crash(action.dice() % 2);
       case PAUSE -> {
-        cluster.mayDeclareLivingDead = true;
+        cluster.allowsFalseDeaths = true;
         cluster.pause(action.dice(), 2 + 5 * action.dice());
       }
-      case SEPARATE -> cluster.separate(1 + action.dice());
-      case HEAL -> cluster.separate(0);
+      case SEPARATE -> cluster.partition(1 + action.dice());
+      case HEAL -> cluster.partition(0);
     }
   }
 }

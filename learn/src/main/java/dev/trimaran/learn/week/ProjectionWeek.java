@@ -64,12 +64,12 @@ final class ProjectionWeek {
 
   private static final class Run {
     private final Function<Tables, SeatProjection> factory;
-    private final Season season;
+    private final ShowEventLog season;
     private final Story story;
     private final Database database;
     private SeatProjection projection;
 
-    Run(Attempt attempt, Season season, Story story) {
+    Run(Attempt attempt, ShowEventLog season, Story story) {
       this.factory = attempt.factory(SeatProjection.class, Tables.class);
       this.season = season;
       this.story = story;
@@ -119,8 +119,8 @@ final class ProjectionWeek {
     private void compare(Rule rule) {
       long checkpoint = projection.checkpoint();
       Map<String, Long> expected = new TreeMap<>();
-      for (String show : Season.SHOWS) {
-        Hall hall = season.hall(show, checkpoint);
+      for (String show : ShowEventLog.SHOWS) {
+        ShowModel hall = season.hall(show, checkpoint);
         if (!hall.history().isEmpty()) {
           expected.put(show, hall.seats() - hall.sold());
         }
@@ -151,8 +151,8 @@ final class ProjectionWeek {
 
   private static Run run(Attempt attempt) {
     attempt.story().clear();
-    Season season =
-        new Season(1)
+    ShowEventLog season =
+        new ShowEventLog(1)
             .add("aida", new ShowEvent.Opened(10))
             .add("aida", new ShowEvent.Reserved("ann", 3))
             .add("tosca", new ShowEvent.Opened(5))
@@ -184,7 +184,7 @@ final class ProjectionWeek {
   private static void seeds(Attempt attempt) {
     Seeds.run(
         attempt,
-        Seeds.COUNT,
+        Seeds.DEFAULT_SEED_COUNT,
         random ->
             Stream.generate(() ->
                     new Action(
@@ -192,7 +192,7 @@ final class ProjectionWeek {
                 .limit(30)
                 .toList(),
         (seed, plan, story) -> {
-          var run = new Run(attempt, new Season(seed).grow(20), story);
+          var run = new Run(attempt, new ShowEventLog(seed).appendRandomEvents(20), story);
           for (Action action : plan) {
             long checkpoint = run.projection.checkpoint();
             switch (action.kind()) {

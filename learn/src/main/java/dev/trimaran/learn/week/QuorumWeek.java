@@ -300,7 +300,7 @@ final class QuorumWeek {
   private static void seeds(Attempt attempt) {
     Seeds.run(
         attempt,
-        Seeds.COUNT,
+        Seeds.DEFAULT_SEED_COUNT,
         random ->
             IntStream.range(0, 40)
                 .mapToObj(time ->

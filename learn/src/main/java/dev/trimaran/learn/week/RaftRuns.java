@@ -64,7 +64,7 @@ final class RaftRuns {
   static Cluster cluster(Attempt attempt, int nodes, RaftLimits limits) {
     attempt.story().clear();
     return new Cluster(
-        Setup.of(nodes, bare(attempt), limits, Setup.Judging.STRICT), 1, attempt.story());
+        Setup.of(nodes, bare(attempt), limits, Setup.ViolationPolicy.STRICT), 1, attempt.story());
   }
 
   /**
@@ -72,7 +72,7 @@ final class RaftRuns {
    * 1, so the nodes are not required to save their state.
    */
   static Cluster withoutDurability(Attempt attempt) {
-    return cluster(attempt, 3, Setup.LIVELY).allow(RaftRules.DURABLE);
+    return cluster(attempt, 3, Setup.SHORT_TIMEOUTS).allow(RaftRules.DURABLE);
   }
 
   /** Waits until all running nodes follow the same leader, and returns the leader's node number. */
@@ -91,18 +91,18 @@ final class RaftRuns {
       return false;
     }
     View leaderView = cluster.view(leader);
-    return cluster.all(
+    return cluster.allMatch(
         view -> view.term() == leaderView.term() && leaderView.self().equals(view.leader()));
   }
 
   /** Makes a node start elections until it becomes the leader. */
   static void elect(Cluster cluster, int node) {
-    for (int tries = 0; tries < 4 && !cluster.leads(node); tries++) {
+    for (int tries = 0; tries < 4 && !cluster.isLeader(node); tries++) {
       cluster.timeOut(node);
-      cluster.runUntil(100, () -> cluster.leads(node));
+      cluster.runUntil(100, () -> cluster.isLeader(node));
     }
     RaftRules.LEADER_ELECTED.require(
-        cluster.leads(node), "n%d should have won an election%s", node, cluster.states());
+        cluster.isLeader(node), "n%d should have won an election%s", node, cluster.states());
   }
 
   /**
@@ -115,7 +115,8 @@ final class RaftRuns {
       int leader = awaitLeader(cluster);
       cluster.propose(leader);
       View leaderView = cluster.view(leader);
-      BooleanSupplier done = () -> cluster.all(view -> view.committed() >= leaderView.lastIndex());
+      BooleanSupplier done =
+          () -> cluster.allMatch(view -> view.committed() >= leaderView.lastIndex());
       cluster.runUntil(
           Math.max(0, end - cluster.now()),
           () -> done.getAsBoolean() || cluster.view(leader).term() != leaderView.term());
@@ -144,9 +145,10 @@ final class RaftRuns {
         (seed, plan, story) -> {
           Cluster cluster = start.apply(seed, story);
           boolean oneLeader = !kinds.contains(Kind.TIME_OUT);
-          plan.forEach(action -> cluster.after(action.at(), () -> act(cluster, action, oneLeader)));
+          plan.forEach(
+              action -> cluster.after(action.at(), () -> perform(cluster, action, oneLeader)));
           cluster.run(FAULT_MILLIS);
-          cluster.links().calm();
+          cluster.links().removeFaults();
           awaitLeader(cluster.startAll());
           if (kinds.contains(Kind.PROPOSE)) {
             commitEverywhere(cluster);
@@ -157,7 +159,7 @@ final class RaftRuns {
   /** Creates a cluster with five nodes for every third seed, and with three nodes otherwise. */
   static Cluster sizedBySeed(ConsensusFactory kind, RaftLimits limits, long seed, Story story) {
     int nodes = seed % 3 == 0 ? 5 : 3;
-    return new Cluster(Setup.of(nodes, kind, limits, Setup.Judging.STRICT), seed, story);
+    return new Cluster(Setup.of(nodes, kind, limits, Setup.ViolationPolicy.STRICT), seed, story);
   }
 
   /**
@@ -174,7 +176,7 @@ final class RaftRuns {
     return plan;
   }
 
-  private static void act(Cluster cluster, Action action, boolean keepLeader) {
+  private static void perform(Cluster cluster, Action action, boolean keepLeader) {
     var dice = new SeededRandomness(action.dice());
     int any = 1 + dice.nextInt(cluster.size());
     int other = 1 + (any + dice.nextInt(cluster.size() - 1)) % cluster.size();
@@ -183,12 +185,12 @@ final class RaftRuns {
     switch (action.kind()) {
       case SEPARATE -> {
         boolean pair = cluster.size() > 3 && victim != other && dice.nextInt(2) == 0;
-        cluster.links().separate(pair ? new int[] {victim, other} : new int[] {victim});
+        cluster.links().partition(pair ? new int[] {victim, other} : new int[] {victim});
       }
       case CUT -> cluster.links().cut(any, other);
       case HEAL -> cluster.links().heal();
       case WORSEN ->
-          cluster.links().worsen(dice.nextInt(25), dice.nextInt(25), 2 << dice.nextInt(7));
+          cluster.links().makeUnreliable(dice.nextInt(25), dice.nextInt(25), 2 << dice.nextInt(7));
       case TIME_OUT -> cluster.timeOut(any);
       case CRASH -> {
         if (!keepLeader || victim != leader) {
@@ -208,7 +210,7 @@ final class RaftRuns {
   /** Sends a request to every node that believes it is the leader. */
   private static void toLeaders(Cluster cluster, IntConsumer request) {
     for (int node = 1; node <= cluster.size(); node++) {
-      if (cluster.leads(node)) {
+      if (cluster.isLeader(node)) {
         request.accept(node);
       }
     }

@@ -81,9 +81,9 @@ final class RebuildWeek {
    * The error that the test adds to every count before a rebuild, to simulate a bug in an earlier
    * release.
    */
-  private static final long DAMAGE = 1000;
+  private static final long INJECTED_ERROR = 1000;
 
-  private static final int PAGE = 3;
+  private static final int PAGE_SIZE = 3;
 
   private enum Kind {
     WORK,
@@ -97,7 +97,7 @@ final class RebuildWeek {
 
   private static final class Run implements ReadSide.Context {
     private final Function<ReadSide.Context, ReadSide> factory;
-    private final Season season;
+    private final ShowEventLog season;
     private final Story story;
     private final Database database;
     private ReadSide side;
@@ -106,7 +106,7 @@ final class RebuildWeek {
 
     Run(Attempt attempt, long seed, int events, Story story) {
       this.factory = attempt.factory(ReadSide.class, ReadSide.Context.class);
-      this.season = new Season(seed);
+      this.season = new ShowEventLog(seed);
       this.story = story;
       database = new Database(story);
       side = factory.apply(this);
@@ -121,11 +121,11 @@ final class RebuildWeek {
     @Override
     public List<Recorded> page(long fromPosition) {
       SMALL_STEPS.require(--pagesLeft >= 0, "a single call read too many pages");
-      return season.page(fromPosition, PAGE);
+      return season.page(fromPosition, PAGE_SIZE);
     }
 
     void append(int events) {
-      season.grow(events);
+      season.appendRandomEvents(events);
       story.add("the store has events up to position %d", season.size() - 1);
     }
 
@@ -140,10 +140,11 @@ final class RebuildWeek {
     }
 
     void rebuild() {
-      story.add("a bug has added %d to all counts, so rebuild is called", DAMAGE);
+      story.add("a bug has added %d to all counts, so rebuild is called", INJECTED_ERROR);
       sold()
           .forEach(name ->
-              requireNonNull(database.tables.get(name)).replaceAll((_, count) -> count + DAMAGE));
+              requireNonNull(database.tables.get(name))
+                  .replaceAll((_, count) -> count + INJECTED_ERROR));
       side.rebuild();
     }
 
@@ -159,11 +160,11 @@ final class RebuildWeek {
 
     /**
      * Queries every show and checks the answers. Returns whether all counts are exact, that is,
-     * none of them still includes {@link #DAMAGE}.
+     * none of them still includes {@link #INJECTED_ERROR}.
      */
     boolean queryAll() {
       boolean allCorrect = true;
-      for (String show : Season.SHOWS) {
+      for (String show : ShowEventLog.SHOWS) {
         Optional<ReadSide.Answer> found = side.query(show, -1);
         MONOTONIC.require(
             found.isPresent(), "no answer for %s, although the query accepts any position", show);
@@ -175,7 +176,7 @@ final class RebuildWeek {
         seen = position;
         long expected = season.hall(show, position).sold();
         TRUE_ANSWER.require(
-            answer.sold() >= expected && (answer.sold() - expected) % DAMAGE == 0,
+            answer.sold() >= expected && (answer.sold() - expected) % INJECTED_ERROR == 0,
             "%s has sold %d seats at position %d, but the answer is %d",
             show,
             expected,
@@ -200,9 +201,9 @@ final class RebuildWeek {
      * Calls {@code work} until the read model has caught up and is correct. Fails if that takes
      * more calls than two passes over all events should need.
      */
-    void settle() {
+    void awaitConvergence() {
       boolean done = false;
-      for (int round = 0; round < 2 * season.size() / PAGE + 6; round++) {
+      for (int round = 0; round < 2 * season.size() / PAGE_SIZE + 6; round++) {
         work();
         done = queryAll();
         if (done && seen == season.size() - 1 && sold().size() <= 1) {
@@ -229,7 +230,9 @@ final class RebuildWeek {
                 "answers queries before the first event",
                 attempt -> run(attempt, 0).queryAll()),
             Step.example(
-                "catch-up", "catches up with the events", attempt -> run(attempt, 10).settle()),
+                "catch-up",
+                "catches up with the events",
+                attempt -> run(attempt, 10).awaitConvergence()),
             Step.example("own-writes", "lets a client wait for its write", RebuildWeek::ownWrites),
             Step.story("rebuild", "serves queries during a rebuild", RebuildWeek::rebuild),
             Step.story("interrupted", "resumes a rebuild after a crash", RebuildWeek::interrupted),
@@ -251,7 +254,7 @@ final class RebuildWeek {
 
   private static void rebuild(Attempt attempt) {
     Run run = run(attempt, 30);
-    run.settle();
+    run.awaitConvergence();
     run.rebuild();
     for (int round = 0; round < 4; round++) {
       run.queryAll();
@@ -260,21 +263,21 @@ final class RebuildWeek {
       run.queryAll();
       EVENTUALLY.expect("the position", run.season.size() - 1L, run.seen);
     }
-    run.settle();
+    run.awaitConvergence();
   }
 
   private static void interrupted(Attempt attempt) {
     for (int round = 0; round < 5; round++) {
       for (int moment = 0; moment < 8; moment++) {
         Run run = run(attempt, 10);
-        run.settle();
+        run.awaitConvergence();
         run.rebuild();
         for (int i = 0; i < round; i++) {
           run.work();
         }
         run.crash(1 + moment / 2, moment % 2 == 0);
         run.queryAll();
-        run.settle();
+        run.awaitConvergence();
       }
     }
   }
@@ -282,7 +285,7 @@ final class RebuildWeek {
   private static void seeds(Attempt attempt) {
     Seeds.run(
         attempt,
-        Seeds.COUNT,
+        Seeds.DEFAULT_SEED_COUNT,
         random ->
             Stream.generate(() ->
                     new Action(
@@ -303,7 +306,7 @@ final class RebuildWeek {
             }
             run.ownWrites();
           }
-          run.settle();
+          run.awaitConvergence();
         });
   }
 }

@@ -55,14 +55,14 @@ final class ReplicationWeeks {
               + " Log.entriesFrom() and Log.termAt().",
           "Raft paper, figure 2, volatile state on leaders and rules for leaders.");
 
-  private static final int MIXED_SEEDS = 200;
+  private static final int MIXED_CLUSTER_SEEDS = 200;
 
-  private static final List<Kind> ONE_LEADER =
+  private static final List<Kind> SINGLE_LEADER_ACTIONS =
       List.of(Kind.SEPARATE, Kind.HEAL, Kind.WORSEN, Kind.CRASH, Kind.PROPOSE, Kind.PROPOSE);
 
-  private static final List<Kind> EVERYTHING =
+  private static final List<Kind> ALL_ACTIONS =
       Stream.concat(
-              ONE_LEADER.stream(),
+              SINGLE_LEADER_ACTIONS.stream(),
               Stream.of(Kind.CUT, Kind.HEAL, Kind.TIME_OUT, Kind.SLOW_DISK, Kind.PROPOSE))
           .toList();
 
@@ -108,7 +108,9 @@ final class ReplicationWeeks {
             Step.story("figure-8", "survives the scenario of figure 8", ReplicationWeeks::figure8),
             Step.seeds("all-faults", "stays safe under all faults", ReplicationWeeks::allFaults),
             Step.seeds(
-                "mixed", "works together with the production core", ReplicationWeeks::mixed)));
+                "mixed",
+                "works together with the production core",
+                ReplicationWeeks::mixedCluster)));
   }
 
   private static void expectAccepted(Rule rule, long index, Message.AppendResponse reply) {
@@ -117,7 +119,7 @@ final class ReplicationWeeks {
   }
 
   private static void append(Attempt attempt) {
-    Bench bench = Bench.follower(attempt, 1);
+    NodeFixture bench = NodeFixture.follower(attempt, 1);
     expectAccepted(APPEND, 2, bench.append(0, 0, 0, 1, 1));
     bench.expectLog(APPEND, 1, 1);
     expectAccepted(APPEND, 3, bench.append(2, 1, 0, 1));
@@ -132,7 +134,7 @@ final class ReplicationWeeks {
   private static void check(Attempt attempt) {
     List<Boolean> shouldAccept = List.of(false, false, true, true, false, false);
     for (int i = 0; i < shouldAccept.size(); i++) {
-      Bench bench = Bench.follower(attempt, 8, Figure7.follower(i));
+      NodeFixture bench = NodeFixture.follower(attempt, 8, Figure7.follower(i));
       Message.AppendResponse reply = bench.append(10, 6, 0);
       LOG_MATCHING.expect("success", shouldAccept.get(i), reply.success());
       if (reply.success()) {
@@ -147,11 +149,11 @@ final class ReplicationWeeks {
   }
 
   private static void conflict(Attempt attempt) {
-    Bench bench = Bench.follower(attempt, 8, Figure7.follower(5));
+    NodeFixture bench = NodeFixture.follower(attempt, 8, Figure7.follower(5));
     expectAccepted(LOG_MATCHING, 5, bench.append(2, 1, 0, 1, 4, 4));
     bench.expectLog(LOG_MATCHING, 1, 1, 1, 4, 4);
 
-    bench = Bench.follower(attempt, 1);
+    bench = NodeFixture.follower(attempt, 1);
     bench.append(0, 0, 0, 1, 1, 1);
     Message.AppendResponse late = bench.append(0, 0, 0, 1);
     bench.expectLog(ACKNOWLEDGED, 1, 1, 1);
@@ -161,29 +163,29 @@ final class ReplicationWeeks {
   }
 
   private static void follow(Attempt attempt) {
-    Bench bench = Bench.follower(attempt, 1);
+    NodeFixture bench = NodeFixture.follower(attempt, 1);
     bench.append(0, 0, 0, 1, 1, 1);
     COMMIT.expect("the commit index", 0L, bench.view().committed());
     bench.append(3, 1, 2);
     PROGRESS.expect("the commit index", 2L, bench.view().committed());
 
-    bench = Bench.follower(attempt, 3, 1, 2, 2);
+    bench = NodeFixture.follower(attempt, 3, 1, 2, 2);
     bench.append(3, 3, 3);
     STATE_MACHINE.expect("the commit index after a rejected request", 0L, bench.view().committed());
-    bench = Bench.follower(attempt, 3, 1, 2, 2);
+    bench = NodeFixture.follower(attempt, 3, 1, 2, 2);
     bench.append(1, 1, 3);
     STATE_MACHINE.expect("the commit index", 1L, bench.view().committed());
   }
 
   private static void send(Attempt attempt) {
-    Bench bench = Bench.leader(attempt, 3, 1, 2);
-    bench.waitABit();
+    NodeFixture bench = NodeFixture.leader(attempt, 3, 1, 2);
+    bench.advanceTwoHeartbeats();
     for (int peer = 2; peer <= 5; peer++) {
       bench.appendReply(peer, 3, true, 2);
     }
     bench.cluster.takeSent();
     bench.cluster.propose(1);
-    bench.waitABit();
+    bench.advanceTwoHeartbeats();
     List<Long> log = bench.cluster.terms(1);
     Set<Long> reached = new TreeSet<>();
     for (Effect.Send send : bench.cluster.takeSent()) {
@@ -200,21 +202,21 @@ final class ReplicationWeeks {
   }
 
   /** Proposes a command, lets the leader send it, and returns its index. */
-  private static long propose(Bench bench) {
+  private static long propose(NodeFixture bench) {
     bench.cluster.propose(1);
-    bench.waitABit();
+    bench.advanceTwoHeartbeats();
     return bench.view().lastIndex();
   }
 
-  private static void acknowledge(Bench bench, long term, long index, int... peers) {
+  private static void acknowledge(NodeFixture bench, long term, long index, int... peers) {
     for (int peer : peers) {
       bench.appendReply(peer, term, true, index);
     }
-    bench.waitABit();
+    bench.advanceTwoHeartbeats();
   }
 
   private static void commit(Attempt attempt) {
-    Bench bench = Bench.leader(attempt, 1);
+    NodeFixture bench = NodeFixture.leader(attempt, 1);
     long first = propose(bench);
     long second = propose(bench);
     acknowledge(bench, 1, second, 2, 2);
@@ -228,7 +230,7 @@ final class ReplicationWeeks {
     PROGRESS.expect(
         "the commit index after a delayed old reply from n2", second, bench.view().committed());
     bench.cluster.takeSent();
-    bench.waitABit();
+    bench.advanceTwoHeartbeats();
     Message.AppendRequest next = bench.sent(Message.AppendRequest.class).get(3);
     PROGRESS.expect("leaderCommit sent to n3", second, next == null ? null : next.leaderCommit());
   }
@@ -236,9 +238,9 @@ final class ReplicationWeeks {
   private static void figure7(Attempt attempt) {
     // The OWN_TERM rule is not taught until week 4.
     Cluster cluster = RaftRuns.cluster(attempt, 7, Setup.SCRIPTED).allow(OWN_TERM);
-    cluster.preset(1, new HardState(7, null), Figure7.leader());
+    cluster.initializeDisk(1, new HardState(7, null), Figure7.leader());
     for (int i = 0; i < Figure7.FOLLOWERS; i++) {
-      cluster.preset(2 + i, new HardState(7, null), Figure7.follower(i));
+      cluster.initializeDisk(2 + i, new HardState(7, null), Figure7.follower(i));
     }
     RaftRuns.elect(cluster.startAll(), 1);
     RaftRuns.commitEverywhere(cluster);
@@ -249,8 +251,8 @@ final class ReplicationWeeks {
     ConsensusFactory kind = RaftRuns.bare(attempt);
     RaftRuns.seeds(
         attempt,
-        Seeds.COUNT,
-        ONE_LEADER,
+        Seeds.DEFAULT_SEED_COUNT,
+        SINGLE_LEADER_ACTIONS,
         (seed, story) -> {
           Cluster cluster = RaftRuns.sizedBySeed(kind, Setup.SCRIPTED, seed, story).startAll();
           RaftRuns.elect(cluster, 1);
@@ -263,8 +265,8 @@ final class ReplicationWeeks {
    * that the figure calls S1.
    */
   private static void ownTerm(Attempt attempt) {
-    Bench bench = Bench.leader(attempt, 4, 1, 2);
-    bench.waitABit();
+    NodeFixture bench = NodeFixture.leader(attempt, 4, 1, 2);
+    bench.advanceTwoHeartbeats();
     acknowledge(bench, 4, 2, 2, 3);
     OWN_TERM.expect("the commit index", 0L, bench.view().committed());
     long ownTermIndex = propose(bench);
@@ -277,7 +279,7 @@ final class ReplicationWeeks {
    * term 1, and its entries are overwritten in term 2. It then becomes the leader again in term 3.
    */
   private static void lateReplies(Attempt attempt) {
-    Bench bench = Bench.leader(attempt, 1);
+    NodeFixture bench = NodeFixture.leader(attempt, 1);
     for (int i = 0; i < 3; i++) {
       propose(bench);
     }
@@ -286,7 +288,7 @@ final class ReplicationWeeks {
     bench.heartbeat(2, 2);
     bench.append(0, 0, 0, 2);
     bench.cluster.timeOut(1);
-    bench.win();
+    bench.winElection();
     long ownTermIndex = propose(bench);
     acknowledge(bench, 3, ownTermIndex, 2);
     COMMIT.expect(
@@ -301,7 +303,7 @@ final class ReplicationWeeks {
     Cluster cluster = RaftRuns.cluster(attempt, 3, Setup.SCRIPTED).startAll();
     RaftRuns.elect(cluster, 1);
     RaftRuns.commitEverywhere(cluster);
-    cluster.links().separate(1);
+    cluster.links().partition(1);
     for (int i = 0; i < 4; i++) {
       cluster.propose(1);
     }
@@ -318,14 +320,14 @@ final class ReplicationWeeks {
    * and n5 then tries to overwrite that entry.
    */
   private static void figure8(Attempt attempt) {
-    Cluster cluster = RaftRuns.cluster(attempt, 5, Setup.ONE_BY_ONE);
+    Cluster cluster = RaftRuns.cluster(attempt, 5, Setup.SCRIPTED_SINGLE_ENTRY);
     var state = new HardState(3, null);
-    cluster.preset(1, state, 1, 2);
-    cluster.preset(2, state, 1, 2);
-    cluster.preset(3, state, 1);
-    cluster.preset(4, state, 1);
-    cluster.preset(5, state, 1, 3);
-    cluster.startAll().links().separate(1, 2, 3);
+    cluster.initializeDisk(1, state, 1, 2);
+    cluster.initializeDisk(2, state, 1, 2);
+    cluster.initializeDisk(3, state, 1);
+    cluster.initializeDisk(4, state, 1);
+    cluster.initializeDisk(5, state, 1, 3);
+    cluster.startAll().links().partition(1, 2, 3);
     RaftRuns.elect(cluster, 1);
     cluster.runUntil(1000, () -> cluster.view(3).lastIndex() >= 2);
     cluster.links().cut(1, 3);
@@ -340,24 +342,26 @@ final class ReplicationWeeks {
     ConsensusFactory kind = RaftRuns.bare(attempt);
     RaftRuns.seeds(
         attempt,
-        Seeds.COUNT,
-        EVERYTHING,
-        (seed, story) -> RaftRuns.sizedBySeed(kind, Setup.LIVELY, seed, story).startAll());
+        Seeds.DEFAULT_SEED_COUNT,
+        ALL_ACTIONS,
+        (seed, story) -> RaftRuns.sizedBySeed(kind, Setup.SHORT_TIMEOUTS, seed, story).startAll());
   }
 
   /**
    * Simulates a cluster in which n1 runs the learner's Raft, and n2 and n3 run Trimaran's own Raft.
    * On n1, {@link LabConsensus} adds the features that the course omits, such as pre-vote.
    */
-  private static void mixed(Attempt attempt) {
+  private static void mixedCluster(Attempt attempt) {
     var learner = new LabConsensus(attempt.factory(Raft.class, Node.class));
     var setup =
         new Setup(
-            List.of(learner, RaftCore::new, RaftCore::new), Setup.LIVELY, Setup.Judging.STRICT);
+            List.of(learner, RaftCore::new, RaftCore::new),
+            Setup.SHORT_TIMEOUTS,
+            Setup.ViolationPolicy.STRICT);
     RaftRuns.seeds(
         attempt,
-        MIXED_SEEDS,
-        Stream.concat(EVERYTHING.stream(), Stream.of(Kind.READ, Kind.READ)).toList(),
+        MIXED_CLUSTER_SEEDS,
+        Stream.concat(ALL_ACTIONS.stream(), Stream.of(Kind.READ, Kind.READ)).toList(),
         (seed, story) -> {
           Cluster cluster = new Cluster(setup, seed, story).startAll();
           cluster.timeOut(1);

@@ -93,14 +93,14 @@ final class RingWeeks {
               + " member in the old list may be the member that left.",
           "Dynamo paper, section 4.9.");
 
-  private static final int KEYS = 40;
-  private static final int COUNT = 3;
+  private static final int KEY_COUNT = 40;
+  private static final int REPLICA_COUNT = 3;
 
   /**
    * Fixed positions for the examples. Each key is its own position, written as a decimal number. A
    * member's name lists the member's positions, as in {@code a=10,70}.
    */
-  private static final Positions BY_HAND =
+  private static final Positions FIXED_POSITIONS =
       new Positions() {
         @Override
         public long ofKey(String key) {
@@ -114,7 +114,7 @@ final class RingWeeks {
       };
 
   /** Hashed positions, truncated to {@code bits} bits. With few bits, positions collide. */
-  private record Hashed(long seed, int bits) implements Positions {
+  private record HashedPositions(long seed, int bits) implements Positions {
     @Override
     public long ofKey(String key) {
       return SeededRandomness.mix(SeededRandomness.mix(seed) + key.hashCode()) >> (64 - bits);
@@ -170,7 +170,7 @@ final class RingWeeks {
    */
   private static Ring ringOf(Attempt attempt, String... members) {
     attempt.story().clear();
-    Ring ring = ring(attempt, BY_HAND);
+    Ring ring = ring(attempt, FIXED_POSITIONS);
     for (String member : members) {
       String[] words = member.split(" ", -1);
       var added = new Member(words[0], words[words.length - 1], words[0].split(",", -1).length);
@@ -221,7 +221,7 @@ final class RingWeeks {
   }
 
   private static void balance(Attempt attempt) {
-    Ring ring = ring(attempt, new Hashed(1, 64));
+    Ring ring = ring(attempt, new HashedPositions(1, 64));
     int members = 9;
     for (int i = 0; i < members; i++) {
       ring.add(new Member("n" + i, "z", i == 0 ? 512 : 256));
@@ -272,7 +272,7 @@ final class RingWeeks {
   }
 
   private static void addNode(Attempt attempt) {
-    Ring ring = ring(attempt, new Hashed(1, 64));
+    Ring ring = ring(attempt, new HashedPositions(1, 64));
     Set<String> members = new HashSet<>();
     for (int i = 0; i < 9; i++) {
       ring.add(new Member("n" + i, "z" + i, 64));
@@ -281,7 +281,7 @@ final class RingWeeks {
     int keys = 2000;
     List<List<String>> before =
         IntStream.range(0, keys)
-            .mapToObj(key -> List.copyOf(ring.replicas("key" + key, COUNT)))
+            .mapToObj(key -> List.copyOf(ring.replicas("key" + key, REPLICA_COUNT)))
             .toList();
     ring.add(new Member("n9", "z9", 64));
     attempt.story().add("n9 joins a ring of nine members");
@@ -289,7 +289,7 @@ final class RingWeeks {
     for (int key = 0; key < keys; key++) {
       copied += checkTransfers(ring, "key" + key, before.get(key), members);
     }
-    double part = 100.0 * copied / (keys * COUNT);
+    double part = 100.0 * copied / (keys * REPLICA_COUNT);
     MINIMAL_MOVES.require(
         part > 5 && part < 15,
         "the tenth node receives %.0f%% of all replicas instead of about 10%%",
@@ -302,9 +302,9 @@ final class RingWeeks {
    */
   private static int checkTransfers(
       Ring ring, String key, List<String> holders, Set<String> members) {
-    List<String> missing = new ArrayList<>(ring.replicas(key, COUNT));
+    List<String> missing = new ArrayList<>(ring.replicas(key, REPLICA_COUNT));
     missing.removeAll(holders);
-    List<Transfer> transfers = ring.transfers(key, COUNT, holders);
+    List<Transfer> transfers = ring.transfers(key, REPLICA_COUNT, holders);
     for (Transfer transfer : transfers) {
       COPIES.require(
           holders.contains(transfer.from()) && members.contains(transfer.from()),
@@ -327,7 +327,7 @@ final class RingWeeks {
     Function<Positions, Ring> factory = attempt.factory(Ring.class, Positions.class);
     Seeds.run(
         attempt,
-        Seeds.COUNT,
+        Seeds.DEFAULT_SEED_COUNT,
         random ->
             Stream.generate(() ->
                     new Member(
@@ -335,13 +335,13 @@ final class RingWeeks {
                 .limit(10)
                 .toList(),
         (seed, plan, story) -> {
-          var positions = new Hashed(seed, seed % 2 == 0 ? 64 : 5);
+          var positions = new HashedPositions(seed, seed % 2 == 0 ? 64 : 5);
           Ring ring = factory.apply(positions);
           Map<String, Member> members = new TreeMap<>();
           Map<String, List<String>> holders = new HashMap<>();
           for (Member member : plan) {
             if (!members.containsKey(member.name())) {
-              story.add("add %s at %s", member, places(positions, member).boxed().toList());
+              story.add("add %s at %s", member, positionsOf(positions, member).boxed().toList());
               members.put(member.name(), member);
               ring.add(member);
             } else if (members.size() > 1) {
@@ -349,14 +349,15 @@ final class RingWeeks {
               members.remove(member.name());
               ring.remove(member.name());
             }
-            for (int i = 0; i < KEYS / (replicated ? 4 : 2); i++) {
+            for (int i = 0; i < KEY_COUNT / (replicated ? 4 : 2); i++) {
               String key = "key" + i;
               List<String> expected = nearest(positions, members.values(), key);
               if (!replicated) {
                 checkOwner(ring, positions, key, expected.getFirst());
                 continue;
               }
-              REPLICAS.expect("the replicas of " + key, expected, ring.replicas(key, COUNT));
+              REPLICAS.expect(
+                  "the replicas of " + key, expected, ring.replicas(key, REPLICA_COUNT));
               checkTransfers(ring, key, holders.getOrDefault(key, expected), members.keySet());
               holders.put(key, expected);
             }
@@ -375,7 +376,7 @@ final class RingWeeks {
         owner);
   }
 
-  private static LongStream places(Positions positions, Member member) {
+  private static LongStream positionsOf(Positions positions, Member member) {
     return IntStream.range(0, member.virtualNodes())
         .mapToLong(number -> positions.ofVirtualNode(member.name(), number));
   }
@@ -385,25 +386,25 @@ final class RingWeeks {
    * distance from the key.
    */
   private static List<String> nearest(Positions positions, Collection<Member> members, String key) {
-    record Near(Member member, long distance) {}
+    record MemberDistance(Member member, long distance) {}
     // The clockwise distance is the unsigned difference between two positions. Offsetting the key's
     // position by Long.MIN_VALUE lets a signed comparison sort these distances correctly.
     long from = positions.ofKey(key) + Long.MIN_VALUE;
-    List<Near> sorted = new ArrayList<>();
+    List<MemberDistance> sorted = new ArrayList<>();
     for (Member member : members) {
       long distance = Long.MAX_VALUE;
       for (int number = 0; number < member.virtualNodes(); number++) {
         distance = Math.min(distance, positions.ofVirtualNode(member.name(), number) - from);
       }
-      sorted.add(new Near(member, distance));
+      sorted.add(new MemberDistance(member, distance));
     }
-    sorted.sort(Comparator.comparingLong(Near::distance));
+    sorted.sort(Comparator.comparingLong(MemberDistance::distance));
     Set<String> zones = new HashSet<>();
     List<String> names = new ArrayList<>();
-    for (Near near : sorted) {
+    for (MemberDistance near : sorted) {
       boolean first = zones.add(near.member().zone());
       names.add(first ? zones.size() - 1 : names.size(), near.member().name());
     }
-    return List.copyOf(names.subList(0, Math.min(COUNT, names.size())));
+    return List.copyOf(names.subList(0, Math.min(REPLICA_COUNT, names.size())));
   }
 }

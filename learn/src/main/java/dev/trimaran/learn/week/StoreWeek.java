@@ -240,7 +240,7 @@ final class StoreWeek {
         "MyStore",
         3,
         List.of(
-            Step.example("append", "numbers its events", attempt -> filled(attempt)),
+            Step.example("append", "numbers its events", attempt -> runWithSampleEvents(attempt)),
             Step.example("read", "reads one stream or all streams", StoreWeek::read),
             Step.example("expect", "rejects a stale writer", StoreWeek::expect),
             Step.example("retry", "recognizes a retry", StoreWeek::retry),
@@ -249,7 +249,7 @@ final class StoreWeek {
             Step.seeds("power-failures", "never loses or duplicates events", StoreWeek::seeds)));
   }
 
-  private static Run filled(Attempt attempt) {
+  private static Run runWithSampleEvents(Attempt attempt) {
     attempt.story().clear();
     var run = new Run(attempt, attempt.story());
     run.append(run.request("order-1", EventStorage.NO_STREAM, 1));
@@ -259,7 +259,7 @@ final class StoreWeek {
   }
 
   private static void read(Attempt attempt) {
-    Run run = filled(attempt);
+    Run run = runWithSampleEvents(attempt);
     for (int from : List.of(0, 2, 5, 9)) {
       run.read("order-1", from);
       run.read("order-9", from);
@@ -270,7 +270,7 @@ final class StoreWeek {
   }
 
   private static void expect(Attempt attempt) {
-    Run run = filled(attempt);
+    Run run = runWithSampleEvents(attempt);
     for (long expected : List.of(EventStorage.NO_STREAM, 1L, 3L, 2L)) {
       run.append(run.request("order-1", expected, 1));
     }
@@ -278,12 +278,12 @@ final class StoreWeek {
   }
 
   private static void retry(Attempt attempt) {
-    Run run = filled(attempt);
+    Run run = runWithSampleEvents(attempt);
     List.copyOf(run.requests).forEach(run::append);
   }
 
   private static void restart(Attempt attempt) {
-    Run run = filled(attempt);
+    Run run = runWithSampleEvents(attempt);
     run.restart(0);
     run.read("order-1", 0);
     List.copyOf(run.requests).forEach(run::append);
@@ -294,7 +294,7 @@ final class StoreWeek {
   private static void torn(Attempt attempt) {
     for (int call = 1; call <= 4; call++) {
       for (int survivors = 0; survivors <= 2; survivors++) {
-        Run run = filled(attempt);
+        Run run = runWithSampleEvents(attempt);
         run.crashDuring(run.request("order-1", 2, 3), call, survivors);
       }
     }
@@ -303,7 +303,7 @@ final class StoreWeek {
   private static void seeds(Attempt attempt) {
     Seeds.run(
         attempt,
-        Seeds.COUNT,
+        Seeds.DEFAULT_SEED_COUNT,
         random ->
             Stream.generate(() ->
                     new Action(

@@ -31,7 +31,7 @@ class HuntsTest {
         .containsExactlyInAnyOrderElementsOf(BROKEN.keySet());
     for (Hunt hunt : Hunts.ALL) {
       for (long seed = 1; seed <= 20; seed++) {
-        Hunt.Played played = hunt.play(seed);
+        Hunt.RecordedRun played = hunt.play(seed);
         assertThat(played.finding().map(finding -> finding.violation().rule()))
             .as("%s, seed %d%n%s", hunt.title(), seed, String.join("\n", played.story().lines()))
             .contains(BROKEN.get(hunt.bug()));

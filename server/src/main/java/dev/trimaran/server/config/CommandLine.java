@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 record CommandLine(@Nullable String file, Map<Setting, Value> values, List<String> ignored) {
 
   /** The spellings of "false" that Go programs such as etcd accept. */
-  private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "False", "FALSE");
+  private static final Set<String> FALSE_SPELLINGS =
+      Set.of("0", "f", "F", "false", "False", "FALSE");
 
   static CommandLine parse(Dialect dialect, List<String> arguments) {
     return new Parser(dialect, arguments).parse();
@@ -75,9 +76,9 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
 
     private void apply(String name, FlagKind kind, String value) {
       switch (kind) {
-        case FlagKind.Sets sets ->
+        case FlagKind.SettingFlag sets ->
             values.put(sets.setting(), new Value(value, new SettingSource.Flag(name)));
-        case FlagKind.NamesFile _ -> file = value;
+        case FlagKind.ConfigFileFlag _ -> file = value;
         case FlagKind.Ignored _ -> ignored.add("--" + name);
         case FlagKind.Unsupported unsupported -> reject("--" + name, unsupported, value);
       }
@@ -88,7 +89,7 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
     boolean off =
         unsupported.isSwitch()
             && unsupported.acceptedValue().equals("false")
-            && FALSE.contains(value);
+            && FALSE_SPELLINGS.contains(value);
     if (!off && !value.equals(unsupported.acceptedValue())) {
       throw new ConfigException(
           "%s is not supported (given: '%s'); remove it".formatted(name, value));

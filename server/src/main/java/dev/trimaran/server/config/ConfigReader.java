@@ -31,10 +31,10 @@ public final class ConfigReader {
   private static final long MAX_ELECTION_MS = 50_000;
 
   /** The longest allowed retention period in hours, which is about a century. */
-  private static final long MAX_HOURS = 876_600;
+  private static final long MAX_RETENTION_HOURS = 876_600;
 
-  private static final Duration DEFAULT_PROGRESS = Duration.ofMinutes(10);
-  private static final Duration MIN_PROGRESS = Duration.ofMillis(100);
+  private static final Duration DEFAULT_PROGRESS_INTERVAL = Duration.ofMinutes(10);
+  private static final Duration MIN_PROGRESS_INTERVAL = Duration.ofMillis(100);
   private static final Set<String> LEVELS = Set.of("debug", "info", "warn", "error");
 
   /** etcd's log levels above "error", which are treated as "error". */
@@ -66,7 +66,7 @@ public final class ConfigReader {
           "%s is '%s'; a name must not be empty or contain '=' or ','"
               .formatted(settings.sourceName(Setting.NAME), name));
     }
-    HostPort peerListen = parser.single(Setting.PEER_LISTEN);
+    HostPort peerListen = parser.singleAddress(Setting.PEER_LISTEN);
     List<MemberSpec> members = members(name, peerListen);
     RingConfigReader rings = new RingConfigReader(settings, parser);
     boolean isVoter = !rings.isNonVoter(name, members);
@@ -229,14 +229,14 @@ public final class ConfigReader {
 
   /**
    * Reads the interval between watch progress notifications. As in etcd, 0 selects the default, and
-   * a value below {@link #MIN_PROGRESS} is raised to that minimum.
+   * a value below {@link #MIN_PROGRESS_INTERVAL} is raised to that minimum.
    */
   private Duration progressInterval() {
     Duration interval = parser.duration(Setting.CLIENT_WATCH_PROGRESS_INTERVAL);
     if (interval.isZero()) {
-      return DEFAULT_PROGRESS;
+      return DEFAULT_PROGRESS_INTERVAL;
     }
-    return interval.compareTo(MIN_PROGRESS) < 0 ? MIN_PROGRESS : interval;
+    return interval.compareTo(MIN_PROGRESS_INTERVAL) < 0 ? MIN_PROGRESS_INTERVAL : interval;
   }
 
   private ServerConfig.Raft raft() {
@@ -295,7 +295,7 @@ public final class ConfigReader {
     }
     Duration period =
         COUNT.matcher(settings.text(setting)).matches()
-            ? Duration.ofHours(parser.number(setting, 0, MAX_HOURS))
+            ? Duration.ofHours(parser.number(setting, 0, MAX_RETENTION_HOURS))
             : parser.duration(setting);
     return period.isZero() ? new HistoryRetention.All() : new HistoryRetention.Period(period);
   }

@@ -32,9 +32,9 @@ public record Dialect(
 
   private static Dialect trimaran() {
     Map<String, FlagKind> flags = new LinkedHashMap<>();
-    flags.put("config", new FlagKind.NamesFile());
+    flags.put("config", new FlagKind.ConfigFileFlag());
     for (Setting setting : Setting.values()) {
-      flags.put(setting.flag(), new FlagKind.Sets(setting));
+      flags.put(setting.flag(), new FlagKind.SettingFlag(setting));
     }
     return new Dialect(
         "trimaran server", "TRIMARAN_", Collections.unmodifiableMap(flags), Map.of());
@@ -42,33 +42,33 @@ public record Dialect(
 
   private static Dialect etcd() {
     Map<String, FlagKind> flags = new LinkedHashMap<>();
-    sets(flags, "name", Setting.NAME);
-    sets(flags, "data-dir", Setting.DATA_DIR);
-    sets(flags, "listen-client-urls", Setting.CLIENT_LISTEN);
-    sets(flags, "advertise-client-urls", Setting.CLIENT_ADVERTISE);
-    sets(flags, "listen-peer-urls", Setting.PEER_LISTEN);
-    sets(flags, "initial-advertise-peer-urls", Setting.PEER_ADVERTISE);
-    sets(flags, "initial-cluster", Setting.CLUSTER_INITIAL);
-    sets(flags, "initial-cluster-token", Setting.CLUSTER_TOKEN);
-    sets(flags, "initial-cluster-state", Setting.CLUSTER_STATE);
-    sets(flags, "snapshot-count", Setting.RAFT_SNAPSHOT_COUNT);
-    sets(flags, "trace-file", Setting.TRACE_FILE); // Specific to Trimaran.
-    sets(flags, "quota-backend-bytes", Setting.STORE_QUOTA_BYTES);
-    sets(flags, "heartbeat-interval", Setting.RAFT_HEARTBEAT_MS);
-    sets(flags, "election-timeout", Setting.RAFT_ELECTION_MS);
-    sets(flags, "max-request-bytes", Setting.CLIENT_MAX_REQUEST_BYTES);
-    sets(flags, "max-txn-ops", Setting.CLIENT_MAX_TXN_OPS);
-    sets(flags, "max-concurrent-streams", Setting.CLIENT_MAX_CONCURRENT_STREAMS);
-    sets(flags, "auto-compaction-mode", Setting.STORE_AUTO_COMPACTION_MODE);
-    sets(flags, "auto-compaction-retention", Setting.STORE_AUTO_COMPACTION_RETENTION);
-    sets(flags, "watch-progress-notify-interval", Setting.CLIENT_WATCH_PROGRESS_INTERVAL);
-    sets(
+    addSettingFlag(flags, "name", Setting.NAME);
+    addSettingFlag(flags, "data-dir", Setting.DATA_DIR);
+    addSettingFlag(flags, "listen-client-urls", Setting.CLIENT_LISTEN);
+    addSettingFlag(flags, "advertise-client-urls", Setting.CLIENT_ADVERTISE);
+    addSettingFlag(flags, "listen-peer-urls", Setting.PEER_LISTEN);
+    addSettingFlag(flags, "initial-advertise-peer-urls", Setting.PEER_ADVERTISE);
+    addSettingFlag(flags, "initial-cluster", Setting.CLUSTER_INITIAL);
+    addSettingFlag(flags, "initial-cluster-token", Setting.CLUSTER_TOKEN);
+    addSettingFlag(flags, "initial-cluster-state", Setting.CLUSTER_STATE);
+    addSettingFlag(flags, "snapshot-count", Setting.RAFT_SNAPSHOT_COUNT);
+    addSettingFlag(flags, "trace-file", Setting.TRACE_FILE); // Specific to Trimaran.
+    addSettingFlag(flags, "quota-backend-bytes", Setting.STORE_QUOTA_BYTES);
+    addSettingFlag(flags, "heartbeat-interval", Setting.RAFT_HEARTBEAT_MS);
+    addSettingFlag(flags, "election-timeout", Setting.RAFT_ELECTION_MS);
+    addSettingFlag(flags, "max-request-bytes", Setting.CLIENT_MAX_REQUEST_BYTES);
+    addSettingFlag(flags, "max-txn-ops", Setting.CLIENT_MAX_TXN_OPS);
+    addSettingFlag(flags, "max-concurrent-streams", Setting.CLIENT_MAX_CONCURRENT_STREAMS);
+    addSettingFlag(flags, "auto-compaction-mode", Setting.STORE_AUTO_COMPACTION_MODE);
+    addSettingFlag(flags, "auto-compaction-retention", Setting.STORE_AUTO_COMPACTION_RETENTION);
+    addSettingFlag(flags, "watch-progress-notify-interval", Setting.CLIENT_WATCH_PROGRESS_INTERVAL);
+    addSettingFlag(
         flags,
         "experimental-watch-progress-notify-interval",
         Setting.CLIENT_WATCH_PROGRESS_INTERVAL);
-    sets(flags, "listen-metrics-urls", Setting.METRICS_LISTEN);
-    sets(flags, "log-level", Setting.LOG_LEVEL);
-    sets(flags, "log-format", Setting.LOG_FORMAT);
+    addSettingFlag(flags, "listen-metrics-urls", Setting.METRICS_LISTEN);
+    addSettingFlag(flags, "log-level", Setting.LOG_LEVEL);
+    addSettingFlag(flags, "log-format", Setting.LOG_FORMAT);
     EtcdFlags.addTo(flags);
     Map<Setting, String> defaults = new EnumMap<>(Setting.class);
     defaults.put(Setting.CLUSTER_TOKEN, "etcd-cluster");
@@ -80,7 +80,7 @@ public record Dialect(
         Collections.unmodifiableMap(defaults));
   }
 
-  private static void sets(Map<String, FlagKind> flags, String name, Setting setting) {
-    flags.put(name, new FlagKind.Sets(setting));
+  private static void addSettingFlag(Map<String, FlagKind> flags, String name, Setting setting) {
+    flags.put(name, new FlagKind.SettingFlag(setting));
   }
 }

@@ -20,7 +20,7 @@ final class EventsConfigReader {
   }
 
   ServerConfig.Events read() {
-    HostPort listen = parser.single(Setting.EVENTS_LISTEN);
+    HostPort listen = parser.singleAddress(Setting.EVENTS_LISTEN);
     Optional<ServerConfig.Tls> tls = tls();
     boolean authentication =
         switch (parser.oneOf(Setting.EVENTS_AUTHENTICATION, Set.of("auto", "on", "off"))) {
@@ -33,7 +33,7 @@ final class EventsConfigReader {
         listen,
         settings.text(Setting.EVENTS_ADVERTISE).isEmpty()
             ? listen
-            : parser.single(Setting.EVENTS_ADVERTISE),
+            : parser.singleAddress(Setting.EVENTS_ADVERTISE),
         tls,
         authentication,
         limits(),

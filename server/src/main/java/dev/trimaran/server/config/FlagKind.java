@@ -4,10 +4,10 @@ package dev.trimaran.server.config;
 sealed interface FlagKind {
 
   /** A flag that sets the value of a setting. */
-  record Sets(Setting setting) implements FlagKind {}
+  record SettingFlag(Setting setting) implements FlagKind {}
 
   /** The flag that names the configuration file. */
-  record NamesFile() implements FlagKind {}
+  record ConfigFileFlag() implements FlagKind {}
 
   /** A flag that is accepted with a warning, and has no effect. */
   record Ignored(boolean isSwitch) implements FlagKind {}
@@ -22,8 +22,8 @@ sealed interface FlagKind {
 
   default boolean takesNoValue() {
     return switch (this) {
-      case Sets sets -> sets.setting().isSwitch();
-      case NamesFile _ -> false;
+      case SettingFlag sets -> sets.setting().isSwitch();
+      case ConfigFileFlag _ -> false;
       case Ignored ignored -> ignored.isSwitch();
       case Unsupported unsupported -> unsupported.isSwitch();
     };

@@ -33,7 +33,7 @@ final class ImageOptions {
    * Adds the environment variables that start with a prefix. The prefix is removed from their
    * names.
    */
-  void variables(Map<String, String> environment, String prefix) {
+  void addVariables(Map<String, String> environment, String prefix) {
     environment.forEach((name, text) -> {
       if (name.startsWith(prefix)) {
         put(name.substring(prefix.length()), new Value(text, new SettingSource.Environment(name)));
@@ -46,7 +46,7 @@ final class ImageOptions {
    * without a value means true. As in Redis, one argument may contain both a name and its value,
    * separated by a space. The values of repeated {@code --save} flags are concatenated.
    */
-  void flags(List<String> words) {
+  void addFlags(List<String> words) {
     int at = 0;
     while (at < words.size()) {
       String word = words.get(at++);

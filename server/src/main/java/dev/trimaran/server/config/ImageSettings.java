@@ -45,7 +45,7 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
       this.altVariablePrefix = altVariablePrefix;
     }
 
-    boolean isIn(Map<String, String> environment) {
+    boolean hasVariablesIn(Map<String, String> environment) {
       return environment.keySet().stream()
           .anyMatch(name -> name.startsWith(variablePrefix) || name.startsWith(altVariablePrefix));
     }
@@ -65,8 +65,9 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
             one -> one.getValue().isEmpty() || SERVICE_VARIABLE.matcher(one.toString()).matches());
     return switch (product(words, environment)) {
       case ETCD -> etcd(flags(words), environment);
-      case REDIS -> other(RedisImage.read(!words.isEmpty(), flags(words), environment), all);
-      case KURRENTDB -> other(KurrentImage.read(words, environment), all);
+      case REDIS ->
+          withTrimaranDialect(RedisImage.read(!words.isEmpty(), flags(words), environment), all);
+      case KURRENTDB -> withTrimaranDialect(KurrentImage.read(words, environment), all);
       case TRIMARAN -> {
         var given = ResolvedSettings.of(Dialect.TRIMARAN, flags(words), all);
         var options = new ImageOptions();
@@ -97,11 +98,11 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
                     + " subcommands, set the entry point to trimaran");
       };
     }
-    if (Product.TRIMARAN.isIn(environment)) {
+    if (Product.TRIMARAN.hasVariablesIn(environment)) {
       return Product.TRIMARAN;
     }
     List<Product> found =
-        List.of(Product.values()).stream().filter(one -> one.isIn(environment)).toList();
+        List.of(Product.values()).stream().filter(one -> one.hasVariablesIn(environment)).toList();
     if (found.size() > 1) {
       throw new ConfigException(
           "there are variables for %s; keep only one product's variables, or set TRIMARAN_ROLES"
@@ -161,7 +162,8 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
     return new ImageSettings(Dialect.ETCD, mergeAsDefaults(given, options));
   }
 
-  private static ImageSettings other(ImageOptions options, Map<String, String> environment) {
+  private static ImageSettings withTrimaranDialect(
+      ImageOptions options, Map<String, String> environment) {
     var given = ResolvedSettings.of(Dialect.TRIMARAN, List.of(), environment);
     return new ImageSettings(Dialect.TRIMARAN, mergeAsDefaults(given, options));
   }

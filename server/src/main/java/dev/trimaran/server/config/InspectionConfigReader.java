@@ -53,7 +53,7 @@ final class InspectionConfigReader {
     if (settings.text(Setting.DASHBOARD_LISTEN).isEmpty()) {
       return Optional.empty();
     }
-    HostPort listen = parser.single(Setting.DASHBOARD_LISTEN);
+    HostPort listen = parser.singleAddress(Setting.DASHBOARD_LISTEN);
     Optional<String> password =
         parser.secret(Setting.DASHBOARD_PASSWORD, Setting.DASHBOARD_PASSWORD_FILE, "\n").stream()
             .findFirst();

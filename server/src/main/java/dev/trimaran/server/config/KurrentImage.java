@@ -22,9 +22,9 @@ final class KurrentImage {
   static ImageOptions read(List<String> words, Map<String, String> environment) {
     var image = new KurrentImage();
     ImageOptions options = image.options;
-    options.variables(environment, OLD_PREFIX);
-    options.variables(environment, PREFIX);
-    options.flags(words);
+    options.addVariables(environment, OLD_PREFIX);
+    options.addVariables(environment, PREFIX);
+    options.addFlags(words);
     options.reject("use environment variables instead", "CONFIG");
     options.reject("list the other nodes in KURRENTDB_GOSSIP_SEED", "CLUSTER_DNS");
     options.reject(
@@ -38,12 +38,12 @@ final class KurrentImage {
     boolean old = environment.keySet().stream().anyMatch(name -> name.startsWith(OLD_PREFIX));
     String directory = options.text(old ? "/var/lib/eventstore" : "/var/lib/kurrentdb", "DB");
     options.set(Setting.DATA_DIR, directory + "/trimaran");
-    image.security();
-    image.addresses(environment.getOrDefault("HOSTNAME", "127.0.0.1"));
+    image.configureSecurity();
+    image.configureAddresses(environment.getOrDefault("HOSTNAME", "127.0.0.1"));
     return options;
   }
 
-  private void security() {
+  private void configureSecurity() {
     if (options.isOn(false, "INSECURE")) {
       options.set(Setting.SECURITY_INSECURE_BIND, "true");
       return;
@@ -58,7 +58,7 @@ final class KurrentImage {
     options.copy(Setting.EVENTS_ADMIN_PASSWORD, "DEFAULT_ADMIN_PASSWORD");
   }
 
-  private void addresses(String hostName) {
+  private void configureAddresses(String hostName) {
     String port = options.text("2113", "NODE_PORT", "HTTP_PORT");
     String bound = options.text("0.0.0.0", "NODE_IP", "EXT_IP");
     options.set(Setting.EVENTS_LISTEN, ImageOptions.address(bound, port));

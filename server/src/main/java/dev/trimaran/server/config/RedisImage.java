@@ -45,17 +45,17 @@ final class RedisImage {
       boolean hasCommand, List<String> flags, Map<String, String> environment) {
     var image = new RedisImage(!hasCommand && !environment.containsKey("REDIS_ARGS"));
     ImageOptions options = image.options;
-    options.variables(environment, PREFIX);
+    options.addVariables(environment, PREFIX);
     String open = environment.get(NO_PASSWORD);
     if (open != null) {
       options.put(NO_PASSWORD, new Value(open, new SettingSource.Environment(NO_PASSWORD)));
     }
-    options.flags(flags);
+    options.addFlags(flags);
     options.reject(
         "it would be visible to every user of this machine, so set REDIS_PASSWORD instead",
         "requirepass");
     for (String more : List.of("EXTRA_FLAGS", "ARGS")) {
-      options.take(more).ifPresent(value -> options.flags(split(value.text())));
+      options.take(more).ifPresent(value -> options.addFlags(split(value.text())));
     }
     image.rejectUnsupported();
     image.configureAccess();

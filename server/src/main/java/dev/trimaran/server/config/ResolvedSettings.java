@@ -103,9 +103,9 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
         return;
       }
       switch (kind) {
-        case FlagKind.Sets sets ->
+        case FlagKind.SettingFlag sets ->
             values.put(sets.setting(), new Value(text, new SettingSource.Environment(variable)));
-        case FlagKind.NamesFile _ -> {}
+        case FlagKind.ConfigFileFlag _ -> {}
         case FlagKind.Ignored _ -> ignored.add(variable);
         case FlagKind.Unsupported unsupported -> CommandLine.reject(variable, unsupported, text);
       }

@@ -14,7 +14,7 @@ final class RingAddresses {
   /** The offset from the cluster port to the default bus port, as in Redis Cluster. */
   private static final int BUS_PORT_OFFSET = 10_000;
 
-  private static final int LAST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
 
   private final ResolvedSettings settings;
   private final SettingParser parser;
@@ -73,7 +73,7 @@ final class RingAddresses {
   }
 
   private HostPort defaultBus() {
-    if (clusterListen.port() + BUS_PORT_OFFSET > LAST_PORT) {
+    if (clusterListen.port() + BUS_PORT_OFFSET > MAX_PORT) {
       throw new ConfigException(
           "%s is %s, so the default bus port (10000 higher) would exceed 65535; set --cache-bus-listen"
               .formatted(settings.sourceName(Setting.CACHE_CLUSTER_LISTEN), clusterListen));
@@ -151,7 +151,7 @@ final class RingAddresses {
   }
 
   private HostPort requireFixedPort(Setting setting) {
-    return requireFixedPort(setting, parser.single(setting));
+    return requireFixedPort(setting, parser.singleAddress(setting));
   }
 
   private HostPort requireFixedPort(Setting setting, HostPort address) {

@@ -25,10 +25,10 @@ final class RingConfigReader {
   private static final long MIN_BYTES = 64 << 10;
 
   /** By default, the replication backlog may use at most 1/16 of the heap. */
-  private static final int DEFAULT_HEAP_SHARE = 16;
+  private static final int DEFAULT_HEAP_DIVISOR = 16;
 
   /** An explicitly configured replication backlog may use at most 1/4 of the heap. */
-  private static final int MAX_HEAP_SHARE = 4;
+  private static final int MIN_HEAP_DIVISOR = 4;
 
   private final ResolvedSettings settings;
   private final SettingParser parser;
@@ -130,14 +130,14 @@ final class RingConfigReader {
   private long backlogBytes() {
     long heap = Runtime.getRuntime().maxMemory();
     if (settings.text(Setting.CACHE_BACKLOG).equalsIgnoreCase("auto")) {
-      return Math.min(RingRules.USUAL.backlogBytes(), heap / DEFAULT_HEAP_SHARE);
+      return Math.min(RingRules.USUAL.backlogBytes(), heap / DEFAULT_HEAP_DIVISOR);
     }
     long bytes = bytes(Setting.CACHE_BACKLOG);
-    if (bytes > heap / MAX_HEAP_SHARE) {
+    if (bytes > heap / MIN_HEAP_DIVISOR) {
       throw invalid(
           Setting.CACHE_BACKLOG,
           "at most a quarter of the heap (%smb); to enlarge the heap, set TRIMARAN_JAVA_OPTS=-Xmx..."
-              .formatted((heap / MAX_HEAP_SHARE) >> 20));
+              .formatted((heap / MIN_HEAP_DIVISOR) >> 20));
     }
     return bytes;
   }

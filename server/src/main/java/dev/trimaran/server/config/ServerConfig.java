@@ -55,7 +55,7 @@ public record ServerConfig(
   }
 
   /** Returns whether this server runs at least one Raft group. */
-  public boolean replicates() {
+  public boolean runsRaftGroup() {
     return roles.contains(Role.KV)
         || roles.contains(Role.EVENTS)
         || cache.ring().filter(ring -> ring.node().facts().voter()).isPresent();
@@ -73,8 +73,8 @@ public record ServerConfig(
    *     separate key, which in turn is encrypted with a master key. If empty, encryption of
    *     personal data is unavailable.
    * @param adminPassword the password that replaces the admin user's default password
-   * @param ownPassword whether remote clients are rejected until the admin user's default password
-   *     has been changed
+   * @param requiresPasswordChange whether remote clients are rejected until the admin user's
+   *     default password has been changed
    */
   public record Events(
       HostPort listen,
@@ -84,7 +84,7 @@ public record ServerConfig(
       EventLimits limits,
       Optional<MasterKeys> masterKeys,
       Optional<Secret> adminPassword,
-      boolean ownPassword) {}
+      boolean requiresPasswordChange) {}
 
   /** A secret string, which {@code toString} does not reveal. */
   public record Secret(String value) {

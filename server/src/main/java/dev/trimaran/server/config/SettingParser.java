@@ -23,7 +23,7 @@ final class SettingParser {
     this.settings = settings;
   }
 
-  HostPort single(Setting setting) {
+  HostPort singleAddress(Setting setting) {
     List<HostPort> all = addresses(setting);
     if (all.size() != 1) {
       throw new ConfigException(

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** Renders the {@code --help} text of a {@link Dialect}. */
 public final class Usage {
-  private static final int WIDTH = 80;
+  private static final int LINE_WIDTH = 80;
   private static final String INDENT = "      ";
 
   private static final String TRIMARAN_INTRODUCTION =
@@ -51,11 +51,11 @@ public final class Usage {
         .flags()
         .forEach((flag, meaning) -> {
           switch (meaning) {
-            case FlagKind.Sets(Setting setting) ->
+            case FlagKind.SettingFlag(Setting setting) ->
                 sections
                     .computeIfAbsent(heading(setting), _ -> new StringBuilder())
                     .append(entry(flag, describe(dialect, setting)));
-            case FlagKind.NamesFile _ ->
+            case FlagKind.ConfigFileFlag _ ->
                 general.append(
                     entry(
                         flag,
@@ -115,9 +115,9 @@ public final class Usage {
   /** Formats a flag and its description, wrapped to the width of a terminal. */
   private static String entry(String flag, String description) {
     StringBuilder text = new StringBuilder("  --").append(flag);
-    int column = WIDTH;
+    int column = LINE_WIDTH;
     for (String word : description.split("(?<!Default:) ", -1)) {
-      boolean wraps = column + 1 + word.length() > WIDTH;
+      boolean wraps = column + 1 + word.length() > LINE_WIDTH;
       text.append(wraps ? "\n" + INDENT : " ").append(word);
       column = (wraps ? INDENT.length() : column + 1) + word.length();
     }

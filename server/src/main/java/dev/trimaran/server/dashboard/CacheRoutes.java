@@ -23,15 +23,15 @@ import redis.clients.jedis.exceptions.JedisException;
 final class CacheRoutes {
 
   private static final int TIMEOUT_MS = 6_000;
-  private static final int SHOWN_ELEMENTS = 50;
-  private static final String SHOWN = Integer.toString(SHOWN_ELEMENTS);
-  private static final String LAST_SHOWN = Integer.toString(SHOWN_ELEMENTS - 1);
+  private static final int MAX_DISPLAYED_ELEMENTS = 50;
+  private static final String COUNT_ARGUMENT = Integer.toString(MAX_DISPLAYED_ELEMENTS);
+  private static final String LAST_INDEX_ARGUMENT = Integer.toString(MAX_DISPLAYED_ELEMENTS - 1);
 
   /**
    * Maps each Redis data type to the command that returns the length of a value, in bytes or
    * elements.
    */
-  private static final Map<String, String> LENGTHS =
+  private static final Map<String, String> LENGTH_COMMANDS =
       Map.of(
           "string", "STRLEN", "list", "LLEN", "hash", "HLEN", "set", "SCARD", "zset", "ZCARD",
           "stream", "XLEN");
@@ -59,22 +59,24 @@ final class CacheRoutes {
     Object type = execute("TYPE", key);
     Object value =
         switch (type.toString()) {
-          case "string" -> execute("GETRANGE", key, "0", Integer.toString(Request.SHOWN_BYTES - 1));
-          case "list" -> execute("LRANGE", key, "0", LAST_SHOWN);
-          case "hash" -> execute("HRANDFIELD", key, SHOWN, "WITHVALUES");
-          case "set" -> execute("SRANDMEMBER", key, SHOWN);
-          case "zset" -> execute("ZRANGE", key, "0", LAST_SHOWN, "WITHSCORES");
-          case "stream" -> execute("XRANGE", key, "-", "+", "COUNT", SHOWN);
+          case "string" ->
+              execute("GETRANGE", key, "0", Integer.toString(Request.MAX_DISPLAYED_BYTES - 1));
+          case "list" -> execute("LRANGE", key, "0", LAST_INDEX_ARGUMENT);
+          case "hash" -> execute("HRANDFIELD", key, COUNT_ARGUMENT, "WITHVALUES");
+          case "set" -> execute("SRANDMEMBER", key, COUNT_ARGUMENT);
+          case "zset" -> execute("ZRANGE", key, "0", LAST_INDEX_ARGUMENT, "WITHSCORES");
+          case "stream" -> execute("XRANGE", key, "-", "+", "COUNT", COUNT_ARGUMENT);
           default -> "";
         };
     Object place = isInRing ? execute("RING", "LOOKUP", key) : List.of();
     Map<String, Object> found =
         new HashMap<>(
             Map.of("type", type, "ttlMs", execute("PTTL", key), "value", value, "place", place));
-    String lengthCommand = LENGTHS.get(type.toString());
+    String lengthCommand = LENGTH_COMMANDS.get(type.toString());
     if (lengthCommand != null) {
       found.put("length", execute(lengthCommand, key));
-      found.put("maxShown", type.equals("string") ? Request.SHOWN_BYTES : SHOWN_ELEMENTS);
+      found.put(
+          "maxShown", type.equals("string") ? Request.MAX_DISPLAYED_BYTES : MAX_DISPLAYED_ELEMENTS);
     }
     return found;
   }

@@ -37,9 +37,9 @@ import tools.jackson.databind.JsonNode;
  */
 final class Collector {
 
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofMillis(700);
-  private static final long KEPT_BYTES = 16 << 20;
+  private static final long RETAINED_TRACE_BYTES = 16 << 20;
 
   /**
    * The timeout for reading a whole response. It is longer than the timeout for the headers,
@@ -48,10 +48,10 @@ final class Collector {
   private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
   /** The number of batches sent to a browser for each batch that includes metrics. */
-  private static final int METRICS_EVERY = 3;
+  private static final int BATCHES_PER_METRICS_UPDATE = 3;
 
   private final ServerConfig.Dashboard config;
-  private final FlightRecorder lines = new FlightRecorder(KEPT_BYTES);
+  private final FlightRecorder lines = new FlightRecorder(RETAINED_TRACE_BYTES);
   private final List<Source> sources = new ArrayList<>();
   private final AtomicInteger connectedBrowsers = new AtomicInteger();
   private @Nullable HttpClient client;
@@ -75,20 +75,20 @@ final class Collector {
       sources.forEach(source -> source.start(client()));
       Map<String, Object> helloEvent = new HashMap<>(hello);
       helloEvent.put("now", millis());
-      event(out, Request.JSON.writeValueAsString(helloEvent));
+      writeEvent(out, Request.JSON.writeValueAsString(helloEvent));
       long offset = 0;
       for (int turn = 0; ; turn++) {
         // Create the checkpoint before reading the trace lines. Otherwise it could report a contact
         // with a node whose lines are not in this batch.
         String checkpoint = checkpoint();
         List<String> metrics = sources.stream().map(source -> source.metrics).toList();
-        offset = events(out, lines, offset);
-        if (turn % METRICS_EVERY == 0) {
-          metrics.forEach(line -> event(out, line));
+        offset = writeEvents(out, lines, offset);
+        if (turn % BATCHES_PER_METRICS_UPDATE == 0) {
+          metrics.forEach(line -> writeEvent(out, line));
         }
-        event(out, checkpoint);
+        writeEvent(out, checkpoint);
         out.flush();
-        Thread.sleep(PAUSE);
+        Thread.sleep(POLL_INTERVAL);
       }
     } catch (UncheckedIOException e) {
       throw e.getCause();
@@ -133,15 +133,15 @@ final class Collector {
     return client;
   }
 
-  private static long events(OutputStream out, FlightRecorder from, long offset) {
+  private static long writeEvents(OutputStream out, FlightRecorder from, long offset) {
     FlightRecorder.Part part = from.from(offset);
     for (; part.lines().length > 0; part = from.from(part.next())) {
-      new String(part.lines(), UTF_8).lines().forEach(line -> event(out, line));
+      new String(part.lines(), UTF_8).lines().forEach(line -> writeEvent(out, line));
     }
     return part.next();
   }
 
-  static void event(OutputStream out, String line) {
+  static void writeEvent(OutputStream out, String line) {
     try {
       out.write(("data: " + line + "\n\n").getBytes(UTF_8));
     } catch (IOException e) {
@@ -187,7 +187,7 @@ final class Collector {
         lastResponseMicros = Instruments.micros();
         while (connectedBrowsers.get() > 0) {
           poll(http);
-          Thread.sleep(PAUSE);
+          Thread.sleep(POLL_INTERVAL);
         }
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();

@@ -17,9 +17,9 @@ import tools.jackson.databind.JsonNode;
  */
 record KeyRoutes(HttpPostHandler gateway) {
 
-  private static final int SHOWN_KEYS = 50;
+  private static final int MAX_DISPLAYED_KEYS = 50;
 
-  /** Returns up to {@link #SHOWN_KEYS} keys that start with the requested prefix. */
+  /** Returns up to {@link #MAX_DISPLAYED_KEYS} keys that start with the requested prefix. */
   Object list(Request request) throws RejectedRequestException, InterruptedException {
     byte[] prefix = request.text("prefix").getBytes(UTF_8);
     byte[] first = prefix.length == 0 ? new byte[1] : prefix;
@@ -27,7 +27,8 @@ record KeyRoutes(HttpPostHandler gateway) {
     if (prefix.length > 0) {
       end[end.length - 1]++; // UTF-8 has no byte 0xff, so this cannot overflow.
     }
-    JsonNode found = call("range", Map.of("key", first, "range_end", end, "limit", SHOWN_KEYS));
+    JsonNode found =
+        call("range", Map.of("key", first, "range_end", end, "limit", MAX_DISPLAYED_KEYS));
     List<Object> keys = new ArrayList<>();
     for (JsonNode each : found.path("kvs")) {
       keys.add(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** This node's metrics for the dashboard. They are collected on demand, at most once per second. */
 final class NodeReport {
 
-  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long REFRESH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The metrics that are slow to collect, and the time at which their collection started. */
   private record Sample(Map<String, Object> metrics, long nanos) {}
@@ -22,7 +22,7 @@ final class NodeReport {
   private final @Nullable StreamRoutes streams;
   private final AtomicBoolean isGathering = new AtomicBoolean();
   private volatile Sample latest = new Sample(Map.of(), System.nanoTime());
-  private volatile long gatheredNanos = System.nanoTime() - FRESH_NANOS;
+  private volatile long gatheredNanos = System.nanoTime() - REFRESH_INTERVAL_NANOS;
 
   /**
    * Creates a report without collecting any metrics yet.
@@ -43,7 +43,8 @@ final class NodeReport {
    * make the dashboard show this node as unresponsive.
    */
   Map<String, Object> metrics() {
-    if (System.nanoTime() - gatheredNanos >= FRESH_NANOS && !isGathering.getAndSet(true)) {
+    if (System.nanoTime() - gatheredNanos >= REFRESH_INTERVAL_NANOS
+        && !isGathering.getAndSet(true)) {
       Thread.startVirtualThread(this::gather);
     }
     Sample sample = latest;

@@ -26,7 +26,7 @@ final class Request {
   static final JsonMapper JSON = JsonMapper.builder().build();
 
   /** The maximum number of bytes of a value that the dashboard displays. */
-  static final int SHOWN_BYTES = 8 << 10;
+  static final int MAX_DISPLAYED_BYTES = 8 << 10;
 
   private static final int MAX_BODY_BYTES = 1 << 20;
   private static final long TIMEOUT_SECONDS = 10;
@@ -99,14 +99,14 @@ final class Request {
    * \xNN}.
    */
   static String toDisplayText(byte[] bytes) {
-    ByteBuffer in = ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, SHOWN_BYTES));
+    ByteBuffer in = ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, MAX_DISPLAYED_BYTES));
     CharBuffer out = CharBuffer.allocate(in.remaining() * "\\xNN".length());
     CharsetDecoder decoder = UTF_8.newDecoder();
     while (decoder.decode(in, out, true).isError()) {
       out.put("\\x").put(HexFormat.of().toHexDigits(in.get()));
     }
     String text = out.flip().toString();
-    return bytes.length > SHOWN_BYTES ? text + "… (" + bytes.length + " bytes)" : text;
+    return bytes.length > MAX_DISPLAYED_BYTES ? text + "… (" + bytes.length + " bytes)" : text;
   }
 
   /** Waits for the result of a store operation. */

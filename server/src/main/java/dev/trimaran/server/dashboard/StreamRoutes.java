@@ -32,15 +32,15 @@ import tools.jackson.core.JacksonException;
  */
 record StreamRoutes(EventServer.Parts store) {
 
-  private static final int PAGE_EVENTS = 30;
-  private static final int PAGE_BYTES = 4 << 20;
+  private static final int MAX_PAGE_EVENTS = 30;
+  private static final int MAX_PAGE_BYTES = 4 << 20;
 
   /**
    * The maximum number of events to scan when looking for the event that caused another event. A
    * scan is needed because {@code $causationId} contains an event ID, and event IDs are not
    * indexed.
    */
-  private static final int SEARCHED_EVENTS = 20_000;
+  private static final int MAX_SEARCHED_EVENTS = 20_000;
 
   private static final int MAX_CAUSES = 10;
 
@@ -53,9 +53,9 @@ record StreamRoutes(EventServer.Parts store) {
     long from = request.number("from", Long.MAX_VALUE);
     List<RecordedEvent> events =
         stream.isEmpty() || stream.equals(StreamNames.ALL)
-            ? reader().readAll(from, Direction.BACKWARDS, PAGE_EVENTS, PAGE_BYTES).events()
+            ? reader().readAll(from, Direction.BACKWARDS, MAX_PAGE_EVENTS, MAX_PAGE_BYTES).events()
             : reader()
-                .readStream(stream, from, Direction.BACKWARDS, PAGE_EVENTS, PAGE_BYTES)
+                .readStream(stream, from, Direction.BACKWARDS, MAX_PAGE_EVENTS, MAX_PAGE_BYTES)
                 .events();
     return events.stream().map(StreamRoutes::describe).toList();
   }
@@ -70,7 +70,7 @@ record StreamRoutes(EventServer.Parts store) {
     requireReady();
     return store
         .links()
-        .readLinks("$streams", from, Direction.BACKWARDS, PAGE_EVENTS, PAGE_BYTES)
+        .readLinks("$streams", from, Direction.BACKWARDS, MAX_PAGE_EVENTS, MAX_PAGE_BYTES)
         .links()
         .stream()
         .map(link -> Map.of("name", link.target().stream(), "number", link.revision()))
@@ -81,7 +81,7 @@ record StreamRoutes(EventServer.Parts store) {
   Object withCauses(Request request) throws IOException, RejectedRequestException {
     long position = request.number("position", 0);
     List<RecordedEvent> chain = new ArrayList<>();
-    var page = reader().readAll(position, Direction.BACKWARDS, 1, PAGE_BYTES);
+    var page = reader().readAll(position, Direction.BACKWARDS, 1, MAX_PAGE_BYTES);
     page.events().stream().filter(event -> event.position() == position).forEach(chain::add);
     if (chain.isEmpty()) {
       throw new RejectedRequestException(404, "there is no event at position " + position);
@@ -89,9 +89,9 @@ record StreamRoutes(EventServer.Parts store) {
     String causeId = causeOf(chain.getLast());
     while (!causeId.isEmpty()
         && !page.end()
-        && position - page.next() < SEARCHED_EVENTS
+        && position - page.next() < MAX_SEARCHED_EVENTS
         && chain.size() <= MAX_CAUSES) {
-      page = reader().readAll(page.next(), Direction.BACKWARDS, 1_000, PAGE_BYTES);
+      page = reader().readAll(page.next(), Direction.BACKWARDS, 1_000, MAX_PAGE_BYTES);
       for (RecordedEvent event : page.events()) {
         if (idOf(event).equalsIgnoreCase(causeId) && chain.size() <= MAX_CAUSES) {
           chain.add(event);

@@ -21,7 +21,7 @@ final class TraceFile implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(TraceFile.class);
   private static final long MAX_BYTES = 16 << 20;
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration COPY_INTERVAL = Duration.ofMillis(100);
 
   private final FlightRecorder recorder;
   private final Path file;
@@ -46,7 +46,7 @@ final class TraceFile implements AutoCloseable {
   private void copy() {
     try {
       long offset = 0;
-      for (boolean isLast = false; !isLast; Thread.sleep(isLast ? Duration.ZERO : PAUSE)) {
+      for (boolean isLast = false; !isLast; Thread.sleep(isLast ? Duration.ZERO : COPY_INTERVAL)) {
         isLast = isClosed;
         try (OutputStream out = open()) {
           offset = recorder.writeTo(out, offset);

@@ -124,8 +124,8 @@ public final class TraceViewer {
     Route feed =
         request -> {
           var out = new BufferedOutputStream(request.stream("text/event-stream"));
-          Collector.event(out, "{\"kind\":\"hello\",\"file\":true,\"nodes\":{}}");
-          lines.forEach(line -> Collector.event(out, line));
+          Collector.writeEvent(out, "{\"kind\":\"hello\",\"file\":true,\"nodes\":{}}");
+          lines.forEach(line -> Collector.writeEvent(out, line));
           out.flush();
           return null;
         };

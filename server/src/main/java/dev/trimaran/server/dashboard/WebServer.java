@@ -34,8 +34,8 @@ final class WebServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
   private static final Pattern LOOPBACK =
       Pattern.compile("(localhost|127(\\.\\d{1,3}){3}|\\[::1\\])(:\\d+)?");
-  private static final Pattern FILE = Pattern.compile("/[\\w-]+\\.(html|js|css|svg)");
-  private static final Map<String, String> TYPES =
+  private static final Pattern STATIC_FILE_PATH = Pattern.compile("/[\\w-]+\\.(html|js|css|svg)");
+  private static final Map<String, String> CONTENT_TYPES =
       Map.of(
           "html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
 
@@ -92,10 +92,10 @@ final class WebServer implements AutoCloseable {
       try {
         respond(exchange);
       } catch (RejectedRequestException e) {
-        json(exchange, e.status(), Map.of("error", String.valueOf(e.getMessage())));
+        sendJson(exchange, e.status(), Map.of("error", String.valueOf(e.getMessage())));
       } catch (RuntimeException e) {
         LOG.error("a dashboard request failed", e);
-        json(exchange, 500, Map.of("error", "internal error; see the log of this node"));
+        sendJson(exchange, 500, Map.of("error", "internal error; see the log of this node"));
       }
     } catch (IOException | InterruptedException e) {
       LOG.debug("a dashboard request was aborted: {}", e.toString());
@@ -111,12 +111,12 @@ final class WebServer implements AutoCloseable {
     if (method.equals("OPTIONS")) {
       exchange.sendResponseHeaders(204, -1);
     } else if (route == null) {
-      file(exchange, "/".equals(path) ? "/index.html" : String.valueOf(path));
+      serveFile(exchange, "/".equals(path) ? "/index.html" : String.valueOf(path));
     } else {
       checkPassword(exchange);
       Object result = route.handle(new Request(exchange));
       if (result != null) {
-        json(exchange, 200, result);
+        sendJson(exchange, 200, result);
       }
     }
   }
@@ -155,20 +155,20 @@ final class WebServer implements AutoCloseable {
     return "Basic " + Base64.getEncoder().encodeToString((":" + password.value()).getBytes(UTF_8));
   }
 
-  private static void file(HttpExchange exchange, String path)
+  private static void serveFile(HttpExchange exchange, String path)
       throws IOException, RejectedRequestException {
-    Matcher name = FILE.matcher(path);
+    Matcher name = STATIC_FILE_PATH.matcher(path);
     try (InputStream in =
         name.matches() ? WebServer.class.getResourceAsStream("page" + path) : null) {
       if (in == null || !exchange.getRequestMethod().equals("GET")) {
         throw new RejectedRequestException(404, "not found on this node");
       }
-      String type = TYPES.get(name.group(1)) + "; charset=utf-8";
+      String type = CONTENT_TYPES.get(name.group(1)) + "; charset=utf-8";
       Request.respond(exchange, 200, type, in.readAllBytes());
     }
   }
 
-  private static void json(HttpExchange exchange, int status, Object body) throws IOException {
+  private static void sendJson(HttpExchange exchange, int status, Object body) throws IOException {
     Request.respond(exchange, status, "application/json", Request.JSON.writeValueAsBytes(body));
   }
 

@@ -26,7 +26,7 @@ final class ConnectionLimit {
   private static final long BYTES_PER_CONNECTION = 64 << 10;
 
   /** Connections may use at most the heap size divided by this number. */
-  private static final int HEAP_SHARE = 2;
+  private static final int HEAP_DIVISOR = 2;
 
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long WARN_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -63,7 +63,7 @@ final class ConnectionLimit {
   }
 
   private static ConnectionLimit ofProcess() {
-    long byMemory = Runtime.getRuntime().maxMemory() / HEAP_SHARE / BYTES_PER_CONNECTION;
+    long byMemory = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / BYTES_PER_CONNECTION;
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
         ? new ConnectionLimit(
             system.getMaxFileDescriptorCount(),
@@ -84,7 +84,7 @@ final class ConnectionLimit {
   }
 
   synchronized boolean tryAcquire() {
-    if (connections >= maxConnections || !hasFiles()) {
+    if (connections >= maxConnections || !hasFreeDescriptors()) {
       reject();
       return false;
     }
@@ -97,7 +97,7 @@ final class ConnectionLimit {
     connections--;
   }
 
-  private boolean hasFiles() {
+  private boolean hasFreeDescriptors() {
     long now = nanoTime.getAsLong();
     if (acceptsUntilRecheck <= 0 && now - nextCheck >= 0) {
       long remaining = maxFiles - RESERVED_FILES - openFiles.getAsLong();

@@ -53,7 +53,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     boolean head = request.method().equals(HttpMethod.HEAD);
     DecoderResult decoded = request.decoderResult();
     if (decoded.isFailure()) {
-      var unused = write(ctx, malformed(decoded.cause()), head, false);
+      var unused = write(ctx, malformedRequestReply(decoded.cause()), head, false);
       return;
     }
     boolean keepAlive = HttpUtil.isKeepAlive(request);
@@ -106,7 +106,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                       routes.posts().post(path, headers, body, next);
                     }
                   } catch (RuntimeException e) {
-                    next.sendWhole(failed(e));
+                    next.sendWhole(internalErrorReply(e));
                   }
                   return next.done();
                 })
@@ -146,7 +146,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   public void channelWritabilityChanged(ChannelHandlerContext ctx) throws Exception {
     HttpResponseStream current = answer;
     if (current != null && ctx.channel().isWritable()) {
-      current.writable();
+      current.onWritable();
     }
     super.channelWritabilityChanged(ctx);
   }
@@ -154,15 +154,15 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   /** Routes a request, and converts a failure into an error response. */
   static CompletionStage<HttpReply> answer(
       HttpRoutes routes, String method, String uri, String authorization) {
-    return routes.handle(method, uri, authorization).exceptionally(HttpHandler::failed);
+    return routes.handle(method, uri, authorization).exceptionally(HttpHandler::internalErrorReply);
   }
 
-  private static HttpReply failed(Throwable cause) {
+  private static HttpReply internalErrorReply(Throwable cause) {
     LOG.error("an HTTP request failed", cause);
     return HttpReply.text(500, "internal error; see the log of this node\n");
   }
 
-  private static HttpReply malformed(Throwable cause) {
+  private static HttpReply malformedRequestReply(Throwable cause) {
     return switch (cause) {
       case TooLongHttpLineException _ -> HttpReply.text(414, "the request line is too long\n");
       case TooLongHttpHeaderException _ -> HttpReply.text(431, "the headers are too long\n");

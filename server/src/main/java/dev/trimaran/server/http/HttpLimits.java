@@ -15,7 +15,7 @@ public record HttpLimits(
     Duration firstBytes, Duration idle, int lineBytes, int headerBytes, int bodyBytes) {
 
   /** Returns a copy with a different maximum body size. */
-  public HttpLimits withBodies(int bytes) {
+  public HttpLimits withMaxBodyBytes(int bytes) {
     return new HttpLimits(firstBytes, idle, lineBytes, headerBytes, bytes);
   }
 

@@ -61,7 +61,7 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   }
 
   /** Called when the connection becomes writable again. */
-  void writable() {
+  void onWritable() {
     ready.run();
   }
 

@@ -58,7 +58,7 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
                 MOVED_PERMANENTLY, query.isEmpty() ? canonical : canonical + "?" + query));
       }
       return CompletableFuture.completedFuture(
-          HttpReply.text(404, "404 page not found; available paths: " + served() + "\n"));
+          HttpReply.text(404, "404 page not found; available paths: " + listPaths() + "\n"));
     }
     if (!method.equals("GET") && !method.equals("HEAD")) {
       return CompletableFuture.completedFuture(HttpReply.text(405, "Method Not Allowed\n"));
@@ -74,7 +74,7 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
                         "authentication required: send a user name and password\n")));
   }
 
-  private String served() {
+  private String listPaths() {
     return String.join(" ", routes.keySet().stream().sorted().toList());
   }
 }

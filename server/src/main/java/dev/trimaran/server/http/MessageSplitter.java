@@ -26,7 +26,7 @@ public final class MessageSplitter extends ChannelOutboundHandlerAdapter {
   static final MessageSplitter HANDLER = new MessageSplitter();
 
   /** The size of gRPC's message prefix: a compression flag (u8) and the length (u32). */
-  private static final int PREFIX = 5;
+  private static final int PREFIX_BYTES = 5;
 
   private final long first;
   private final long second;
@@ -46,11 +46,11 @@ public final class MessageSplitter extends ChannelOutboundHandlerAdapter {
   public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
     if (message instanceof ByteBufHolder holder) {
       ByteBuf content = holder.content();
-      int mark = content.readerIndex() + PREFIX;
-      if (content.readableBytes() >= PREFIX + 2 * Long.BYTES
+      int mark = content.readerIndex() + PREFIX_BYTES;
+      if (content.readableBytes() >= PREFIX_BYTES + 2 * Long.BYTES
           && content.getLong(mark) == first
           && content.getLong(mark + Long.BYTES) == second) {
-        content.skipBytes(PREFIX + 2 * Long.BYTES);
+        content.skipBytes(PREFIX_BYTES + 2 * Long.BYTES);
       }
     }
     ctx.write(message, promise);

@@ -65,7 +65,7 @@ public final class StartupPort implements AutoCloseable {
       HttpLimits limits,
       Responder responder)
       throws IOException {
-    ServerSocket listener = identity == null ? new ServerSocket() : encrypted(identity);
+    ServerSocket listener = identity == null ? new ServerSocket() : createTlsSocket(identity);
     try {
       listener.bind(address, 2 * MAX_CONNECTIONS);
     } catch (IOException e) {
@@ -77,7 +77,7 @@ public final class StartupPort implements AutoCloseable {
     return port;
   }
 
-  private static ServerSocket encrypted(PemFile.Identity identity) throws IOException {
+  private static ServerSocket createTlsSocket(PemFile.Identity identity) throws IOException {
     try {
       char[] noPassword = {};
       // Use JKS, because PKCS12 performs a slow key derivation.

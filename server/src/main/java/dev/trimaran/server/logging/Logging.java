@@ -18,38 +18,38 @@ import ch.qos.logback.core.spi.ContextAwareBase;
  */
 public final class Logging extends ContextAwareBase implements Configurator {
 
-  private static final String LEVEL = "trimaran.log.level";
-  private static final String NODE = "trimaran.log.node";
-  private static final String FORMAT = "trimaran.log.format";
+  private static final String LEVEL_PROPERTY = "trimaran.log.level";
+  private static final String NODE_PROPERTY = "trimaran.log.node";
+  private static final String FORMAT_PROPERTY = "trimaran.log.format";
 
   /**
    * gRPC's {@code java.util.logging} logger. Its level is raised to hide messages about routine
    * client errors. This field keeps the logger from being garbage collected, which would reset the
    * level.
    */
-  private static final java.util.logging.Logger GRPC =
+  private static final java.util.logging.Logger GRPC_LOGGER =
       java.util.logging.Logger.getLogger("io.grpc");
 
   /**
    * The gRPC logger that writes a message whenever a client disconnects from a subscription. Its
    * level is raised to hide these messages.
    */
-  private static final java.util.logging.Logger STREAMS =
+  private static final java.util.logging.Logger GRPC_STREAM_LOGGER =
       java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerHandler");
 
   /** Sets the log level and format. Call it before the first logger is created. */
-  public static void choose(String level, boolean json) {
-    GRPC.setLevel(java.util.logging.Level.WARNING);
-    STREAMS.setLevel(java.util.logging.Level.SEVERE);
-    System.setProperty(LEVEL, level);
-    System.setProperty(FORMAT, json ? "json" : "text");
+  public static void setLevelAndFormat(String level, boolean json) {
+    GRPC_LOGGER.setLevel(java.util.logging.Level.WARNING);
+    GRPC_STREAM_LOGGER.setLevel(java.util.logging.Level.SEVERE);
+    System.setProperty(LEVEL_PROPERTY, level);
+    System.setProperty(FORMAT_PROPERTY, json ? "json" : "text");
   }
 
   /**
    * Sets the node name to include in every log line. Call it before the first logger is created.
    */
-  public static void nameNode(String name) {
-    System.setProperty(NODE, name);
+  public static void setNodeName(String name) {
+    System.setProperty(NODE_PROPERTY, name);
   }
 
   @Override
@@ -57,18 +57,18 @@ public final class Logging extends ContextAwareBase implements Configurator {
     if (System.getProperty("logback.configurationFile") != null) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
-    context.putProperty("node", System.getProperty(NODE, "-"));
+    context.putProperty("node", System.getProperty(NODE_PROPERTY, "-"));
     ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
     appender.setContext(context);
     appender.setName("stderr");
     appender.setTarget("System.err");
     appender.setEncoder(
-        System.getProperty(FORMAT, "text").equals("json") ? json(context) : text(context));
+        System.getProperty(FORMAT_PROPERTY, "text").equals("json") ? json(context) : text(context));
     appender.start();
     context.getLogger("io.netty").setLevel(Level.WARN);
     context.getLogger("io.grpc").setLevel(Level.WARN);
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-    root.setLevel(Level.toLevel(System.getProperty(LEVEL), Level.INFO));
+    root.setLevel(Level.toLevel(System.getProperty(LEVEL_PROPERTY), Level.INFO));
     root.addAppender(appender);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }

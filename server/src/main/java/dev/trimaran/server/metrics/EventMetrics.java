@@ -15,9 +15,9 @@ import java.util.function.ToDoubleFunction;
 /** The metrics of an event store. Each value is read at scrape time. */
 public final class EventMetrics {
 
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
-  private static final double MILLIS = 1e3;
+  private static final double MILLIS_PER_SECOND = 1e3;
 
   private final EventNode node;
   private final PersistentGroups groups;
@@ -87,8 +87,8 @@ public final class EventMetrics {
         registry,
         "sync_seconds",
         "Total time spent syncing the log to disk, in seconds.",
-        n -> n.raft().metrics().syncTotalNanos() / NANOS);
-    scavenges(registry);
+        n -> n.raft().metrics().syncTotalNanos() / NANOS_PER_SECOND);
+    registerScavengeMetrics(registry);
     groups(registry);
     registry.register((MultiCollector) this::projections);
     registry.register(kurrent);
@@ -122,11 +122,12 @@ public final class EventMetrics {
         .callback(callback ->
             groups
                 .oldestMs()
-                .forEach((key, age) -> callback.call(age / MILLIS, key.stream(), key.name())))
+                .forEach(
+                    (key, age) -> callback.call(age / MILLIS_PER_SECOND, key.stream(), key.name())))
         .register(registry);
   }
 
-  private void scavenges(PrometheusRegistry registry) {
+  private void registerScavengeMetrics(PrometheusRegistry registry) {
     gauge(
         registry,
         "scavenge_running",

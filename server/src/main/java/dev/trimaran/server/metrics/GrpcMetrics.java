@@ -29,7 +29,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
    */
   private static final ServerStreamTracer UNKNOWN = new ServerStreamTracer() {};
 
-  private static final String[] METHOD = {"grpc_method", "grpc_service", "grpc_type"};
+  private static final String[] METHOD_LABELS = {"grpc_method", "grpc_service", "grpc_type"};
 
   private final Map<String, Method> methods = new HashMap<>();
   private final LongAdder receivedBytes = new LongAdder();
@@ -128,7 +128,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
     CounterWithCallback.builder()
         .name("grpc_server_handled")
         .help("Calls completed, whether they succeeded or failed.")
-        .labelNames("grpc_code", METHOD[0], METHOD[1], METHOD[2])
+        .labelNames("grpc_code", METHOD_LABELS[0], METHOD_LABELS[1], METHOD_LABELS[2])
         .callback(callback ->
             methods
                 .values()
@@ -150,7 +150,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
     CounterWithCallback.builder()
         .name(name)
         .help(help)
-        .labelNames(METHOD)
+        .labelNames(METHOD_LABELS)
         .callback(callback ->
             methods
                 .values()

@@ -106,8 +106,8 @@ public final class KurrentMetrics implements MultiCollector {
     // A consumer group on $all tracks log positions. Clients count these positions from 1 and the
     // store counts them from 0, so 1 is added. Other groups track stream revisions, which need no
     // adjustment.
-    int shift = group.key().all() ? 1 : 0;
-    String suffix = group.key().all() ? "_event_commit_position" : "_event_number";
+    int shift = group.key().readsAll() ? 1 : 0;
+    String suffix = group.key().readsAll() ? "_event_commit_position" : "_event_number";
     samples.gauge(
         name + "last_known" + suffix,
         "Last event known to the group.",

@@ -13,7 +13,7 @@ import java.util.Map;
  */
 final class KurrentProcess {
 
-  private static final double MILLIS = 1e3;
+  private static final double MILLIS_PER_SECOND = 1e3;
   private static final List<String> PERIODS = List.of("1m", "5m", "15m");
 
   private KurrentProcess() {}
@@ -24,8 +24,8 @@ final class KurrentProcess {
    * @param directory a directory on the disk whose usage is reported
    */
   static void addTo(Samples samples, Path directory) {
-    process(samples);
-    machine(samples);
+    addProcessMetrics(samples);
+    addMachineMetrics(samples);
     File disk = directory.toAbsolutePath().toFile();
     long total = disk.getTotalSpace();
     if (total > 0) {
@@ -36,9 +36,9 @@ final class KurrentProcess {
     }
   }
 
-  private static void process(Samples samples) {
+  private static void addProcessMetrics(Samples samples) {
     String pid = Long.toString(ProcessHandle.current().pid());
-    double up = ManagementFactory.getRuntimeMXBean().getUptime() / MILLIS;
+    double up = ManagementFactory.getRuntimeMXBean().getUptime() / MILLIS_PER_SECOND;
     samples.counter("proc_up_time_seconds", "Uptime of the process, in seconds.", up, "pid", pid);
     int threads = ManagementFactory.getThreadMXBean().getThreadCount();
     samples.gauge("proc_thread_count", "Number of platform threads.", threads);
@@ -63,10 +63,10 @@ final class KurrentProcess {
     }
   }
 
-  private static void machine(Samples samples) {
+  private static void addMachineMetrics(Samples samples) {
     var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    percent(samples, "proc_cpu", "CPU usage of the process", system.getProcessCpuLoad());
-    percent(samples, "sys_cpu", "CPU usage of the machine", system.getCpuLoad());
+    addPercentage(samples, "proc_cpu", "CPU usage of the process", system.getProcessCpuLoad());
+    addPercentage(samples, "sys_cpu", "CPU usage of the machine", system.getCpuLoad());
     // Use MemAvailable, because Linux's MemFree does not count the page cache, although that memory
     // can be reclaimed.
     Map<String, Long> memory = ProcessFiles.fields("meminfo");
@@ -83,7 +83,7 @@ final class KurrentProcess {
     }
   }
 
-  private static void percent(Samples samples, String name, String help, double share) {
+  private static void addPercentage(Samples samples, String name, String help, double share) {
     if (share >= 0) {
       samples.gauge(
           name, help + " since the last scrape, as a percentage of all CPUs.", 100 * share);

@@ -43,10 +43,10 @@ public final class KvMetrics {
   }
 
   private void register() {
-    server();
-    store();
-    registry.register((Collector) this::syncs);
-    operations();
+    registerServerMetrics();
+    registerStoreMetrics();
+    registry.register((Collector) this::syncHistogram);
+    registerOperationMetrics();
     label(
         "etcd_server_version",
         "Version of etcd that this server is compatible with",
@@ -72,7 +72,7 @@ public final class KvMetrics {
         .register(registry);
   }
 
-  private void operations() {
+  private void registerOperationMetrics() {
     // etcd 3.4 exports these three counters under both prefixes. Later versions use only the
     // shorter prefix.
     for (String prefix : List.of("etcd_mvcc_", "etcd_debugging_mvcc_")) {
@@ -97,7 +97,7 @@ public final class KvMetrics {
     counter(name, help, s -> s.reader().counters().get(counter));
   }
 
-  private void server() {
+  private void registerServerMetrics() {
     gauge(
         "etcd_server_has_leader",
         "Whether a leader is known, 1 or 0.",
@@ -160,7 +160,7 @@ public final class KvMetrics {
         s -> s.node().metrics().snapshotsInstalled());
   }
 
-  private void store() {
+  private void registerStoreMetrics() {
     gauge(
         "etcd_server_quota_backend_bytes",
         "Store size at which writes are rejected, in bytes.",
@@ -215,7 +215,7 @@ public final class KvMetrics {
   }
 
   /** Exports the histogram of fsync durations, using the same buckets as the Raft node. */
-  private MetricSnapshot syncs() {
+  private MetricSnapshot syncHistogram() {
     NodeMetrics metrics = sources.node().metrics();
     ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();
     long[] counts = metrics.syncCounts();

@@ -44,7 +44,7 @@ final class RedisMetrics implements MultiCollector {
           "keyspace_hits", "keyspace_hits",
           "keyspace_misses", "keyspace_misses");
 
-  private static final double MICROS = 1e6;
+  private static final double MICROS_PER_SECOND = 1e6;
 
   private final CacheNode node;
 
@@ -91,7 +91,7 @@ final class RedisMetrics implements MultiCollector {
     samples.counter(
         "commands_duration_seconds",
         "Total time spent in a command, in seconds.",
-        command.micros() / MICROS,
+        command.micros() / MICROS_PER_SECOND,
         labels);
     samples.counter(
         "commands_rejected_calls", "Calls rejected before execution.", command.rejected(), labels);

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 final class RingMetrics implements MultiCollector {
 
   private static final String PREFIX = "trimaran_cache_";
-  private static final String COUNTER = "_total";
+  private static final String COUNTER_SUFFIX = "_total";
 
   private final Supplier<Map<String, Long>> numbers;
 
@@ -32,9 +32,9 @@ final class RingMetrics implements MultiCollector {
 
   private static MetricSnapshot metric(String field, long value) {
     String help = "The field " + field + " of INFO ring.";
-    if (field.endsWith(COUNTER)) {
+    if (field.endsWith(COUNTER_SUFFIX)) {
       return CounterSnapshot.builder()
-          .name(PREFIX + field.substring(0, field.length() - COUNTER.length()))
+          .name(PREFIX + field.substring(0, field.length() - COUNTER_SUFFIX.length()))
           .help(help)
           .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder().value(value).build())
           .build();

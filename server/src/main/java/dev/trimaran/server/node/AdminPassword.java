@@ -43,7 +43,7 @@ final class AdminPassword {
 
   /** Schedules the password check to run once the store is ready. */
   void start() {
-    if (config.adminPassword().isPresent() || config.ownPassword()) {
+    if (config.adminPassword().isPresent() || config.requiresPasswordChange()) {
       var unused = ready.get().thenRunAsync(this::check, task -> Thread.ofVirtual().start(task));
     }
   }

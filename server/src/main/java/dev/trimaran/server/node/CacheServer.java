@@ -48,7 +48,7 @@ public final class CacheServer implements AutoCloseable {
    * The number of equal parts into which the heap is divided if the process has other roles. The
    * cache may use two of these parts.
    */
-  private static final int PARTS = 3;
+  private static final int HEAP_PARTS = 3;
 
   /** The polling interval while the node joins or leaves its cluster. */
   private static final long POLL_MS = 20;
@@ -57,7 +57,7 @@ public final class CacheServer implements AutoCloseable {
    * The number of polls between two log messages that explain why the node is not ready. This
    * corresponds to ten seconds.
    */
-  private static final int POLLS_TO_REPORT = 500;
+  private static final int POLLS_PER_WARNING = 500;
 
   private final FileDisk disk;
   private final CacheNode node;
@@ -119,7 +119,7 @@ public final class CacheServer implements AutoCloseable {
       CacheHeap.tune();
     }
     long heap = Runtime.getRuntime().maxMemory();
-    long share = isOnlyRole ? heap : heap / PARTS * 2;
+    long share = isOnlyRole ? heap : heap / HEAP_PARTS * 2;
     ServerConfig.Ring ring = config.cache().ring().orElse(null);
     FileDisk disk = FileDisk.open(config.cache().directory(), "cache");
     try {
@@ -153,13 +153,13 @@ public final class CacheServer implements AutoCloseable {
     HttpRoutes routes =
         new HttpRoutes(
             Map.of(
-                "/livez", _ -> CompletableFuture.completedFuture(alive()),
+                "/livez", _ -> CompletableFuture.completedFuture(liveness()),
                 "/readyz", _ -> CompletableFuture.completedFuture(readiness()),
                 "/metrics", _ -> CompletableFuture.completedFuture(metrics.scrape())));
     Ports.openMetrics(loop, NioServerSocketChannel.class, address, routes);
   }
 
-  private HttpReply alive() {
+  private HttpReply liveness() {
     boolean running = isRunning();
     return HttpReply.text(running ? 200 : 503, running ? "ok\n" : "the cache has stopped\n");
   }
@@ -202,7 +202,7 @@ public final class CacheServer implements AutoCloseable {
     if (notReadyReason.isEmpty()) {
       ready.complete(null);
     } else if (!node.stopped().isDone()) {
-      if (polls % POLLS_TO_REPORT == 0) {
+      if (polls % POLLS_PER_WARNING == 0) {
         LOG.warn("not ready yet: {}", notReadyReason);
       }
       CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS)
@@ -287,7 +287,7 @@ public final class CacheServer implements AutoCloseable {
    * table. This method does not wait for the cache's final snapshot, which can take a long time.
    * Closing the group first lets another node become its leader in the meantime.
    */
-  public synchronized void awaitLeft() {
+  public synchronized void awaitHandover() {
     leave();
     try {
       while (closing != null && closing.isAlive() && !node.isSaving()) {
@@ -304,7 +304,7 @@ public final class CacheServer implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    awaitLeft();
+    awaitHandover();
     try {
       if (closing == null) {
         node.close();

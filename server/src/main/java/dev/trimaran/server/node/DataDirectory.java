@@ -19,13 +19,13 @@ import java.util.Set;
  */
 final class DataDirectory {
 
-  private static final String MARKER = "restore.unfinished";
+  private static final String MARKER_FILE = "restore.unfinished";
 
   /**
    * The names of files and directories that do not count as data. {@code FileDisk} or the file
    * system creates them.
    */
-  private static final Set<String> NO_DATA = Set.of(".lock", ".trash", "lost+found");
+  private static final Set<String> NON_DATA_FILES = Set.of(".lock", ".trash", "lost+found");
 
   private DataDirectory() {}
 
@@ -45,7 +45,7 @@ final class DataDirectory {
 
   /** Rejects a directory that an interrupted restore has left incomplete. */
   static void requireComplete(Path directory) throws IOException {
-    if (Files.exists(directory.resolve(MARKER))) {
+    if (Files.exists(directory.resolve(MARKER_FILE))) {
       throw new IOException(
           "the data directory "
               + directory
@@ -58,7 +58,7 @@ final class DataDirectory {
    * Throws an exception unless the directory is empty or was left behind by an interrupted restore.
    */
   static void requireRestorable(Path directory) throws IOException {
-    if (!Files.exists(directory.resolve(MARKER)) && !isEmpty(directory)) {
+    if (!Files.exists(directory.resolve(MARKER_FILE)) && !isEmpty(directory)) {
       throw new IOException(
           "the data directory "
               + directory
@@ -74,10 +74,10 @@ final class DataDirectory {
   static void beginRestore(Path directory) throws IOException {
     try (FileDisk _ = FileDisk.open(directory, "restore")) {
       requireRestorable(directory);
-      Files.write(directory.resolve(MARKER), new byte[0]);
+      Files.write(directory.resolve(MARKER_FILE), new byte[0]);
       PrivateFiles.syncDirectory(directory);
       for (Path file : content(directory)) {
-        if (!file.endsWith(MARKER)) {
+        if (!file.endsWith(MARKER_FILE)) {
           delete(file);
         }
       }
@@ -87,7 +87,7 @@ final class DataDirectory {
   /** Syncs the directory and removes the marker, which allows servers to start. */
   static void endRestore(Path directory) throws IOException {
     PrivateFiles.syncDirectory(directory);
-    Files.delete(directory.resolve(MARKER));
+    Files.delete(directory.resolve(MARKER_FILE));
     PrivateFiles.syncDirectory(directory);
   }
 
@@ -96,7 +96,9 @@ final class DataDirectory {
       return List.of();
     }
     try (var files = Files.list(directory)) {
-      return files.filter(file -> !NO_DATA.contains(String.valueOf(file.getFileName()))).toList();
+      return files
+          .filter(file -> !NON_DATA_FILES.contains(String.valueOf(file.getFileName())))
+          .toList();
     }
   }
 

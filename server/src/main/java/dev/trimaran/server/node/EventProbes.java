@@ -18,21 +18,22 @@ final class EventProbes {
 
   private static final int SUCCESS_STATUS = 204;
   private static final int FAILURE_STATUS = 503;
-  private static final long READ_MS = 1_000;
-  private static final Pattern CODE = Pattern.compile("(?:^|&)liveCode=(2\\d\\d)(?:&|$)");
+  private static final long READ_TIMEOUT_MS = 1_000;
+  private static final Pattern LIVE_CODE_PARAMETER =
+      Pattern.compile("(?:^|&)liveCode=(2\\d\\d)(?:&|$)");
 
   private final EventNode node;
-  private final Collection<Supplier<String>> others;
+  private final Collection<Supplier<String>> otherChecks;
   private volatile boolean draining;
 
   /**
    * Creates the probes.
    *
-   * @param others the readiness checks of the other systems in this process; each returns a failure
-   *     reason, or an empty string on success
+   * @param otherChecks the readiness checks of the other systems in this process; each returns a
+   *     failure reason, or an empty string on success
    */
-  EventProbes(EventNode node, Collection<Supplier<String>> others) {
-    this.others = others;
+  EventProbes(EventNode node, Collection<Supplier<String>> otherChecks) {
+    this.otherChecks = otherChecks;
     this.node = node;
   }
 
@@ -55,7 +56,7 @@ final class EventProbes {
     }
     return node.raft()
         .readIndex()
-        .orTimeout(READ_MS, TimeUnit.MILLISECONDS)
+        .orTimeout(READ_TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .handle((_, failure) ->
             failure == null
                 ? success(query)
@@ -67,7 +68,7 @@ final class EventProbes {
    * are ready.
    */
   CompletionStage<HttpReply> allReady(String query) {
-    for (Supplier<String> other : others) {
+    for (Supplier<String> other : otherChecks) {
       String reason = other.get();
       if (!reason.isEmpty()) {
         return CompletableFuture.completedFuture(HttpReply.text(FAILURE_STATUS, reason + "\n"));
@@ -77,7 +78,7 @@ final class EventProbes {
   }
 
   static HttpReply success(String query) {
-    Matcher code = CODE.matcher(query);
+    Matcher code = LIVE_CODE_PARAMETER.matcher(query);
     return HttpReply.text(code.find() ? Integer.parseInt(code.group(1)) : SUCCESS_STATUS, "");
   }
 }

@@ -49,7 +49,7 @@ public final class EventRestore {
   }
 
   private static long load(ServerConfig config, RestoreSource source) throws IOException {
-    try (RaftHost host = RaftHost.openUnfinished(config, Instruments.NONE)) {
+    try (RaftHost host = RaftHost.openForRestore(config, Instruments.NONE)) {
       EventNodeConfig node = EventNodeConfig.of(host.nodeConfig(), config.events().limits());
       return EventNode.importLog(host.world(), node, source).join();
     } catch (CompletionException e) {

@@ -77,7 +77,7 @@ public final class EventServer implements AutoCloseable {
    * The number of bytes by which a gRPC message may exceed the maximum append size, to allow for
    * protocol overhead.
    */
-  private static final int MESSAGE_MARGIN = 1 << 20;
+  private static final int MESSAGE_MARGIN_BYTES = 1 << 20;
 
   private static final long RETRY_MS = 100;
 
@@ -159,7 +159,7 @@ public final class EventServer implements AutoCloseable {
                   ownsMetricsPort ? config.client().metricsListen() : Optional.empty(),
                   config.events().tls(),
                   config.events().authentication() || vault != null,
-                  config.events().limits().appendBytes() + MESSAGE_MARGIN,
+                  config.events().limits().appendBytes() + MESSAGE_MARGIN_BYTES,
                   MAX_CALLS,
                   Optional.of(kurrent.calls()),
                   KEEPALIVE_TIME),
@@ -185,7 +185,7 @@ public final class EventServer implements AutoCloseable {
             host.world().clock(),
             host.world().randomness());
     return config.authentication()
-        ? Access.guarded(outside, config.ownPassword())
+        ? Access.guarded(outside, config.requiresPasswordChange())
         : Access.open(outside);
   }
 
@@ -255,7 +255,7 @@ public final class EventServer implements AutoCloseable {
         node.raft()::fail);
   }
 
-  private EventLogContext logPorts(EventServices services) {
+  private EventLogContext logContext(EventServices services) {
     return new EventLogContext(
         events(),
         queries(),
@@ -269,7 +269,7 @@ public final class EventServer implements AutoCloseable {
     List<BindableService> others =
         new ArrayList<>(access.services(node.raft(), members, groups, node.scavenging()));
     others.add(services.persistentSubscriptions(groups));
-    others.add(new EventLogService(logPorts(services), reports));
+    others.add(new EventLogService(logContext(services), reports));
     others.add(new SubjectsService(vault));
     others.add(
         new BackupService(

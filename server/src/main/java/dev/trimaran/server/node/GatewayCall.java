@@ -29,7 +29,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
-  private static final ObjectMapper ERRORS = new ObjectMapper();
+  private static final ObjectMapper ERROR_MAPPER = new ObjectMapper();
 
   private final MethodDescriptor<Q, R> method;
   private final HttpPostHandler.ResponseStream response;
@@ -153,7 +153,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   }
 
   static HttpReply errorReply(Status status) {
-    return HttpReply.json(http(status.getCode()), ERRORS.writeValueAsString(error(status)));
+    return HttpReply.json(http(status.getCode()), ERROR_MAPPER.writeValueAsString(error(status)));
   }
 
   /**
@@ -167,7 +167,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     error.put("http_code", http);
     error.put("http_status", HttpResponseStatus.valueOf(http).reasonPhrase());
     error.putAll(error(status));
-    return ERRORS.writeValueAsString(Map.of("error", error)) + "\n";
+    return ERROR_MAPPER.writeValueAsString(Map.of("error", error)) + "\n";
   }
 
   private static Map<String, Object> error(Status status) {

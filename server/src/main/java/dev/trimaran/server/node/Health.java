@@ -26,17 +26,17 @@ final class Health {
 
   private final RaftNode node;
   private final KvReader reader;
-  private final Map<String, Supplier<String>> others;
+  private final Map<String, Supplier<String>> otherChecks;
   private volatile boolean draining;
 
   /**
    * Creates the probes.
    *
-   * @param others additional readiness checks, keyed by name; each returns a failure reason, or an
-   *     empty string on success
+   * @param otherChecks additional readiness checks, keyed by name; each returns a failure reason,
+   *     or an empty string on success
    */
-  Health(RaftNode node, KvReader reader, Map<String, Supplier<String>> others) {
-    this.others = others;
+  Health(RaftNode node, KvReader reader, Map<String, Supplier<String>> otherChecks) {
+    this.otherChecks = otherChecks;
     this.node = node;
     this.reader = reader;
   }
@@ -54,11 +54,12 @@ final class Health {
     alive.put("serializable_read", this::serializableRead);
     Map<String, Supplier<CompletionStage<String>>> ready = new LinkedHashMap<>();
     ready.put("serving", () -> holds(!draining, "this node is stopping"));
-    ready.put("data_corruption", () -> holds(!reader.corrupt(), "alarm activated: CORRUPT"));
+    ready.put(
+        "data_corruption", () -> holds(!reader.hasCorruptAlarm(), "alarm activated: CORRUPT"));
     ready.put("serializable_read", this::serializableRead);
     ready.put("linearizable_read", this::linearizableRead);
     ready.put("non_learner", () -> holds(!isLearner(), "not supported for learner"));
-    others.forEach(
+    otherChecks.forEach(
         (name, check) -> ready.put(name, () -> CompletableFuture.completedFuture(check.get())));
     Map<String, HttpRoute> routes = new LinkedHashMap<>();
     routes.put("/health", this::health);

@@ -42,10 +42,11 @@ final class JsonGateway implements HttpPostHandler {
    * Matches the names of HTTP headers that carry gRPC metadata, such as {@code
    * grpc-metadata-hasleader}.
    */
-  private static final Pattern METADATA = Pattern.compile("grpc-metadata-([a-z0-9_.-]+)(?<!-bin)");
+  private static final Pattern METADATA_HEADER =
+      Pattern.compile("grpc-metadata-([a-z0-9_.-]+)(?<!-bin)");
 
   /** Matches a value of the {@code grpc-timeout} header (gRPC over HTTP/2, "Requests"). */
-  private static final Pattern TIMEOUT = Pattern.compile("([0-9]{1,8})([HMSmun])");
+  private static final Pattern TIMEOUT_FORMAT = Pattern.compile("([0-9]{1,8})([HMSmun])");
 
   private static final Map<String, ChronoUnit> TIMEOUT_UNITS =
       Map.of(
@@ -193,7 +194,7 @@ final class JsonGateway implements HttpPostHandler {
   private static Metadata metadata(Map<String, String> headers) {
     Metadata metadata = new Metadata();
     headers.forEach((name, value) -> {
-      Matcher key = METADATA.matcher(name);
+      Matcher key = METADATA_HEADER.matcher(name);
       if (key.matches()) {
         metadata.put(Metadata.Key.of(key.group(1), Metadata.ASCII_STRING_MARSHALLER), value);
       }
@@ -206,7 +207,7 @@ final class JsonGateway implements HttpPostHandler {
     if (text.isEmpty()) {
       return null;
     }
-    Matcher timeout = TIMEOUT.matcher(text);
+    Matcher timeout = TIMEOUT_FORMAT.matcher(text);
     if (!timeout.matches()) {
       throw Status.INVALID_ARGUMENT.withDescription("invalid grpc-timeout: " + text).asException();
     }

@@ -46,13 +46,13 @@ public final class KvServer implements AutoCloseable {
    * Keys and values may use at most the heap size divided by this number. The log entries since the
    * last snapshot may need as much again, and the rest of the heap is left for requests.
    */
-  private static final int HEAP_SHARE_ALONE = 3;
+  private static final int HEAP_DIVISOR_ALONE = 3;
 
   /**
-   * The divisor that replaces {@link #HEAP_SHARE_ALONE} if the process has other roles that also
+   * The divisor that replaces {@link #HEAP_DIVISOR_ALONE} if the process has other roles that also
    * need the heap.
    */
-  private static final int HEAP_SHARE_WITH_OTHERS = 6;
+  private static final int HEAP_DIVISOR_WITH_OTHER_ROLES = 6;
 
   private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
 
@@ -131,7 +131,7 @@ public final class KvServer implements AutoCloseable {
   private static long quotaBytes(ServerConfig config) {
     long heap = Runtime.getRuntime().maxMemory();
     long heapShare =
-        heap / (config.roles().size() == 1 ? HEAP_SHARE_ALONE : HEAP_SHARE_WITH_OTHERS);
+        heap / (config.roles().size() == 1 ? HEAP_DIVISOR_ALONE : HEAP_DIVISOR_WITH_OTHER_ROLES);
     long quota = config.store().quotaBytes();
     if (quota > heapShare) {
       LOG.info(

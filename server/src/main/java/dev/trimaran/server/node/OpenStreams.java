@@ -27,7 +27,7 @@ final class OpenStreams implements ServerInterceptor {
    * The names of the unary calls that may wait indefinitely. During shutdown, these calls are
    * closed in the same way as streams.
    */
-  private static final Set<String> WAITING =
+  private static final Set<String> LONG_RUNNING_UNARY_METHODS =
       Set.of(
           LockGrpc.getLockMethod().getFullMethodName(),
           ElectionGrpc.getCampaignMethod().getFullMethodName());
@@ -39,7 +39,8 @@ final class OpenStreams implements ServerInterceptor {
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     MethodDescriptor<Q, R> method = call.getMethodDescriptor();
-    if (method.getType().serverSendsOneMessage() && !WAITING.contains(method.getFullMethodName())) {
+    if (method.getType().serverSendsOneMessage()
+        && !LONG_RUNNING_UNARY_METHODS.contains(method.getFullMethodName())) {
       return next.startCall(call, headers);
     }
     Stream<Q, R> stream = new Stream<>(call);

@@ -31,14 +31,14 @@ final class Ports implements AutoCloseable {
    * The shortest interval at which clients may send keepalive pings, in seconds. gRPC's default
    * minimum is much longer, and clients that ping more often than the minimum are disconnected.
    */
-  private static final long PING_SECONDS = 5;
+  private static final long MIN_PING_INTERVAL_SECONDS = 5;
 
   /**
    * The timeout for gRPC's handshake, chosen so that it never expires in practice. HTTP/1.1
    * connections on the same port never complete that handshake, so a shorter timeout would close
    * them. They have their own timeouts in {@link HttpLimits}.
    */
-  private static final long HANDSHAKE_DAYS = 365;
+  private static final long HANDSHAKE_TIMEOUT_DAYS = 365;
 
   private final ClientLoops loops;
   private final SharedPort shared;
@@ -136,7 +136,7 @@ final class Ports implements AutoCloseable {
         routes.posts() == HttpPostHandler.NONE
             ? HttpLimits.DEFAULT
             // Allow larger bodies for JSON requests, because base64 makes data a third larger.
-            : HttpLimits.DEFAULT.withBodies(2 * options.maxMessageBytes());
+            : HttpLimits.DEFAULT.withMaxBodyBytes(2 * options.maxMessageBytes());
     SharedPort shared = new SharedPort(routes, limits);
     ServerCredentials credentials = credentials(options, shared);
     OpenStreams streams = new OpenStreams();
@@ -147,9 +147,9 @@ final class Ports implements AutoCloseable {
               .bossEventLoopGroup(loops.group())
               .workerEventLoopGroup(loops.group())
               .channelType(loops.type())
-              .handshakeTimeout(HANDSHAKE_DAYS, TimeUnit.DAYS)
+              .handshakeTimeout(HANDSHAKE_TIMEOUT_DAYS, TimeUnit.DAYS)
               .keepAliveTime(options.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
-              .permitKeepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+              .permitKeepAliveTime(MIN_PING_INTERVAL_SECONDS, TimeUnit.SECONDS)
               .permitKeepAliveWithoutCalls(true)
               .maxInboundMessageSize(options.maxMessageBytes())
               .maxConcurrentCallsPerConnection(options.maxCalls())

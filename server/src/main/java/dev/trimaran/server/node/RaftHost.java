@@ -33,7 +33,7 @@ public final class RaftHost implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("trimaran");
 
   /** The names of the groups in traces. */
-  private static final List<String> GROUPS = List.of("kv", "events", "subjects", "ring");
+  private static final List<String> GROUP_NAMES = List.of("kv", "events", "subjects", "ring");
 
   /**
    * The maximum number of trace lines per second that each group records for routine messages. This
@@ -45,7 +45,7 @@ public final class RaftHost implements AutoCloseable {
    * Limits the memory used by the log entries since the last snapshot. A snapshot is taken when
    * they reach the heap size divided by this number.
    */
-  private static final int HEAP_SHARE_OF_LOG = 16;
+  private static final int LOG_HEAP_DIVISOR = 16;
 
   private final Topology topology;
   private final RealWorld world;
@@ -76,7 +76,7 @@ public final class RaftHost implements AutoCloseable {
     groups.decorate((group, builtIn) -> {
       ConsensusFactory chosen = group == 1 && custom != null ? custom : builtIn;
       Consumer<String> lines = instruments.trace();
-      return lines == null ? chosen : traced(chosen, GROUPS.get(group.intValue() - 1), lines);
+      return lines == null ? chosen : traced(chosen, GROUP_NAMES.get(group.intValue() - 1), lines);
     });
   }
 
@@ -121,11 +121,11 @@ public final class RaftHost implements AutoCloseable {
   /** Same as {@link #open(ServerConfig)}, but with tracing and fault injection. */
   public static RaftHost open(ServerConfig config, Instruments instruments) throws IOException {
     DataDirectory.requireComplete(config.member().dataDir());
-    return openUnfinished(config, instruments);
+    return openForRestore(config, instruments);
   }
 
   /** Opens the host without rejecting a directory that is still being restored. */
-  static RaftHost openUnfinished(ServerConfig config, Instruments instruments) throws IOException {
+  static RaftHost openForRestore(ServerConfig config, Instruments instruments) throws IOException {
     return open(Topology.of(config), config, instruments);
   }
 
@@ -187,7 +187,7 @@ public final class RaftHost implements AutoCloseable {
   private static boolean hasRaftState(Topology topology, RealWorld world) throws IOException {
     RaftNodeConfig any =
         RaftNodeConfig.of(topology.self(), topology.clusterId(), topology.voters());
-    for (int group = 1; group <= GROUPS.size(); group++) {
+    for (int group = 1; group <= GROUP_NAMES.size(); group++) {
       if (RaftGroups.participates(world.world(), any.withGroup(group))) {
         return true;
       }
@@ -237,7 +237,7 @@ public final class RaftHost implements AutoCloseable {
             defaults.maxUncommittedBytes(),
             defaults.snapshotChunkBytes());
     SnapshotPolicy snapshots = SnapshotPolicy.DEFAULT;
-    long logBytes = Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_LOG;
+    long logBytes = Runtime.getRuntime().maxMemory() / LOG_HEAP_DIVISOR;
     return RaftNodeConfig.of(topology.self(), topology.clusterId(), topology.voters())
         .withRaft(tick, limits)
         .withRejoin(rejoin)

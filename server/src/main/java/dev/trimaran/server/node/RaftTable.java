@@ -25,7 +25,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
   static final long GROUP = 4;
 
   private static final int HEARTBEATS_IN_FAILURE_TIMEOUT = 20;
-  private static final int HEARTBEATS_IN_ELECTION = 6;
+  private static final int HEARTBEATS_PER_ELECTION_TIMEOUT = 6;
 
   /**
    * The configuration of this group's write-ahead log. The log is small and needs little free disk
@@ -33,7 +33,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
    * the event store have started to reject them. Without these writes, a failed cache node could
    * not be replaced.
    */
-  private static final WalConfig LOG = new WalConfig(4 << 20, 1 << 20, 0, 16L << 20);
+  private static final WalConfig WAL_CONFIG = new WalConfig(4 << 20, 1 << 20, 0, 16L << 20);
 
   private static final SnapshotPolicy SNAPSHOTS = new SnapshotPolicy(1_000, 4 << 20, 100);
 
@@ -52,11 +52,11 @@ final class RaftTable implements TableGroup, AutoCloseable {
   RaftTable(RaftHost host, RingRules rules) throws IOException {
     Duration heartbeat = heartbeat(rules);
     RaftNodeConfig config =
-        host.nodeConfig(heartbeat, heartbeat.multipliedBy(HEARTBEATS_IN_ELECTION))
+        host.nodeConfig(heartbeat, heartbeat.multipliedBy(HEARTBEATS_PER_ELECTION_TIMEOUT))
             .withGroup(GROUP)
-            .withWal(LOG)
+            .withWal(WAL_CONFIG)
             .withSnapshots(SNAPSHOTS);
-    raft = host.groups().start(config, new TableMachine(this::applied));
+    raft = host.groups().start(config, new TableMachine(this::onTableApplied));
     raft.onRoleChange(_ -> roleChanged());
     roleChanged();
   }
@@ -70,7 +70,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
     return Duration.ofMillis(timeoutMs / HEARTBEATS_IN_FAILURE_TIMEOUT);
   }
 
-  private void applied(OwnershipTable next) {
+  private void onTableApplied(OwnershipTable next) {
     synchronized (lock) {
       if (next.version() != table.version()) {
         table = next;

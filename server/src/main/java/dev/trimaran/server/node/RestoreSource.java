@@ -34,7 +34,7 @@ final class RestoreSource implements EntrySource, Closeable {
    * The name of a subdirectory that exists in an event store's data directory, but never in a
    * backup.
    */
-  private static final String INDEX = "events";
+  private static final String INDEX_DIRECTORY = "events";
 
   private final EntrySource entries;
   private final Closeable files;
@@ -47,7 +47,7 @@ final class RestoreSource implements EntrySource, Closeable {
   }
 
   static RestoreSource open(Path source) throws IOException {
-    return Files.isDirectory(source.resolve(INDEX)) ? embedded(source) : backup(source);
+    return Files.isDirectory(source.resolve(INDEX_DIRECTORY)) ? embedded(source) : backup(source);
   }
 
   private static RestoreSource embedded(Path source) throws IOException {

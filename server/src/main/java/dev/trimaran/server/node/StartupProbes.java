@@ -42,7 +42,7 @@ public final class StartupProbes implements AutoCloseable {
   private final HttpLimits limits;
 
   private StartupProbes(ServerConfig config) {
-    limits = HttpLimits.DEFAULT.withBodies(2 * config.client().maxRequestBytes());
+    limits = HttpLimits.DEFAULT.withMaxBodyBytes(2 * config.client().maxRequestBytes());
   }
 
   /** Starts answering probes on the addresses of this node's roles. */

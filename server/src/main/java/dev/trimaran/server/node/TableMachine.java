@@ -20,16 +20,16 @@ final class TableMachine implements StateMachine {
    */
   private static final Result NOTHING = () -> new byte[0];
 
-  private final Consumer<OwnershipTable> published;
+  private final Consumer<OwnershipTable> listener;
   private OwnershipTable table = OwnershipTable.EMPTY;
 
   /**
    * Creates a state machine with an empty table.
    *
-   * @param published a callback that receives the table after each batch of commands
+   * @param listener a callback that receives the table after each batch of commands
    */
-  TableMachine(Consumer<OwnershipTable> published) {
-    this.published = published;
+  TableMachine(Consumer<OwnershipTable> listener) {
+    this.listener = listener;
   }
 
   @Override
@@ -51,7 +51,7 @@ final class TableMachine implements StateMachine {
 
   @Override
   public void batchApplied(long index) {
-    published.accept(table);
+    listener.accept(table);
   }
 
   @Override

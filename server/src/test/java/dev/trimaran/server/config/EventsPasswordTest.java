@@ -76,12 +76,15 @@ final class EventsPasswordTest {
   void whereOtherMachinesLogInAnOwnPasswordIsNeeded() {
     String on = "--events-authentication=on";
     String all = "--events-listen=0.0.0.0:0";
-    assertThat(read(Map.of(), on).ownPassword()).isFalse();
-    assertThat(read(Map.of(), all, "--insecure-bind").ownPassword()).isFalse();
-    assertThat(read(Map.of(), on, all, "--insecure-bind").ownPassword()).isTrue();
+    assertThat(read(Map.of(), on).requiresPasswordChange()).isFalse();
+    assertThat(read(Map.of(), all, "--insecure-bind").requiresPasswordChange()).isFalse();
+    assertThat(read(Map.of(), on, all, "--insecure-bind").requiresPasswordChange()).isTrue();
     List<String> tls = List.of("--events-tls-cert=cert.pem", "--events-tls-key=key.pem");
-    assertThat(read(Map.of(), all, tls.getFirst(), tls.getLast()).ownPassword()).isTrue();
-    assertThat(read(Map.of(), all, tls.getFirst(), tls.getLast(), "--insecure-bind").ownPassword())
+    assertThat(read(Map.of(), all, tls.getFirst(), tls.getLast()).requiresPasswordChange())
+        .isTrue();
+    assertThat(
+            read(Map.of(), all, tls.getFirst(), tls.getLast(), "--insecure-bind")
+                .requiresPasswordChange())
         .isTrue();
   }
 }

@@ -51,13 +51,13 @@ class RingConfigTest {
   void aCacheIsAloneUnlessItHasVirtualNodes() {
     ServerConfig config = ConfigReader.read(resolve("--name n1 --roles cache " + THREE, SECRETS));
     assertThat(config.cache().ring()).isEmpty();
-    assertThat(config.replicates()).isFalse();
+    assertThat(config.runsRaftGroup()).isFalse();
   }
 
   @Test
   void theMembersOfTheInitialClusterVote() {
     NodeSettings node = ring(NODE + THREE).node();
-    assertThat(read(NODE + THREE).replicates()).isTrue();
+    assertThat(read(NODE + THREE).runsRaftGroup()).isTrue();
     assertThat(node.shape()).isEqualTo(new RingShape(new Slots(1), 2, 3));
     assertThat(node.facts())
         .isEqualTo(
@@ -83,7 +83,7 @@ class RingConfigTest {
   void anyOtherNodeJoinsBySeedsAndIsOnlyACache(String more) {
     String line = "--name n4 --cache-vnodes 256 --cache-seeds 127.0.0.1:17001,[::1]:17011 " + more;
     assertThat(read(line).roles()).containsExactly(ServerConfig.Role.CACHE);
-    assertThat(read(line).replicates()).isFalse();
+    assertThat(read(line).runsRaftGroup()).isFalse();
     assertThat(ring(line).node().seeds()).containsExactly("127.0.0.1:17001", "[::1]:17011");
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Conformance tests for {@link Loops}. */
 public abstract class LoopsConformance {
 
-  private static final long MILLI = 1_000_000;
+  private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
    * A poller that records the time of each poll. A given function computes the time of the next
@@ -65,12 +65,12 @@ public abstract class LoopsConformance {
 
   @Test
   void pollsSoonAndThenWhenDue() {
-    CountingPoller poller = new CountingPoller(now -> now + 5 * MILLI);
+    CountingPoller poller = new CountingPoller(now -> now + 5 * NANOS_PER_MILLI);
     Loop loop = start(poller);
     await(() -> poller.count() == 4);
     loop.stop();
     for (int i = 1; i < 4; i++) {
-      assertThat(poller.gap(i)).isGreaterThanOrEqualTo(5 * MILLI);
+      assertThat(poller.gap(i)).isGreaterThanOrEqualTo(5 * NANOS_PER_MILLI);
     }
   }
 
@@ -116,14 +116,14 @@ public abstract class LoopsConformance {
 
   @Test
   void aStoppedLoopIsNeverPolledAgain() {
-    CountingPoller poller = new CountingPoller(now -> now + MILLI);
+    CountingPoller poller = new CountingPoller(now -> now + NANOS_PER_MILLI);
     Loop loop = start(poller);
     await(() -> poller.count() > 1);
     loop.stop();
     int count = poller.count();
     loop.wake();
     loop.stop();
-    CountingPoller other = new CountingPoller(now -> now + 10 * MILLI);
+    CountingPoller other = new CountingPoller(now -> now + 10 * NANOS_PER_MILLI);
     Loop otherLoop = start(other);
     await(() -> other.count() == 3);
     otherLoop.stop();
@@ -138,7 +138,7 @@ public abstract class LoopsConformance {
           synchronized (self) {
             self.forEach(Loop::stop);
           }
-          return now + MILLI;
+          return now + NANOS_PER_MILLI;
         });
     Loop loop = start(poller);
     synchronized (self) {

@@ -69,13 +69,13 @@ public final class AssertingDisk implements Disk {
     return disk.usableBytes();
   }
 
-  void wrote(String path) {
+  void markUnsynced(String path) {
     synchronized (unsynced) {
       unsynced.put(path, true);
     }
   }
 
-  void synced(String path) {
+  void markSynced(String path) {
     synchronized (unsynced) {
       unsynced.remove(path);
     }

@@ -41,7 +41,7 @@ final class AssertingFile implements DiskFile {
     checkOpen();
     ByteBuffer original = ByteBuffer.allocate(data.remaining()).put(data.duplicate()).flip();
     ByteBuffer view = data.duplicate();
-    disk.wrote(path());
+    disk.markUnsynced(path());
     Completion checked =
         failure -> {
           Checks.that(original.equals(view), "a buffer must not change while it is written");
@@ -53,7 +53,7 @@ final class AssertingFile implements DiskFile {
   @Override
   public void sync(Completion completion) {
     checkOpen();
-    disk.synced(path());
+    disk.markSynced(path());
     file.sync(AssertingDisk.once(completion));
   }
 
@@ -61,7 +61,7 @@ final class AssertingFile implements DiskFile {
   public void truncate(long size, Completion completion) {
     checkOpen();
     Checks.that(size >= 0, "a size must not be negative");
-    disk.wrote(path());
+    disk.markUnsynced(path());
     file.truncate(size, AssertingDisk.once(completion));
   }
 

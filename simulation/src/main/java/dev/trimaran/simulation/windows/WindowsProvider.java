@@ -91,7 +91,7 @@ final class WindowsProvider extends FileSystemProvider {
     }
   }
 
-  private static void requireNone(FileAttribute<?>[] attributes) {
+  private static void requireNoAttributes(FileAttribute<?>[] attributes) {
     if (attributes.length > 0) {
       throw new UnsupportedOperationException("Windows has no " + attributes[0].name());
     }
@@ -101,7 +101,7 @@ final class WindowsProvider extends FileSystemProvider {
   public synchronized FileChannel newFileChannel(
       Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
       throws IOException {
-    requireNone(attributes);
+    requireNoAttributes(attributes);
     Path file = checkReachable(path);
     denyIf(Files.isDirectory(file) || denied.contains(file), file);
     FileChannel channel = FileChannel.open(file, options);
@@ -141,7 +141,7 @@ final class WindowsProvider extends FileSystemProvider {
 
   @Override
   public void createDirectory(Path directory, FileAttribute<?>... attributes) throws IOException {
-    requireNone(attributes);
+    requireNoAttributes(attributes);
     Files.createDirectory(checkReachable(directory));
   }
 

@@ -51,24 +51,24 @@ class CacheMetricsAutoConfiguration {
       super(cache, cache.getName(), tags);
     }
 
-    private long of(ToLongFunction<TrimaranCache> metric) {
+    private long readMetric(ToLongFunction<TrimaranCache> metric) {
       TrimaranCache cache = getCache();
       return cache == null ? 0 : metric.applyAsLong(cache);
     }
 
     @Override
     protected Long size() {
-      return of(cache -> cache.getNativeCache().size());
+      return readMetric(cache -> cache.getNativeCache().size());
     }
 
     @Override
     protected long hitCount() {
-      return of(TrimaranCache::hits);
+      return readMetric(TrimaranCache::hits);
     }
 
     @Override
     protected Long missCount() {
-      return of(TrimaranCache::misses);
+      return readMetric(TrimaranCache::misses);
     }
 
     /**
@@ -82,7 +82,7 @@ class CacheMetricsAutoConfiguration {
 
     @Override
     protected long putCount() {
-      return of(TrimaranCache::puts);
+      return readMetric(TrimaranCache::puts);
     }
 
     @Override

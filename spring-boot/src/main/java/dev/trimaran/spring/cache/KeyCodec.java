@@ -39,13 +39,13 @@ final class KeyCodec implements Codec<Object> {
    * least recently used object is forgotten, and values that were cached under its number can no
    * longer be found.
    */
-  static final int MAX_NUMBERED = 10_000;
+  static final int MAX_NUMBERED_KEYS = 10_000;
 
   /**
    * Types whose values are equal exactly when their {@code toString} results are equal. The classes
    * in {@code java.time} also have this property, but are not listed.
    */
-  private static final Set<Class<?>> PLAIN =
+  private static final Set<Class<?>> SIMPLE_TYPES =
       Set.of(
           String.class,
           Boolean.class,
@@ -70,13 +70,13 @@ final class KeyCodec implements Codec<Object> {
     ReflectionUtils.makeAccessible(ARGUMENTS);
   }
 
-  private final Map<Object, Long> numbered =
+  private final Map<Object, Long> keyNumbers =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Object, Long> eldest) {
-          return size() > MAX_NUMBERED;
+          return size() > MAX_NUMBERED_KEYS;
         }
       };
 
@@ -107,14 +107,14 @@ final class KeyCodec implements Codec<Object> {
       case Record row -> appendAll(text, row.getClass().getName(), components(row));
       case List<?> list -> appendAll(text, "List", list.toArray());
       case Object array when array.getClass().isArray() -> appendAll(text, "Array", array);
-      case Object value when isPlain(value.getClass()) ->
+      case Object value when isSimpleType(value.getClass()) ->
           appendText(text, value.getClass().getSimpleName(), value.toString());
       default -> text.append('#').append(number(part)).append(' ');
     }
   }
 
-  private static boolean isPlain(Class<?> type) {
-    return PLAIN.contains(type) || type.getPackageName().equals("java.time");
+  private static boolean isSimpleType(Class<?> type) {
+    return SIMPLE_TYPES.contains(type) || type.getPackageName().equals("java.time");
   }
 
   private static void appendText(StringBuilder text, String type, String value) {
@@ -138,6 +138,6 @@ final class KeyCodec implements Codec<Object> {
   }
 
   private synchronized long number(Object key) {
-    return numbered.computeIfAbsent(key, _ -> ++lastNumber);
+    return keyNumbers.computeIfAbsent(key, _ -> ++lastNumber);
   }
 }

@@ -13,7 +13,8 @@ import org.springframework.boot.health.contributor.Health;
  */
 final class EventLogHealthIndicator extends AbstractHealthIndicator {
 
-  private static final Read LAST = Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate();
+  private static final Read READ_LAST_EVENT =
+      Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate();
 
   private final EventLog log;
 
@@ -24,6 +25,6 @@ final class EventLogHealthIndicator extends AbstractHealthIndicator {
 
   @Override
   protected void doHealthCheck(Health.Builder health) {
-    health.up().withDetail("events", log.read(LAST).last() + 1);
+    health.up().withDetail("events", log.read(READ_LAST_EVENT).last() + 1);
   }
 }

@@ -61,19 +61,19 @@ final class ProgressMeters {
     }
   }
 
-  private Meters of(String name) {
+  private Meters metersFor(String name) {
     return meters.computeIfAbsent(name, key -> new Meters(registry, kind, key));
   }
 
   private void progressed(String name, int events, long behind, int stuck) {
-    Meters entry = of(name);
+    Meters entry = metersFor(name);
     entry.events.increment(events);
     entry.behind = behind;
     entry.stuck = stuck;
   }
 
   private void ended(String name) {
-    Meters entry = of(name);
+    Meters entry = metersFor(name);
     entry.behind = Double.NaN;
     entry.stuck = Double.NaN;
   }
@@ -88,7 +88,7 @@ final class ProgressMeters {
 
       @Override
       public void failed(String projection, Throwable reason) {
-        meters.of(projection).failures.increment();
+        meters.metersFor(projection).failures.increment();
       }
 
       @Override
@@ -108,7 +108,7 @@ final class ProgressMeters {
 
       @Override
       public void failed(String process, Throwable reason) {
-        meters.of(process).failures.increment();
+        meters.metersFor(process).failures.increment();
       }
 
       @Override

@@ -98,11 +98,11 @@ class KeyCodecTest {
   @Test
   void aNumberThatIsForgottenIsNotGivenAgain() {
     Set<String> texts = new TreeSet<>();
-    for (int i = 0; i <= KeyCodec.MAX_NUMBERED; i++) {
+    for (int i = 0; i <= KeyCodec.MAX_NUMBERED_KEYS; i++) {
       texts.add(text(new Point(i, 0)));
     }
-    assertThat(texts).hasSize(KeyCodec.MAX_NUMBERED + 1);
+    assertThat(texts).hasSize(KeyCodec.MAX_NUMBERED_KEYS + 1);
     assertThat(texts.add(text(new Point(0, 0)))).isTrue();
-    assertThat(texts.add(text(new Point(KeyCodec.MAX_NUMBERED, 0)))).isFalse();
+    assertThat(texts.add(text(new Point(KeyCodec.MAX_NUMBERED_KEYS, 0)))).isFalse();
   }
 }

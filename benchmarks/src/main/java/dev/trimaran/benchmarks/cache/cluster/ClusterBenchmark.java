@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  */
 public final class ClusterBenchmark {
 
-  private static final double MICROS_IN_A_MILLI = 1e3;
+  private static final double MICROS_PER_MILLI = 1e3;
 
   private final ThroughputPlan plan;
   private final Consumer<String> progress;
@@ -37,7 +37,8 @@ public final class ClusterBenchmark {
     this.progress = progress;
   }
 
-  private record Side(RunningCluster cluster, Map<InetSocketAddress, List<String>> keys) {
+  private record ClusterUnderLoad(
+      RunningCluster cluster, Map<InetSocketAddress, List<String>> keys) {
     ClusterLoad load(ThroughputCell.Shape shape) {
       return new ClusterLoad(keys, shape, cluster.needsWait());
     }
@@ -53,10 +54,10 @@ public final class ClusterBenchmark {
     List<ThroughputCell> cells = new ArrayList<>();
     try (RunningCluster first = RunningCluster.start(ours, replicationFactor);
         RunningCluster second = RunningCluster.start(baseline, replicationFactor)) {
-      List<Side> sides = List.of(warmUp(first), warmUp(second));
+      List<ClusterUnderLoad> sides = List.of(warmUp(first), warmUp(second));
       for (int round = 1; round <= plan.rounds(); round++) {
         for (ThroughputCell.Shape shape : plan.shapes()) {
-          for (Side side : round % 2 == 1 ? sides : sides.reversed()) {
+          for (ClusterUnderLoad side : round % 2 == 1 ? sides : sides.reversed()) {
             cells.add(measure(side, shape, round));
             progress.accept(ThroughputReport.line(cells.getLast()));
           }
@@ -66,30 +67,32 @@ public final class ClusterBenchmark {
     return cells;
   }
 
-  private Side warmUp(RunningCluster cluster) throws IOException {
+  private ClusterUnderLoad warmUp(RunningCluster cluster) throws IOException {
     try {
       List<String> keys = IntStream.range(0, plan.keys()).mapToObj(i -> "key:" + i).toList();
-      var side = new Side(cluster, cluster.groupByPrimary(keys));
+      var side = new ClusterUnderLoad(cluster, cluster.groupByPrimary(keys));
       for (ThroughputCell.Shape shape : plan.shapes()) {
-        prepared(side, shape).run(plan.connections(), plan.startSeconds() / plan.shapes().size());
+        prepareLoad(side, shape)
+            .run(plan.connections(), plan.startSeconds() / plan.shapes().size());
       }
       return side;
     } catch (IOException e) {
-      throw cluster.failed(e);
+      throw cluster.keepLogsAndWrap(e);
     }
   }
 
-  private static ClusterLoad prepared(Side side, ThroughputCell.Shape shape) throws IOException {
+  private static ClusterLoad prepareLoad(ClusterUnderLoad side, ThroughputCell.Shape shape)
+      throws IOException {
     if (shape.row() == ThroughputRow.GET) {
       side.load(new ThroughputCell.Shape(ThroughputRow.SET, shape.valueBytes(), 1)).sendAll();
     }
     return side.load(shape);
   }
 
-  private ThroughputCell measure(Side side, ThroughputCell.Shape shape, int round)
+  private ThroughputCell measure(ClusterUnderLoad side, ThroughputCell.Shape shape, int round)
       throws IOException {
     try {
-      ClusterLoad load = prepared(side, shape);
+      ClusterLoad load = prepareLoad(side, shape);
       load.run(plan.connections(), plan.warmUpSeconds());
       var meter = new CpuMeter(side.cluster().pids());
       meter.start();
@@ -101,13 +104,13 @@ public final class ClusterBenchmark {
           round,
           result.requests(),
           result.perSecond(),
-          result.micros().getValueAtPercentile(50) / MICROS_IN_A_MILLI,
-          result.micros().getValueAtPercentile(99) / MICROS_IN_A_MILLI,
+          result.micros().getValueAtPercentile(50) / MICROS_PER_MILLI,
+          result.micros().getValueAtPercentile(99) / MICROS_PER_MILLI,
           1e6 * cpu.servers() / result.requests(),
-          side.cluster().resident(),
+          side.cluster().residentBytes(),
           cpu.foreignPercent());
     } catch (IOException e) {
-      throw side.cluster().failed(e);
+      throw side.cluster().keepLogsAndWrap(e);
     }
   }
 }

@@ -46,7 +46,7 @@ final class ClusterLoad {
   private final List<Target> targets = new ArrayList<>();
   private final int pipeline;
   private final int longestRequest;
-  private final boolean waits;
+  private final boolean sendsWait;
   private final byte[] replies;
   private final SplittableRandom random = new SplittableRandom(1);
 
@@ -59,7 +59,7 @@ final class ClusterLoad {
    *     replica to acknowledge the writes
    */
   ClusterLoad(
-      Map<InetSocketAddress, List<String>> keys, ThroughputCell.Shape shape, boolean waits) {
+      Map<InetSocketAddress, List<String>> keys, ThroughputCell.Shape shape, boolean sendsWait) {
     boolean writes = shape.row() == ThroughputRow.SET;
     String value = "v".repeat(shape.valueBytes());
     Function<String, byte[]> request =
@@ -73,9 +73,9 @@ final class ClusterLoad {
             .mapToInt(bytes -> bytes.length)
             .max()
             .orElseThrow();
-    this.waits = waits && writes;
+    this.sendsWait = sendsWait && writes;
     String reply = writes ? "+OK\r\n" : "$" + value.length() + "\r\n" + value + "\r\n";
-    this.replies = (reply.repeat(pipeline) + (this.waits ? ":1\r\n" : "")).getBytes(US_ASCII);
+    this.replies = (reply.repeat(pipeline) + (this.sendsWait ? ":1\r\n" : "")).getBytes(US_ASCII);
   }
 
   private static byte[] request(String... words) {
@@ -111,8 +111,8 @@ final class ClusterLoad {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
         channel.register(selector, SelectionKey.OP_WRITE, new Connection(channel, target));
       }
-      long began = System.nanoTime();
-      long end = began + (long) (seconds * 1e9);
+      long startNanos = System.nanoTime();
+      long end = startNanos + (long) (seconds * 1e9);
       for (int active = connections; active > 0; selector.selectedKeys().clear()) {
         if (selector.select(TIMEOUT_MILLIS) == 0) {
           throw new IOException("no reply for " + TIMEOUT_MILLIS / 1_000 + " s");
@@ -122,7 +122,7 @@ final class ClusterLoad {
         }
       }
       long requests = micros.getTotalCount() * pipeline;
-      return new Result(requests, requests * 1e9 / (System.nanoTime() - began), micros);
+      return new Result(requests, requests * 1e9 / (System.nanoTime() - startNanos), micros);
     } finally {
       for (SocketChannel channel : channels) {
         channel.close();
@@ -173,7 +173,7 @@ final class ClusterLoad {
       for (int i = 0; i < pipeline; i++) {
         out.put(target.requests().get(random.nextInt(target.requests().size())));
       }
-      if (waits) {
+      if (sendsWait) {
         out.put(WAIT);
       }
       out.flip();

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
 import dev.trimaran.benchmarks.machine.Memory;
-import dev.trimaran.benchmarks.process.Scratch;
 import dev.trimaran.benchmarks.process.ServerProcess;
+import dev.trimaran.benchmarks.process.TempDirectory;
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class RunningCluster implements AutoCloseable {
   static final int SLOTS = 16_384;
   private static final int PRIMARIES = 3;
   private static final int PORTS_PER_NODE = 4;
-  private static final Duration START_LIMIT = Duration.ofSeconds(120);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
 
   /**
    * The name and TCP ports of a node. {@code port} serves cluster clients, and {@code bus} serves
@@ -45,14 +45,14 @@ final class RunningCluster implements AutoCloseable {
 
   private final CacheProgram program;
   private final int replicationFactor;
-  private final Scratch scratch;
+  private final TempDirectory scratch;
   private final List<Node> nodes = new ArrayList<>();
   private final List<ServerProcess> processes = new ArrayList<>();
 
   private RunningCluster(CacheProgram program, int replicationFactor) throws IOException {
     this.program = program;
     this.replicationFactor = replicationFactor;
-    this.scratch = Scratch.create("trimaran-bench-" + program.name() + "-");
+    this.scratch = TempDirectory.create("trimaran-bench-" + program.name() + "-");
     int count = program.isRedis() ? PRIMARIES * replicationFactor : PRIMARIES;
     Iterator<Integer> ports = FreePorts.pick(count * PORTS_PER_NODE).iterator();
     for (int i = 1; i <= count; i++) {
@@ -68,7 +68,7 @@ final class RunningCluster implements AutoCloseable {
       cluster.form();
       return cluster;
     } catch (IOException e) {
-      IOException failure = cluster.failed(e);
+      IOException failure = cluster.keepLogsAndWrap(e);
       cluster.close();
       throw failure;
     } catch (InterruptedException | RuntimeException e) {
@@ -83,7 +83,7 @@ final class RunningCluster implements AutoCloseable {
       List<String> line =
           new ArrayList<>(
               program.commandLine(program.isRedis() ? node.port() : node.plain(), data));
-      line.addAll(List.of((program.isRedis() ? redisFlags(node) : ourFlags(node)).split(" ")));
+      line.addAll(List.of((program.isRedis() ? redisFlags(node) : trimaranFlags(node)).split(" ")));
       processes.add(ServerProcess.start(line, scratch.directory().resolve(node.name() + ".log")));
     }
     if (program.isRedis()) {
@@ -96,7 +96,7 @@ final class RunningCluster implements AutoCloseable {
     }
   }
 
-  private String ourFlags(Node node) {
+  private String trimaranFlags(Node node) {
     String voters =
         nodes.stream().map(each -> each.name() + "=127.0.0.1:" + each.peer()).collect(joining(","));
     return String.join(
@@ -142,7 +142,7 @@ final class RunningCluster implements AutoCloseable {
 
   private void await(Node node, String command, String... lines)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_LIMIT.toNanos();
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!reports(node, command, List.of(lines))) {
       if (System.nanoTime() - deadline > 0
           || !processes.stream().allMatch(ServerProcess::isAlive)) {
@@ -193,7 +193,7 @@ final class RunningCluster implements AutoCloseable {
   private static InetSocketAddress[] primaries(RespClient client) throws IOException {
     var primaries = new InetSocketAddress[SLOTS];
     client.send("CLUSTER", "SLOTS");
-    for (Object each : (List<?>) client.tree()) {
+    for (Object each : (List<?>) client.nestedReply()) {
       List<?> range = (List<?>) each;
       int port = number(((List<?>) range.get(2)).get(1));
       var primary = new InetSocketAddress(getLoopbackAddress(), port);
@@ -211,7 +211,7 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Returns the total resident memory of all nodes, in bytes. */
-  long resident() throws IOException {
+  long residentBytes() throws IOException {
     long sum = 0;
     for (long pid : pids()) {
       sum += Memory.resident(pid);
@@ -220,7 +220,7 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Preserves the log files and returns an exception whose message gives their location. */
-  IOException failed(IOException cause) {
+  IOException keepLogsAndWrap(IOException cause) {
     return new IOException(
         name() + ": " + cause.getMessage() + "; its logs are kept in " + scratch.keep(), cause);
   }

@@ -24,10 +24,10 @@ import java.util.function.Consumer;
 public final class ExpiryBenchmark {
 
   private static final int VALUE_BYTES = 32;
-  private static final String EVENTS = "notify-keyspace-events";
+  private static final String NOTIFICATION_SETTING = "notify-keyspace-events";
 
   /** The time between setting the first probe key and the first expiry. */
-  private static final Duration LEAD = Duration.ofSeconds(3);
+  private static final Duration LEAD_TIME = Duration.ofSeconds(3);
 
   private final ExpiryPlan plan;
   private final Consumer<String> progress;
@@ -45,9 +45,9 @@ public final class ExpiryBenchmark {
       for (long others : plan.others()) {
         for (int i = 0; i < programs.size(); i++) {
           CacheProgram program = programs.get((i + round - 1) % programs.size());
-          ExpiryCell lateness = measure(program, others, round);
-          all.add(lateness);
-          progress.accept(ExpiryReport.line(lateness));
+          ExpiryCell cell = measure(program, others, round);
+          all.add(cell);
+          progress.accept(ExpiryReport.line(cell));
         }
       }
     }
@@ -63,10 +63,10 @@ public final class ExpiryBenchmark {
             SetRequests.redis("other:%09d", VALUE_BYTES, ExpiryPlan.BACKGROUND_TTL_SECONDS);
         Loader.fill(server.address(), filler, others);
         try (var listener = new ExpiryListener(server.address(), plan.probes())) {
-          return time(server, client, listener, new Place(others, round));
+          return time(server, client, listener, new MeasurementId(others, round));
         }
       } catch (IOException e) {
-        throw server.failed("measuring expiry with " + others + " other keys", e);
+        throw server.keepLogAndWrap("measuring expiry with " + others + " other keys", e);
       }
     }
   }
@@ -76,12 +76,12 @@ public final class ExpiryBenchmark {
    * the setting would send no notifications and so appear infinitely slow.
    */
   private static void enableNotifications(RespClient client) throws IOException {
-    client.call("CONFIG", "SET", EVENTS, "Ex");
-    String set = client.call("CONFIG", "GET", EVENTS);
+    client.call("CONFIG", "SET", NOTIFICATION_SETTING, "Ex");
+    String set = client.call("CONFIG", "GET", NOTIFICATION_SETTING);
     if (!set.contains("E") || !set.contains("x")) {
       throw new IOException(
           "after CONFIG SET "
-              + EVENTS
+              + NOTIFICATION_SETTING
               + " Ex, the setting is '"
               + set
               + "': the server does not send expiry notifications");
@@ -92,12 +92,12 @@ public final class ExpiryBenchmark {
    * Identifies a measurement by its round and by the number of other keys with a TTL that the
    * server holds.
    */
-  private record Place(long others, int round) {}
+  private record MeasurementId(long others, int round) {}
 
   private ExpiryCell time(
-      RunningCache server, RespClient client, ExpiryListener listener, Place place)
+      RunningCache server, RespClient client, ExpiryListener listener, MeasurementId place)
       throws IOException, InterruptedException {
-    Instant first = Instant.now().plus(LEAD);
+    Instant first = Instant.now().plus(LEAD_TIME);
     long[] deadlines = set(client, first);
     long remaining = Duration.between(Instant.now(), first).toMillis();
     if (remaining < 0) {
@@ -105,7 +105,7 @@ public final class ExpiryBenchmark {
           "setting "
               + plan.probes()
               + " keys took longer than "
-              + LEAD.toSeconds()
+              + LEAD_TIME.toSeconds()
               + " s; reduce --probes");
     }
     TimeUnit.MILLISECONDS.sleep(remaining);
@@ -120,9 +120,9 @@ public final class ExpiryBenchmark {
         place.round(),
         plan.probes(),
         lags.arrived(),
-        lags.at(0.5),
-        lags.at(0.99),
-        lags.at(1),
+        lags.atQuantile(0.5),
+        lags.atQuantile(0.99),
+        lags.atQuantile(1),
         100 * cpu.servers() / cpu.wall(),
         cpu.foreignPercent());
   }
@@ -132,7 +132,7 @@ public final class ExpiryBenchmark {
     long[] deadlines = new long[plan.probes()];
     for (int i = 0; i < deadlines.length; i++) {
       long millis = first.toEpochMilli() + (long) (1e3 * plan.spreadSeconds() * i / plan.probes());
-      client.call("SET", ExpiryListener.PREFIX + i, "x", "PXAT", Long.toString(millis));
+      client.call("SET", ExpiryListener.PROBE_KEY_PREFIX + i, "x", "PXAT", Long.toString(millis));
       deadlines[i] = 1_000 * millis;
     }
     return deadlines;

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  */
 final class ExpiryListener implements AutoCloseable {
 
-  static final String PREFIX = "probe:";
+  static final String PROBE_KEY_PREFIX = "probe:";
 
   private static final String CHANNEL = "__keyevent@0__:expired";
 
@@ -39,8 +39,8 @@ final class ExpiryListener implements AutoCloseable {
         List<String> push = client.reply();
         long now = micros(Instant.now());
         String key = push.size() == 3 ? push.get(2) : "";
-        if (key.startsWith(PREFIX)) {
-          int probe = Integer.parseInt(key.substring(PREFIX.length()));
+        if (key.startsWith(PROBE_KEY_PREFIX)) {
+          int probe = Integer.parseInt(key.substring(PROBE_KEY_PREFIX.length()));
           if (events.compareAndSet(probe, 0, now)) {
             missing.countDown();
           }

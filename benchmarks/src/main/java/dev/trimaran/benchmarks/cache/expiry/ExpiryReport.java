@@ -19,20 +19,20 @@ public final class ExpiryReport {
   }
 
   /** Formats one measurement as a progress line. */
-  static String line(ExpiryCell one) {
+  static String line(ExpiryCell cell) {
     return String.format(
         Locale.ROOT,
         "  %,9d others %-10s round %d: %d of %d events  p50 %,.1f ms  p99 %,.1f ms  cpu %.1f %%"
             + "  foreign %.0f %%",
-        one.others(),
-        one.server(),
-        one.round(),
-        one.arrived(),
-        one.probes(),
-        one.p50Ms(),
-        one.p99Ms(),
-        one.serverPercent(),
-        one.foreignPercent());
+        cell.others(),
+        cell.server(),
+        cell.round(),
+        cell.arrived(),
+        cell.probes(),
+        cell.p50Ms(),
+        cell.p99Ms(),
+        cell.serverPercent(),
+        cell.foreignPercent());
   }
 
   /**
@@ -69,7 +69,7 @@ public final class ExpiryReport {
   private static void row(StringBuilder out, List<ExpiryCell> row) {
     ExpiryCell first = row.getFirst();
     int arrived = row.stream().mapToInt(ExpiryCell::arrived).min().orElse(0);
-    Spread tail = spread(row, ExpiryCell::p99Ms);
+    Spread p99Spread = spread(row, ExpiryCell::p99Ms);
     out.append(
         String.format(
             Locale.ROOT,
@@ -77,8 +77,8 @@ public final class ExpiryReport {
             first.others(),
             first.server(),
             lag(spread(row, ExpiryCell::p50Ms).median(), arrived, first.probes(), 0.5),
-            lag(tail.median(), arrived, first.probes(), 0.99),
-            tail.range("%,.1f"),
+            lag(p99Spread.median(), arrived, first.probes(), 0.99),
+            p99Spread.range("%,.1f"),
             lag(spread(row, ExpiryCell::maxMs).median(), arrived, first.probes(), 1),
             arrived + " of " + first.probes(),
             spread(row, ExpiryCell::serverPercent).median(),
@@ -89,21 +89,21 @@ public final class ExpiryReport {
    * Formats a lag. If too many notifications are missing, the lag is only a lower bound and is
    * prefixed with {@code >}.
    */
-  private static String lag(double millis, int arrived, int probes, double share) {
-    String shown = String.format(Locale.ROOT, "%,.1f", millis);
-    return arrived < share * probes ? ">" + shown : shown;
+  private static String lag(double millis, int arrived, int probes, double quantile) {
+    String text = String.format(Locale.ROOT, "%,.1f", millis);
+    return arrived < quantile * probes ? ">" + text : text;
   }
 
   private void ratio(StringBuilder out, long others, String server, String baseline) {
-    double[] tails = ratios(others, server, baseline, ExpiryCell::p99Ms);
+    double[] p99Ratios = ratios(others, server, baseline, ExpiryCell::p99Ms);
     out.append(
         String.format(
             Locale.ROOT,
             "%,10d  ratio     %13.4f%13.4f%26s  to %s%n",
             others,
             Spread.of(ratios(others, server, baseline, ExpiryCell::p50Ms)).median(),
-            Spread.of(tails).median(),
-            Spread.of(tails).range("%.4f"),
+            Spread.of(p99Ratios).median(),
+            Spread.of(p99Ratios).range("%.4f"),
             baseline));
   }
 
@@ -111,23 +111,23 @@ public final class ExpiryReport {
    * Returns, for each round, the metric of one server divided by the same metric of another server.
    */
   public double[] ratios(
-      long others, String server, String baseline, ToDoubleFunction<ExpiryCell> of) {
+      long others, String server, String baseline, ToDoubleFunction<ExpiryCell> metric) {
     List<ExpiryCell> ours = pick(others, server);
     List<ExpiryCell> theirs = pick(others, baseline);
     double[] ratios = new double[Math.min(ours.size(), theirs.size())];
     for (int i = 0; i < ratios.length; i++) {
-      ratios[i] = of.applyAsDouble(ours.get(i)) / of.applyAsDouble(theirs.get(i));
+      ratios[i] = metric.applyAsDouble(ours.get(i)) / metric.applyAsDouble(theirs.get(i));
     }
     return ratios;
   }
 
   private List<ExpiryCell> pick(long others, String server) {
     return all.stream()
-        .filter(one -> one.others() == others && one.server().equals(server))
+        .filter(cell -> cell.others() == others && cell.server().equals(server))
         .toList();
   }
 
-  private static Spread spread(List<ExpiryCell> row, ToDoubleFunction<ExpiryCell> of) {
-    return Spread.of(row.stream().mapToDouble(of).toArray());
+  private static Spread spread(List<ExpiryCell> row, ToDoubleFunction<ExpiryCell> metric) {
+    return Spread.of(row.stream().mapToDouble(metric).toArray());
   }
 }

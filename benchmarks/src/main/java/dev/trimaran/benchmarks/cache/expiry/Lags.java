@@ -20,17 +20,17 @@ final class Lags {
   /**
    * Computes the delays. All times are in microseconds since the epoch.
    *
-   * @param deadlines the expiry time of each key
+   * @param expiryTimes the expiry time of each key
    * @param events the arrival time of each notification, or 0 if it is missing
    * @param end the time at which waiting stopped
    */
-  static Lags of(long[] deadlines, long[] events, long end) {
-    double[] lags = new double[deadlines.length];
+  static Lags of(long[] expiryTimes, long[] events, long end) {
+    double[] lags = new double[expiryTimes.length];
     int arrived = 0;
     for (int i = 0; i < lags.length; i++) {
       long event = events[i] == 0 ? end : events[i];
       arrived += events[i] == 0 ? 0 : 1;
-      lags[i] = (event - deadlines[i]) / 1e3;
+      lags[i] = (event - expiryTimes[i]) / 1e3;
     }
     Arrays.sort(lags);
     return new Lags(lags, arrived);
@@ -42,7 +42,7 @@ final class Lags {
   }
 
   /** Returns the delay at the given quantile, where 1 is the maximum. */
-  double at(double share) {
-    return sorted[(int) Math.ceil(share * sorted.length) - 1];
+  double atQuantile(double quantile) {
+    return sorted[(int) Math.ceil(quantile * sorted.length) - 1];
   }
 }

@@ -52,7 +52,7 @@ public final class MemoryBenchmark {
     try (RunningCache server = RunningCache.start(program)) {
       try {
         TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
-        long empty = server.resident();
+        long empty = server.residentBytes();
         var meter = new CpuMeter(List.of(server.pid()));
         meter.start();
         Loader.fill(server.address(), filler(program, shape), shape.entries());
@@ -67,7 +67,7 @@ public final class MemoryBenchmark {
                   + shape.entries()
                   + " entries; give it more memory, or reduce --entries");
         }
-        long loaded = server.resident();
+        long loaded = server.residentBytes();
         TimeUnit.SECONDS.sleep(plan.restSeconds());
         return new MemoryCell(
             shape,
@@ -75,18 +75,18 @@ public final class MemoryBenchmark {
             round,
             empty,
             loaded,
-            server.resident(),
+            server.residentBytes(),
             shape.entries() / cpu.wall(),
             1e6 * cpu.servers() / shape.entries(),
             cpu.foreignPercent());
       } catch (IOException e) {
-        throw server.failed("loading " + shape.entries() + " entries", e);
+        throw server.keepLogAndWrap("loading " + shape.entries() + " entries", e);
       }
     }
   }
 
   private SetRequests filler(CacheProgram program, MemoryPlan.Shape shape) {
-    int seconds = shape.timeToLive() ? MemoryPlan.SECONDS_TO_LIVE : 0;
+    int seconds = shape.timeToLive() ? MemoryPlan.TTL_SECONDS : 0;
     return switch (program.protocol()) {
       case RESP -> SetRequests.redis(MemoryPlan.KEY_FORMAT, plan.valueBytes(), seconds);
       case MEMCACHED -> SetRequests.memcached(MemoryPlan.KEY_FORMAT, plan.valueBytes(), seconds);

@@ -20,7 +20,7 @@ public record MemoryPlan(
   static final String KEY_FORMAT = "k%09d";
 
   /** The TTL in seconds, which is long enough that no entry expires during a run. */
-  static final int SECONDS_TO_LIVE = 86_400;
+  static final int TTL_SECONDS = 86_400;
 
   private static final long MAX_ENTRIES = 999_999_999;
 
@@ -55,7 +55,7 @@ public record MemoryPlan(
 
   List<Shape> shapes() {
     return entries.stream()
-        .flatMap(count -> timeToLive.stream().map(deadline -> new Shape(count, deadline)))
+        .flatMap(count -> timeToLive.stream().map(hasTtl -> new Shape(count, hasTtl)))
         .toList();
   }
 }

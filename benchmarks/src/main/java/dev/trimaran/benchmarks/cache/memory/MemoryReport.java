@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
  */
 public final class MemoryReport {
 
-  private static final String HEAD = "%11s %-4s %-10s%9s%18s%10s%10s%10s%11s%9s%10s%n";
+  private static final String HEADER_FORMAT = "%11s %-4s %-10s%9s%18s%10s%10s%10s%11s%9s%10s%n";
 
   private final List<MemoryCell> all;
 
@@ -21,21 +21,21 @@ public final class MemoryReport {
   }
 
   /** Formats one measurement as a progress line. */
-  static String line(MemoryCell one) {
+  static String line(MemoryCell cell) {
     return String.format(
         Locale.ROOT,
         "  %,11d %-4s %-10s round %d: %.1f B/entry  RSS %,d MiB, at rest %,d, empty %,d  load %,.0f/s"
             + "  foreign %.0f %%",
-        one.shape().entries(),
-        ttlLabel(one.shape()),
-        one.server(),
-        one.round(),
-        one.bytesPerEntry(),
-        one.residentLoaded() >> 20,
-        one.residentAtRest() >> 20,
-        one.residentEmpty() >> 20,
-        one.loadPerSecond(),
-        one.foreignPercent());
+        cell.shape().entries(),
+        ttlLabel(cell.shape()),
+        cell.server(),
+        cell.round(),
+        cell.bytesPerEntry(),
+        cell.residentLoaded() >> 20,
+        cell.residentAtRest() >> 20,
+        cell.residentEmpty() >> 20,
+        cell.loadPerSecond(),
+        cell.foreignPercent());
   }
 
   /**
@@ -47,7 +47,7 @@ public final class MemoryReport {
     out.append(
         String.format(
             Locale.ROOT,
-            HEAD,
+            HEADER_FORMAT,
             "entries",
             "TTL",
             "server",
@@ -83,9 +83,9 @@ public final class MemoryReport {
             server,
             each.median(),
             each.range("%.1f"),
-            of(shape, server, one -> one.residentLoaded() >> 20).median(),
-            of(shape, server, one -> one.residentAtRest() >> 20).median(),
-            of(shape, server, one -> one.residentEmpty() >> 20).median(),
+            of(shape, server, cell -> cell.residentLoaded() >> 20).median(),
+            of(shape, server, cell -> cell.residentAtRest() >> 20).median(),
+            of(shape, server, cell -> cell.residentEmpty() >> 20).median(),
             of(shape, server, MemoryCell::loadPerSecond).median(),
             of(shape, server, MemoryCell::cpuSecondsPerMillion).median(),
             of(shape, server, MemoryCell::foreignPercent).median()));
@@ -129,7 +129,7 @@ public final class MemoryReport {
 
   private double[] values(MemoryPlan.Shape shape, String server, ToDoubleFunction<MemoryCell> of) {
     return all.stream()
-        .filter(one -> one.shape().equals(shape) && one.server().equals(server))
+        .filter(cell -> cell.shape().equals(shape) && cell.server().equals(server))
         .mapToDouble(of)
         .toArray();
   }

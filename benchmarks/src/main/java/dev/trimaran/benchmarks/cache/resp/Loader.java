@@ -25,7 +25,7 @@ public final class Loader {
    *
    * @throws IOException on the first error reply, or if the server sends nothing for a minute
    */
-  public static void fill(InetSocketAddress server, SetRequests filler, long count)
+  public static void fill(InetSocketAddress server, SetRequests requests, long count)
       throws IOException {
     try (Socket socket = new Socket()) {
       socket.connect(server, TIMEOUT_MILLIS);
@@ -37,13 +37,13 @@ public final class Loader {
           .daemon()
           .start(() -> {
             try {
-              count(in, filler.successByte(), count);
+              count(in, requests.successByte(), count);
               replies.complete(null);
             } catch (IOException e) {
               replies.completeExceptionally(e);
             }
           });
-      send(socket.getOutputStream(), filler.template(), count, replies);
+      send(socket.getOutputStream(), requests.template(), count, replies);
       replies.join();
     } catch (CompletionException e) {
       throw new IOException(e.getCause() == null ? e.getMessage() : e.getCause().getMessage(), e);
@@ -69,8 +69,8 @@ public final class Loader {
     }
   }
 
-  /** Reads {@code count} reply lines and checks that each starts with {@code good}. */
-  private static void count(InputStream in, byte good, long count) throws IOException {
+  /** Reads {@code count} reply lines and checks that each starts with {@code successByte}. */
+  private static void count(InputStream in, byte successByte, long count) throws IOException {
     byte[] buffer = new byte[BATCH_BYTES];
     boolean isLineStart = true;
     for (long remaining = count; remaining > 0; ) {
@@ -80,7 +80,7 @@ public final class Loader {
             "the connection was closed with " + remaining + " replies outstanding");
       }
       for (int i = 0; i < read; i++) {
-        if (isLineStart && buffer[i] != good) {
+        if (isLineStart && buffer[i] != successByte) {
           throw new IOException(
               "rejected: " + new String(buffer, i, read - i, StandardCharsets.US_ASCII).strip());
         }

@@ -126,7 +126,7 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
   }
 
   /** Returns this program under another name, so that it can be compared with itself. */
-  public CacheProgram named(String other) {
+  public CacheProgram withName(String other) {
     return new CacheProgram(other, version, protocol, command);
   }
 

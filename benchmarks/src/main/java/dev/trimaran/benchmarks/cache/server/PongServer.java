@@ -26,12 +26,12 @@ public final class PongServer {
    * The byte that starts every request in the Redis protocol. Benchmark keys and values never
    * contain this byte, so the number of occurrences is the number of requests.
    */
-  private static final byte ARRAY = '*';
+  private static final byte REQUEST_START_BYTE = '*';
 
-  private static final byte[] ANSWER = "+PONG\r\n".getBytes(US_ASCII);
+  private static final byte[] REPLY = "+PONG\r\n".getBytes(US_ASCII);
 
   private final ByteBuffer in = ByteBuffer.allocateDirect(READ_BYTES);
-  private final ByteBuffer out = ByteBuffer.allocateDirect(READ_BYTES * ANSWER.length);
+  private final ByteBuffer out = ByteBuffer.allocateDirect(READ_BYTES * REPLY.length);
   private final Selector selector;
   private final ServerSocketChannel listener;
 
@@ -51,14 +51,14 @@ public final class PongServer {
   private void serve() throws IOException {
     while (true) {
       if (selector.keys().size() > 1) {
-        selector.selectNow(this::ready);
+        selector.selectNow(this::handleReadyKey);
       } else {
-        selector.select(this::ready);
+        selector.select(this::handleReadyKey);
       }
     }
   }
 
-  private void ready(SelectionKey key) {
+  private void handleReadyKey(SelectionKey key) {
     try {
       if (key.isAcceptable()) {
         accept();
@@ -88,7 +88,7 @@ public final class PongServer {
       in.flip();
       boolean line = in.hasRemaining() && in.get(0) == 'P';
       for (int requests = line ? 1 : count(in); requests > 0; requests--) {
-        out.put(ANSWER);
+        out.put(REPLY);
       }
       out.flip();
       while (out.hasRemaining()) {
@@ -103,7 +103,7 @@ public final class PongServer {
   private static int count(ByteBuffer requests) {
     int count = 0;
     while (requests.hasRemaining()) {
-      count += requests.get() == ARRAY ? 1 : 0;
+      count += requests.get() == REQUEST_START_BYTE ? 1 : 0;
     }
     return count;
   }

@@ -1,8 +1,8 @@
 package dev.trimaran.benchmarks.cache.server;
 
 import dev.trimaran.benchmarks.machine.Memory;
-import dev.trimaran.benchmarks.process.Scratch;
 import dev.trimaran.benchmarks.process.ServerProcess;
+import dev.trimaran.benchmarks.process.TempDirectory;
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,15 +22,16 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RunningCache implements AutoCloseable {
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(90);
-  private static final int CONNECT_MILLIS = 2_000;
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+  private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
   private final CacheProgram program;
-  private final Scratch scratch;
+  private final TempDirectory scratch;
   private final ServerProcess process;
   private final int port;
 
-  private RunningCache(CacheProgram program, Scratch scratch, ServerProcess process, int port) {
+  private RunningCache(
+      CacheProgram program, TempDirectory scratch, ServerProcess process, int port) {
     this.program = program;
     this.scratch = scratch;
     this.process = process;
@@ -39,7 +40,7 @@ public final class RunningCache implements AutoCloseable {
 
   /** Starts the program and waits until it responds. */
   public static RunningCache start(CacheProgram program) throws IOException, InterruptedException {
-    Scratch scratch = Scratch.create("trimaran-bench-" + program.name() + "-");
+    TempDirectory scratch = TempDirectory.create("trimaran-bench-" + program.name() + "-");
     int port = FreePorts.pick(1).getFirst();
     Path data = Files.createDirectory(scratch.directory().resolve("data"));
     ServerProcess process =
@@ -57,7 +58,7 @@ public final class RunningCache implements AutoCloseable {
   }
 
   private void awaitServing() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_LIMIT.toNanos();
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!isResponding()) {
       if (!process.isAlive() || System.nanoTime() > deadline) {
         throw new IOException(
@@ -69,8 +70,8 @@ public final class RunningCache implements AutoCloseable {
 
   private boolean isResponding() {
     try (Socket socket = new Socket()) {
-      socket.connect(address(), CONNECT_MILLIS);
-      socket.setSoTimeout(CONNECT_MILLIS);
+      socket.connect(address(), CONNECT_TIMEOUT_MILLIS);
+      socket.setSoTimeout(CONNECT_TIMEOUT_MILLIS);
       socket
           .getOutputStream()
           .write(program.protocol().probeRequest().getBytes(StandardCharsets.US_ASCII));
@@ -101,12 +102,12 @@ public final class RunningCache implements AutoCloseable {
   }
 
   /** Returns the resident memory of the process, in bytes. */
-  public long resident() throws IOException {
+  public long residentBytes() throws IOException {
     return Memory.resident(process.pid());
   }
 
   /** Preserves the server's log file and returns an exception whose message gives its location. */
-  public IOException failed(String activity, Exception cause) {
+  public IOException keepLogAndWrap(String activity, Exception cause) {
     return new IOException(
         program.name()
             + ": "

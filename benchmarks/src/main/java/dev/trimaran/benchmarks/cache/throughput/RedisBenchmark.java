@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 /** Runs redis-benchmark, so that every server receives the same load from the same generator. */
 public final class RedisBenchmark {
 
-  private static final int COLUMNS = 8;
-  private static final int P50 = 4;
-  private static final int P99 = 6;
+  private static final int COLUMN_COUNT = 8;
+  private static final int P50_COLUMN = 4;
+  private static final int P99_COLUMN = 6;
 
   private final String binary;
   private final String version;
@@ -59,11 +59,13 @@ public final class RedisBenchmark {
     static Result parse(String csv) throws IOException {
       String last = csv.lines().filter(line -> line.startsWith("\"")).reduce("", (a, b) -> b);
       String[] words = last.replace("\"", "").split(",");
-      if (words.length != COLUMNS || words[1].equals("rps")) {
+      if (words.length != COLUMN_COUNT || words[1].equals("rps")) {
         throw new IOException("redis-benchmark printed no result; its output was: " + csv.strip());
       }
       return new Result(
-          Double.parseDouble(words[1]), Double.parseDouble(words[P50]), number(words[P99]));
+          Double.parseDouble(words[1]),
+          Double.parseDouble(words[P50_COLUMN]),
+          number(words[P99_COLUMN]));
     }
 
     private static double number(String word) {

@@ -23,7 +23,7 @@ public final class ThroughputBenchmark {
 
   private static final int START_PIPELINE = 16;
   private static final long FIRST_GUESS_PER_SECOND = 20_000;
-  private static final int TRIES = 3;
+  private static final int MAX_ATTEMPTS = 3;
   private static final long MIN_REQUESTS = 2_000;
 
   private final ThroughputPlan plan;
@@ -46,7 +46,7 @@ public final class ThroughputBenchmark {
           RunningCache second = RunningCache.start(baseline)) {
         List<RunningCache> turn = round % 2 == 1 ? List.of(first, second) : List.of(second, first);
         for (RunningCache server : turn) {
-          start(server);
+          warmUp(server);
         }
         for (ThroughputCell.Shape shape : plan.shapes()) {
           for (RunningCache server : turn) {
@@ -58,10 +58,10 @@ public final class ThroughputBenchmark {
     return List.copyOf(cells);
   }
 
-  private void start(RunningCache server) throws IOException, InterruptedException {
+  private void warmUp(RunningCache server) throws IOException, InterruptedException {
     List<ThroughputRow> rows = plan.rows();
     for (ThroughputRow row : rows) {
-      int size = row.sized() ? plan.sizes().getFirst() : 0;
+      int size = row.usesValueSize() ? plan.sizes().getFirst() : 0;
       var shape = new ThroughputCell.Shape(row, size, START_PIPELINE);
       reset(server, shape);
       runForDuration(server, shape, plan.startSeconds() / rows.size(), FIRST_GUESS_PER_SECOND);
@@ -77,15 +77,15 @@ public final class ThroughputBenchmark {
     ThroughputCell.Run run =
         runForDuration(server, shape, plan.seconds(), warmUp.result().perSecond());
     ThroughputCell cell =
-        ThroughputCell.of(shape, server.program().name(), round, run, server.resident());
+        ThroughputCell.of(shape, server.program().name(), round, run, server.residentBytes());
     cells.add(cell);
     progress.accept(ThroughputReport.line(cell));
   }
 
   /**
-   * Runs redis-benchmark until a run lasts at least {@code seconds}, making at most {@link #TRIES}
-   * attempts. redis-benchmark takes a request count rather than a duration, so the count is
-   * estimated from the throughput of the previous attempt.
+   * Runs redis-benchmark until a run lasts at least {@code seconds}, making at most {@link
+   * #MAX_ATTEMPTS} attempts. redis-benchmark takes a request count rather than a duration, so the
+   * count is estimated from the throughput of the previous attempt.
    */
   private ThroughputCell.Run runForDuration(
       RunningCache server, ThroughputCell.Shape shape, double seconds, double guess)
@@ -95,7 +95,7 @@ public final class ThroughputBenchmark {
       long requests = Math.max(MIN_REQUESTS, (long) (1.2 * seconds * rate));
       ThroughputCell.Run run = runOnce(server, shape, requests);
       rate = run.result().perSecond();
-      if (requests >= seconds * rate || attempt == TRIES) {
+      if (requests >= seconds * rate || attempt == MAX_ATTEMPTS) {
         return run;
       }
       reset(server, shape);
@@ -112,7 +112,7 @@ public final class ThroughputBenchmark {
       CpuReading cpu = meter.read();
       return new ThroughputCell.Run(requests, result, cpu);
     } catch (IOException e) {
-      throw server.failed(shape.toString(), e);
+      throw server.keepLogAndWrap(shape.toString(), e);
     }
   }
 
@@ -128,7 +128,7 @@ public final class ThroughputBenchmark {
             server.address(), SetRequests.redis("key:%012d", shape.valueBytes(), 0), plan.keys());
       }
     } catch (IOException e) {
-      throw server.failed("flushing the server", e);
+      throw server.keepLogAndWrap("flushing the server", e);
     }
   }
 }

@@ -69,7 +69,7 @@ public record ThroughputPlan(
   public List<ThroughputCell.Shape> shapes() {
     return rows.stream()
         .flatMap(row ->
-            (row.sized() ? sizes : List.of(0))
+            (row.usesValueSize() ? sizes : List.of(0))
                 .stream()
                     .flatMap(size ->
                         pipelines.stream()

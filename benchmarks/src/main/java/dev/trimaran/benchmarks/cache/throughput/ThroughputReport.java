@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
  */
 public final class ThroughputReport {
 
-  private static final String HEAD = "%-6s%6s%4s  %-10s%12s%27s%9s%9s%10s%9s%10s%n";
+  private static final String HEADER_FORMAT = "%-6s%6s%4s  %-10s%12s%27s%9s%9s%10s%9s%10s%n";
 
   private final List<ThroughputCell> cells;
 
@@ -46,7 +46,7 @@ public final class ThroughputReport {
     out.append(
         String.format(
             Locale.ROOT,
-            HEAD,
+            HEADER_FORMAT,
             "row",
             "bytes",
             "P",
@@ -106,7 +106,7 @@ public final class ThroughputReport {
             Spread.of(ratios(shape, ThroughputCell::p99Ms)).median(),
             Spread.of(ratios(shape, ThroughputCell::cpuSecondsPerMillion)).median(),
             Spread.of(ratios(shape, ThroughputCell::resident)).median(),
-            Spread.listed(rates)));
+            Spread.formatAll(rates)));
   }
 
   /**

@@ -39,14 +39,14 @@ public enum ThroughputRow {
       return {1, tokens - 1}
       """;
 
-  private final boolean sized;
+  private final boolean usesValueSize;
 
-  ThroughputRow(boolean sized) {
-    this.sized = sized;
+  ThroughputRow(boolean usesValueSize) {
+    this.usesValueSize = usesValueSize;
   }
 
   /** Returns whether the workload depends on the value size. */
-  boolean sized() {
-    return sized;
+  boolean usesValueSize() {
+    return usesValueSize;
   }
 }

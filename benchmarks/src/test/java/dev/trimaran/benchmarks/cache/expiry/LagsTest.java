@@ -11,8 +11,8 @@ class LagsTest {
     Lags lags = Lags.of(new long[] {1_000, 2_000}, new long[] {2_500, 9_000}, 50_000);
 
     assertThat(lags.arrived()).isEqualTo(2);
-    assertThat(lags.at(0.5)).isEqualTo(1.5);
-    assertThat(lags.at(1)).isEqualTo(7);
+    assertThat(lags.atQuantile(0.5)).isEqualTo(1.5);
+    assertThat(lags.atQuantile(1)).isEqualTo(7);
   }
 
   @Test
@@ -20,7 +20,7 @@ class LagsTest {
     Lags lags = Lags.of(new long[] {1_000, 2_000}, new long[] {0, 3_000}, 50_000);
 
     assertThat(lags.arrived()).isEqualTo(1);
-    assertThat(lags.at(0.5)).isEqualTo(1);
-    assertThat(lags.at(1)).isEqualTo(49);
+    assertThat(lags.atQuantile(0.5)).isEqualTo(1);
+    assertThat(lags.atQuantile(1)).isEqualTo(49);
   }
 }

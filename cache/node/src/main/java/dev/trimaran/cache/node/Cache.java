@@ -52,7 +52,7 @@ public final class Cache<K, V> implements AutoCloseable {
   private static final byte[] PX = ascii("PX");
   private static final byte[] NX = ascii("NX");
 
-  private static final Clock SYSTEM =
+  private static final Clock SYSTEM_CLOCK =
       new Clock() {
         @Override
         public long nanoTime() {
@@ -110,7 +110,7 @@ public final class Cache<K, V> implements AutoCloseable {
         CacheNode.inside(
             settings.config(),
             new CacheNode.Outside(
-                SYSTEM,
+                SYSTEM_CLOCK,
                 new SeededRandomness(new SecureRandom().nextLong()),
                 settings.disk().orElse(null)));
     return new Cache<>(settings, node, 0, new CopyOnWriteArrayList<>());

@@ -31,7 +31,7 @@ final class EventDelivery<K, V> implements KeyListener {
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   /** An undecoded change, as reported by the event loop. */
-  private record Raw(KeyChange change, byte[] key, byte @Nullable [] value) {
+  private record RawChange(KeyChange change, byte[] key, byte @Nullable [] value) {
     long bytes() {
       return key.length + (value == null ? 0L : value.length);
     }
@@ -43,7 +43,7 @@ final class EventDelivery<K, V> implements KeyListener {
    * @param subscriptions the number of subscriptions created before this entry was queued; later
    *     subscribers do not receive it
    */
-  private record Queued(long subscriptions, @Nullable Raw raw, long lost) {}
+  private record QueueEntry(long subscriptions, @Nullable RawChange raw, long lost) {}
 
   /** A listener and the sequence number of its subscription. */
   private record Subscriber<K, V>(long number, Consumer<CacheEvent<K, V>> listener) {}
@@ -53,7 +53,7 @@ final class EventDelivery<K, V> implements KeyListener {
   private final int capacity;
   private final int database;
   private final List<Subscriber<K, V>> listeners = new CopyOnWriteArrayList<>();
-  private final ArrayDeque<Queued> queue = new ArrayDeque<>();
+  private final ArrayDeque<QueueEntry> queue = new ArrayDeque<>();
   private final Object lock = new Object();
   private long subscriptions;
   private long queuedBytes;
@@ -100,8 +100,8 @@ final class EventDelivery<K, V> implements KeyListener {
         return;
       }
       enqueueLostCount();
-      Raw raw = new Raw(change, key, value);
-      queue.add(new Queued(subscriptions, raw, 0));
+      RawChange raw = new RawChange(change, key, value);
+      queue.add(new QueueEntry(subscriptions, raw, 0));
       queuedBytes += raw.bytes();
       lock.notify();
     }
@@ -109,14 +109,14 @@ final class EventDelivery<K, V> implements KeyListener {
 
   private void enqueueLostCount() {
     if (lost > 0) {
-      queue.add(new Queued(subscriptions, null, lost));
+      queue.add(new QueueEntry(subscriptions, null, lost));
       lost = 0;
     }
   }
 
   private void run() {
-    for (Queued next = take(); next != null; next = take()) {
-      Raw raw = next.raw();
+    for (QueueEntry next = take(); next != null; next = take()) {
+      RawChange raw = next.raw();
       CacheEvent<K, V> event;
       try {
         event = raw == null ? new CacheEvent.Lost<>(next.lost()) : event(raw);
@@ -129,7 +129,7 @@ final class EventDelivery<K, V> implements KeyListener {
   }
 
   /** Waits for the next entry. Returns null once the delivery is closed and the queue is empty. */
-  private @Nullable Queued take() {
+  private @Nullable QueueEntry take() {
     synchronized (lock) {
       if (queue.isEmpty()) {
         enqueueLostCount(); // Report losses now, because no further change may arrive.
@@ -141,8 +141,8 @@ final class EventDelivery<K, V> implements KeyListener {
           // A listener interrupted this thread. Only close() stops the delivery.
         }
       }
-      Queued next = queue.poll();
-      if (next != null && next.raw() instanceof Raw raw) {
+      QueueEntry next = queue.poll();
+      if (next != null && next.raw() instanceof RawChange raw) {
         queuedBytes -= raw.bytes();
       }
       return next;
@@ -161,7 +161,7 @@ final class EventDelivery<K, V> implements KeyListener {
     }
   }
 
-  private CacheEvent<K, V> event(Raw raw) {
+  private CacheEvent<K, V> event(RawChange raw) {
     if (raw.change() == KeyChange.CLEARED) {
       return new CacheEvent.Cleared<>();
     }
@@ -176,7 +176,7 @@ final class EventDelivery<K, V> implements KeyListener {
     };
   }
 
-  private Optional<V> value(Raw raw) {
+  private Optional<V> value(RawChange raw) {
     byte[] bytes = raw.value();
     if (bytes == null) {
       return Optional.empty();

@@ -91,9 +91,9 @@ final class SingleFlight<V> {
    * is returned immediately and reloaded in the background.
    */
   V getOrRefresh(byte[] key, Lifetime lifetime, Supplier<V> loader) {
-    LeaseReply ticket = ticket(Arguments.of(GETLEASE, key, leaseMs), shared);
-    byte[] token = ticket.token();
-    byte[] value = ticket.value();
+    LeaseReply leaseReply = leaseReply(Arguments.of(GETLEASE, key, leaseMs), shared);
+    byte[] token = leaseReply.token();
+    byte[] value = leaseReply.value();
     if (value != null) {
       if (token != null) {
         Thread.ofVirtual().name("cache-refresh").start(() -> refresh(key, token, lifetime, loader));
@@ -122,11 +122,11 @@ final class SingleFlight<V> {
       byte[] key, Lifetime lifetime, Supplier<V> loader, CompletableFuture<Optional<V>> flight) {
     try (Inside client = clients.get()) {
       Arguments command = Arguments.of(GETLEASE, key, leaseMs, WAIT, NO_TIMEOUT);
-      LeaseReply ticket = loading.await(key, () -> ticket(command, client));
-      if (ticket.token() == null) {
+      LeaseReply leaseReply = loading.await(key, () -> leaseReply(command, client));
+      if (leaseReply.token() == null) {
         // Another client has stored a value. Do not pass it to the waiting threads: it may have
         // been replaced before their calls started. They read the key again instead.
-        V value = codec.decode(Objects.requireNonNull(ticket.value()));
+        V value = codec.decode(Objects.requireNonNull(leaseReply.value()));
         endFlight(key, flight);
         flight.complete(Optional.empty());
         return value;
@@ -134,7 +134,7 @@ final class SingleFlight<V> {
       // Remove this load from inFlight before storing the value. If the key is removed right after
       // it is stored, a new caller must start its own load instead of joining this one.
       Loaded<V> loaded =
-          loadUnderLease(key, ticket.token(), lifetime, loader, () -> endFlight(key, flight));
+          loadUnderLease(key, leaseReply.token(), lifetime, loader, () -> endFlight(key, flight));
       flight.complete(loaded.stored() ? Optional.of(loaded.value()) : Optional.empty());
       return loaded.value();
     } catch (RuntimeException | Error e) {
@@ -148,7 +148,7 @@ final class SingleFlight<V> {
     inFlight.remove(ByteBuffer.wrap(key), flight);
   }
 
-  private static LeaseReply ticket(Arguments command, Inside client) {
+  private static LeaseReply leaseReply(Arguments command, Inside client) {
     List<Optional<byte[]>> reply = ReplyReader.bulks(Futures.join(client.ask(command)));
     return new LeaseReply(reply.get(1).orElse(null), reply.get(2).orElse(null));
   }

@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import dev.trimaran.chaos.process.cluster.Member;
-import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,16 +24,16 @@ import java.util.function.ToIntFunction;
 
 /**
  * A cache cluster under test. It has up to five nodes, which are connected through a simulated
- * network ({@link Wires}). Three nodes are voters, that is, members of the Raft group that decides
- * which node stores each shard (virtual node). The other two nodes are added and removed during the
- * run. Only one thread may modify the cluster.
+ * network ({@link SimulatedNetwork}). Three nodes are voters, that is, members of the Raft group
+ * that decides which node stores each shard (virtual node). The other two nodes are added and
+ * removed during the run. Only one thread may modify the cluster.
  */
 final class CacheCluster implements AutoCloseable {
 
-  static final int VOTERS = 3;
+  static final int VOTER_COUNT = 3;
   static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-  private static final int NODES = 5;
+  private static final int MAX_NODES = 5;
   private static final long POLL_MILLIS = 50;
 
   /**
@@ -42,9 +42,9 @@ final class CacheCluster implements AutoCloseable {
    */
   private static final String MOVE_RATE = "512kb";
 
-  private static final List<String> UNSETTLED =
+  private static final List<String> UNSETTLED_FIELDS =
       List.of("ring_vnodes_unavailable", "ring_vnodes_degraded", "ring_vnodes_moving");
-  private static final List<String> ALARMS =
+  private static final List<String> ALARM_FIELDS =
       List.of("ring_differences_total", "ring_read_repairs_total", "ring_failed_effects_total");
 
   /**
@@ -57,7 +57,7 @@ final class CacheCluster implements AutoCloseable {
       return member.name();
     }
 
-    InetSocketAddress plain() {
+    InetSocketAddress clientAddress() {
       return new InetSocketAddress(getLoopbackAddress(), member.clientPort());
     }
 
@@ -68,7 +68,7 @@ final class CacheCluster implements AutoCloseable {
 
   private final CachePlan plan;
   private final ServerGroup group;
-  private final Wires wires = new Wires();
+  private final SimulatedNetwork wires = new SimulatedNetwork();
   private final List<Node> nodes = new ArrayList<>();
   private final List<ServerProcess> processes = new ArrayList<>();
   private volatile List<Node> members = List.of();
@@ -77,7 +77,7 @@ final class CacheCluster implements AutoCloseable {
   CacheCluster(CachePlan plan, ServerGroup group) throws IOException {
     this.plan = plan;
     this.group = group;
-    for (int number = 1; number <= NODES; number++) {
+    for (int number = 1; number <= MAX_NODES; number++) {
       List<Integer> ports = FreePorts.pick(4);
       Member member = new Member("n" + number, ports.get(0), ports.get(1), 0);
       nodes.add(new Node(number, member, ports.get(2), ports.get(3)));
@@ -95,7 +95,7 @@ final class CacheCluster implements AutoCloseable {
     Path hosts = group.directory().resolve(node.name() + ".hosts");
     Map<String, String> all = new HashMap<>(plan.program().environment());
     String others = System.getenv().getOrDefault("JAVA_TOOL_OPTIONS", "");
-    all.put("JAVA_TOOL_OPTIONS", others + " " + Wires.hostsFlag(node.number(), hosts));
+    all.put("JAVA_TOOL_OPTIONS", others + " " + SimulatedNetwork.hostsFlag(node.number(), hosts));
     return all;
   }
 
@@ -106,11 +106,11 @@ final class CacheCluster implements AutoCloseable {
     line.addAll(List.of("--cache-listen", node.member().endpoint()));
     line.addAll(List.of("--cache-cluster-listen", "127.0.0.1:" + node.clusterPort()));
     line.addAll(List.of("--cache-bus-listen", "127.0.0.1:" + node.busPort()));
-    line.addAll(List.of("--cache-bus-advertise", Wires.HOST + ":" + node.busPort()));
+    line.addAll(List.of("--cache-bus-advertise", SimulatedNetwork.HOST + ":" + node.busPort()));
     if (line.stream().noneMatch(word -> word.startsWith("--cache-move-rate"))) {
       line.addAll(List.of("--cache-move-rate", MOVE_RATE));
     }
-    if (node.number() <= VOTERS) {
+    if (node.number() <= VOTER_COUNT) {
       line.addAll(List.of("--listen-peer", "127.0.0.1:" + node.member().peerPort()));
       line.addAll(List.of("--initial-cluster", voters(true, voter -> voter.member().peerPort())));
     } else {
@@ -119,9 +119,13 @@ final class CacheCluster implements AutoCloseable {
     return line;
   }
 
-  private String voters(boolean named, ToIntFunction<Node> port) {
-    return nodes.subList(0, VOTERS).stream()
-        .map(node -> (named ? node.name() + "=" : "") + Wires.HOST + ":" + port.applyAsInt(node))
+  private String voters(boolean includeNames, ToIntFunction<Node> port) {
+    return nodes.subList(0, VOTER_COUNT).stream()
+        .map(node ->
+            (includeNames ? node.name() + "=" : "")
+                + SimulatedNetwork.HOST
+                + ":"
+                + port.applyAsInt(node))
         .collect(joining(","));
   }
 
@@ -163,9 +167,9 @@ final class CacheCluster implements AutoCloseable {
    * moved.
    */
   void shrink() throws IOException {
-    members = List.copyOf(nodes.subList(0, VOTERS));
-    try (var client = new RespClient(nodes.getFirst().plain())) {
-      for (Node node : nodes.subList(VOTERS, NODES)) {
+    members = List.copyOf(nodes.subList(0, VOTER_COUNT));
+    try (var client = new RespClient(nodes.getFirst().clientAddress())) {
+      for (Node node : nodes.subList(VOTER_COUNT, MAX_NODES)) {
         client.call("RING", "REMOVE", node.name());
       }
     }
@@ -175,12 +179,12 @@ final class CacheCluster implements AutoCloseable {
   void injectFault(Fault fault, Node node) {
     switch (fault) {
       case KILL -> {
-        wires.refuse(node.number());
+        wires.stopListening(node.number());
         process(node).signalKill();
         process(node).awaitExit();
       }
       case HANG -> process(node).pause();
-      case CUT -> wires.cut(node.number(), true);
+      case CUT -> wires.setPartitioned(node.number(), true);
     }
   }
 
@@ -188,13 +192,13 @@ final class CacheCluster implements AutoCloseable {
     switch (fault) {
       case KILL -> start(node);
       case HANG -> process(node).resume();
-      case CUT -> wires.cut(node.number(), false);
+      case CUT -> wires.setPartitioned(node.number(), false);
     }
   }
 
   /** Returns the in-sync replicas of a key, with the primary first. */
   List<Node> replicas(String key) throws IOException {
-    try (var client = new RespClient(nodes.getFirst().plain())) {
+    try (var client = new RespClient(nodes.getFirst().clientAddress())) {
       List<String> words = client.call("RING", "LOOKUP", key).lines().toList();
       return words.subList(words.indexOf("primary"), words.indexOf("planned")).stream()
           .distinct()
@@ -214,7 +218,7 @@ final class CacheCluster implements AutoCloseable {
 
   /** Returns the node's {@code INFO ring} fields, or an empty map if it does not respond. */
   private static Map<String, String> info(Node node) {
-    try (var client = new RespClient(node.plain())) {
+    try (var client = new RespClient(node.clientAddress())) {
       return client.fields("INFO", "ring");
     } catch (IOException _) {
       return Map.of();
@@ -232,7 +236,7 @@ final class CacheCluster implements AutoCloseable {
   /** Waits until all virtual nodes are fully replicated, even if data is still moving. */
   void awaitFullReplication() throws InterruptedException {
     await(() ->
-        nodes.subList(0, VOTERS).stream()
+        nodes.subList(0, VOTER_COUNT).stream()
             .filter(node -> !"0".equals(info(node).get("ring_vnodes_degraded")))
             .map(node -> node.name() + " reports under-replicated virtual nodes")
             .findAny()
@@ -245,19 +249,19 @@ final class CacheCluster implements AutoCloseable {
       Map<String, String> info = info(node);
       if (!"1".equals(info.get("ring_ready"))
           || !Integer.toString(members.size()).equals(info.get("ring_nodes"))
-          || !UNSETTLED.stream().allMatch(field -> "0".equals(info.get(field)))) {
+          || !UNSETTLED_FIELDS.stream().allMatch(field -> "0".equals(info.get(field)))) {
         return node.name() + " is not settled: " + info;
       }
-      if (!ALARMS.stream().allMatch(field -> "0".equals(info.get(field)))) {
-        throw new NoService(node.name() + " has found replicas that differ: " + info);
+      if (!ALARM_FIELDS.stream().allMatch(field -> "0".equals(info.get(field)))) {
+        throw new UnavailableException(node.name() + " has found replicas that differ: " + info);
       }
       versions.add(info.get("ring_table_version"));
     }
-    for (Node node : nodes.subList(members.size(), NODES)) {
+    for (Node node : nodes.subList(members.size(), MAX_NODES)) {
       if (process(node).isAlive()) {
         return node.name() + " was removed but has not exited";
       }
-      wires.refuse(node.number());
+      wires.stopListening(node.number());
     }
     return versions.size() == 1 ? "" : "the nodes have different tables: " + versions;
   }
@@ -271,11 +275,12 @@ final class CacheCluster implements AutoCloseable {
     for (String reason = obstacle.get(); !reason.isEmpty(); reason = obstacle.get()) {
       for (Node node : members) {
         if (!process(node).isAlive()) {
-          throw new NoService(node.name() + " exited unexpectedly:\n" + process(node).tail());
+          throw new UnavailableException(
+              node.name() + " exited unexpectedly:\n" + process(node).tail());
         }
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new NoService("timed out after " + TIMEOUT.toSeconds() + " s: " + reason);
+        throw new UnavailableException("timed out after " + TIMEOUT.toSeconds() + " s: " + reason);
       }
       Thread.sleep(POLL_MILLIS);
     }

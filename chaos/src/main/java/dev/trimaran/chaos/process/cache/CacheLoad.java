@@ -1,6 +1,6 @@
 package dev.trimaran.chaos.process.cache;
 
-import dev.trimaran.chaos.process.cluster.NoService;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.resp.RespClient;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.io.IOException;
@@ -23,10 +23,10 @@ import java.util.stream.Stream;
  */
 final class CacheLoad implements AutoCloseable {
 
-  private static final int STATIC_KEYS = 5_000;
+  private static final int STATIC_KEY_COUNT = 5_000;
 
-  private static final int LISTS = 10;
-  private static final int BATCH = 500;
+  private static final int LIST_COUNT = 10;
+  private static final int BATCH_SIZE = 500;
   private static final Duration WRITE_PAUSE = Duration.ofMillis(25);
   private static final Duration SLOTS_PAUSE = Duration.ofMillis(50);
 
@@ -36,14 +36,14 @@ final class CacheLoad implements AutoCloseable {
 
   private final CacheCluster cluster;
   private final Errors errors = new Errors();
-  private final SlotWatch slots = new SlotWatch(errors);
+  private final SlotChecker slots = new SlotChecker(errors);
   private final List<ListWriter.Target> lists = new ArrayList<>();
   private final List<FutureTask<Boolean>> running = new ArrayList<>();
   private volatile boolean stopped;
 
   CacheLoad(CacheCluster cluster) {
     this.cluster = cluster;
-    for (int i = 0; i < LISTS; i++) {
+    for (int i = 0; i < LIST_COUNT; i++) {
       lists.add(new ListWriter.Target(new KeyLedger("list:" + i), new OutageMeter(), errors));
     }
   }
@@ -53,16 +53,16 @@ final class CacheLoad implements AutoCloseable {
   }
 
   void start() throws IOException {
-    try (var client = new RespClient(cluster.members().getFirst().plain())) {
-      for (int first = 0; first < STATIC_KEYS; first += BATCH) {
+    try (var client = new RespClient(cluster.members().getFirst().clientAddress())) {
+      for (int first = 0; first < STATIC_KEY_COUNT; first += BATCH_SIZE) {
         Stream<String> pairs =
-            IntStream.range(first, first + BATCH)
+            IntStream.range(first, first + BATCH_SIZE)
                 .boxed()
                 .flatMap(i -> Stream.of("rest:" + i, staticValue(i)));
         client.call(Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new));
       }
     }
-    for (int i = 0; i < LISTS; i++) {
+    for (int i = 0; i < LIST_COUNT; i++) {
       for (int j = 0; j < 3; j++) {
         var writer = new ListWriter(lists.get(i), cluster::members, i + j, j == 2);
         repeat(writer::step, WRITE_PAUSE, writer::close);
@@ -104,7 +104,7 @@ final class CacheLoad implements AutoCloseable {
     List<Duration> outages = new ArrayList<>();
     for (ListWriter.Target list : lists) {
       if (!list.meter().awaitService(CacheCluster.TIMEOUT)) {
-        throw new NoService(
+        throw new UnavailableException(
             list.ledger().key()
                 + " has accepted no write for "
                 + CacheCluster.TIMEOUT.toSeconds()
@@ -119,9 +119,9 @@ final class CacheLoad implements AutoCloseable {
    * Returns the longest time for which any list has gone without an acknowledged write. Each call
    * restarts the measurement.
    */
-  Duration takeStall() {
+  Duration getAndResetLongestStall() {
     return lists.stream()
-        .map(list -> list.ledger().takeStall())
+        .map(list -> list.ledger().getAndResetLongestStall())
         .max(Comparator.naturalOrder())
         .orElseThrow();
   }
@@ -138,7 +138,7 @@ final class CacheLoad implements AutoCloseable {
     }
     List<String> found = new ArrayList<>();
     for (CacheCluster.Node node : cluster.members()) {
-      try (var client = new RespClient(node.plain())) {
+      try (var client = new RespClient(node.clientAddress())) {
         for (ListWriter.Target list : lists) {
           client.send("LRANGE", list.ledger().key(), "0", "-1");
           found.addAll(list.ledger().violations(client.reply()));
@@ -150,11 +150,13 @@ final class CacheLoad implements AutoCloseable {
   }
 
   private static List<String> checkStaticKeys(RespClient client) throws IOException {
-    Stream<String> keys = IntStream.range(0, STATIC_KEYS).mapToObj(i -> "rest:" + i);
+    Stream<String> keys = IntStream.range(0, STATIC_KEY_COUNT).mapToObj(i -> "rest:" + i);
     client.send(Stream.concat(Stream.of("MGET"), keys).toArray(String[]::new));
     List<String> values = client.reply();
     long wrong =
-        IntStream.range(0, STATIC_KEYS).filter(i -> !values.get(i).equals(staticValue(i))).count();
+        IntStream.range(0, STATIC_KEY_COUNT)
+            .filter(i -> !values.get(i).equals(staticValue(i)))
+            .count();
     return wrong == 0
         ? List.of()
         : List.of(wrong + " keys that were never modified are lost or wrong");
@@ -171,7 +173,7 @@ final class CacheLoad implements AutoCloseable {
     return errors;
   }
 
-  SlotWatch slots() {
+  SlotChecker slots() {
     return slots;
   }
 

@@ -1,7 +1,7 @@
 package dev.trimaran.chaos.process.cache;
 
-import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public final class CacheRun {
         run.injectFaults();
         violations.addAll(load.check());
         violations.addAll(load.slots().violations());
-      } catch (NoService | IOException e) {
+      } catch (UnavailableException | IOException e) {
         violations.add(String.valueOf(e.getMessage()));
       }
       violations.addAll(load.errors().violations());
@@ -71,14 +71,14 @@ public final class CacheRun {
           run.injectedFaults,
           load.writes(),
           load.errors().counts(),
-          load.slots().answers(),
+          load.slots().replyCount(),
           violations,
           shouldKeep ? group.directory() : null);
     }
   }
 
   private void injectFaults() throws IOException, InterruptedException {
-    cluster.growTo(CacheCluster.VOTERS);
+    cluster.growTo(CacheCluster.VOTER_COUNT);
     cluster.awaitSettled();
     load.start();
     Thread.sleep(WARM_UP);
@@ -117,7 +117,7 @@ public final class CacheRun {
    * nodes. In an unsharded cluster, there may be no data to move.
    */
   private void injectVoterFault() throws IOException, InterruptedException {
-    CacheCluster.Node victim = pick(cluster.all().subList(0, CacheCluster.VOTERS));
+    CacheCluster.Node victim = pick(cluster.all().subList(0, CacheCluster.VOTER_COUNT));
     injectFault(pick(plan.faults()), victim, "while moving " + cluster.moving() + " shards");
   }
 
@@ -134,12 +134,13 @@ public final class CacheRun {
     long signalled = System.nanoTime();
     cluster.injectFault(fault, victim);
     Duration outage = load.awaitService(signalled);
-    load.takeStall();
+    load.getAndResetLongestStall();
     Thread.sleep(plan.every().minusNanos(System.nanoTime() - signalled));
     cluster.endFault(fault, victim);
     cluster.awaitSettled();
     load.awaitService(System.nanoTime());
-    injectedFaults.add(new CacheReport.InjectedFault(fault, description, outage, load.takeStall()));
+    injectedFaults.add(
+        new CacheReport.InjectedFault(fault, description, outage, load.getAndResetLongestStall()));
     progress.accept(injectedFaults.getLast());
   }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 final class KeyLedger {
 
-  private static final int SHOWN = 3;
+  private static final int MAX_EXAMPLES = 3;
 
   private final String key;
 
@@ -68,7 +68,7 @@ final class KeyLedger {
    *
    * @param before the value of {@link #longest()} before the read started
    */
-  synchronized void read(int before, int length) {
+  synchronized void recordRead(int before, int length) {
     if (length < before) {
       staleReads.add(length + " after " + before);
     }
@@ -79,7 +79,7 @@ final class KeyLedger {
    * Returns the longest gap between two consecutive acknowledgments. Each call restarts the
    * measurement.
    */
-  synchronized Duration takeStall() {
+  synchronized Duration getAndResetLongestStall() {
     Duration stall = Duration.ofNanos(stallNanos);
     stallNanos = 0;
     return stall;
@@ -92,10 +92,10 @@ final class KeyLedger {
   /** Checks the final contents of the list and returns the violations. */
   synchronized List<String> violations(List<String> list) {
     Map<String, Integer> lengths = new HashMap<>();
-    List<String> twice = new ArrayList<>();
+    List<String> duplicates = new ArrayList<>();
     for (int i = 0; i < list.size(); i++) {
       if (lengths.putIfAbsent(list.get(i), i + 1) != null) {
-        twice.add(list.get(i));
+        duplicates.add(list.get(i));
       }
     }
     List<String> lost = new ArrayList<>();
@@ -108,7 +108,7 @@ final class KeyLedger {
     List<String> found = new ArrayList<>();
     addViolation(found, "acknowledged writes are lost", lost);
     addViolation(found, "acknowledged writes are not at their acknowledged positions", moved);
-    addViolation(found, "writes were applied twice", twice);
+    addViolation(found, "writes were applied twice", duplicates);
     addViolation(
         found,
         "rejected writes were applied",
@@ -124,7 +124,7 @@ final class KeyLedger {
 
   private void addViolation(List<String> found, String description, List<String> cases) {
     if (!cases.isEmpty()) {
-      String examples = String.join(", ", cases.subList(0, Math.min(SHOWN, cases.size())));
+      String examples = String.join(", ", cases.subList(0, Math.min(MAX_EXAMPLES, cases.size())));
       found.add(key + ": " + cases.size() + " " + description + ", such as " + examples);
     }
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ListWriter {
 
-  private static final int STEPS_TO_READ = 8;
+  private static final int STEPS_PER_READ = 8;
 
   /** The state shared by the writers of one list. */
   record Target(KeyLedger ledger, OutageMeter meter, Errors errors) {}
@@ -52,10 +52,10 @@ final class ListWriter {
     try {
       connection = connection();
     } catch (IOException _) {
-      failed();
+      handleConnectionFailure();
       return;
     }
-    if (++steps % STEPS_TO_READ == 0) {
+    if (++steps % STEPS_PER_READ == 0) {
       read(connection);
     } else {
       write(connection, name + "-" + steps);
@@ -64,11 +64,11 @@ final class ListWriter {
 
   private void write(RespClient connection, String word) throws IOException {
     KeyLedger ledger = target.ledger();
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     try {
       int length = Integer.parseInt(connection.call("RPUSH", ledger.key(), word));
       ledger.acknowledged(word, length);
-      target.meter().acknowledged(began, System.nanoTime());
+      target.meter().recordAcknowledgment(startNanos, System.nanoTime());
     } catch (IOException e) {
       if (recordFailure(e)) {
         ledger.rejected();
@@ -82,7 +82,7 @@ final class ListWriter {
     KeyLedger ledger = target.ledger();
     int before = ledger.longest();
     try {
-      ledger.read(before, Integer.parseInt(connection.call("LLEN", ledger.key())));
+      ledger.recordRead(before, Integer.parseInt(connection.call("LLEN", ledger.key())));
     } catch (IOException e) {
       recordFailure(e);
     }
@@ -90,7 +90,7 @@ final class ListWriter {
 
   private boolean recordFailure(IOException failure) throws IOException {
     if (!(failure instanceof ErrorReply reply)) {
-      failed();
+      handleConnectionFailure();
     } else if (onClusterPort && reply.text().startsWith("MOVED ")) {
       String port = reply.text().substring(reply.text().lastIndexOf(':') + 1);
       movedTo = new InetSocketAddress("127.0.0.1", Integer.parseInt(port));
@@ -102,7 +102,7 @@ final class ListWriter {
     List<CacheCluster.Node> all = members.get();
     CacheCluster.Node home = all.get(node % all.size());
     InetSocketAddress wanted =
-        movedTo != null ? movedTo : onClusterPort ? home.cluster() : home.plain();
+        movedTo != null ? movedTo : onClusterPort ? home.cluster() : home.clientAddress();
     RespClient open = client;
     if (open == null || !wanted.equals(connectedTo)) {
       close();
@@ -114,7 +114,7 @@ final class ListWriter {
     return open;
   }
 
-  private void failed() throws IOException {
+  private void handleConnectionFailure() throws IOException {
     close();
     movedTo = null;
     node += onClusterPort ? 1 : 0;

@@ -23,7 +23,7 @@ final class Relay implements AutoCloseable {
   private final InetSocketAddress target;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private @Nullable ServerSocket listener;
-  private boolean isCut;
+  private boolean isPartitionActive;
 
   Relay(InetSocketAddress address, InetSocketAddress target) {
     this.address = address;
@@ -48,19 +48,19 @@ final class Relay implements AutoCloseable {
   /**
    * Refuses new connections, like the port of a crashed process, until {@link #listen} is called.
    */
-  synchronized void refuse() {
+  synchronized void stopListening() {
     if (listener != null) {
       close(listener);
     }
   }
 
-  synchronized void cut(boolean isPartitioned) {
-    isCut = isPartitioned;
+  synchronized void setPartitioned(boolean isPartitioned) {
+    isPartitionActive = isPartitioned;
     notifyAll();
   }
 
   private synchronized void awaitHealed() throws InterruptedException {
-    while (isCut) {
+    while (isPartitionActive) {
       wait();
     }
   }
@@ -87,7 +87,7 @@ final class Relay implements AutoCloseable {
       Thread.startVirtualThread(() -> forward(upstream, client));
       forward(client, upstream);
     } catch (IOException | InterruptedException _) {
-      end(client, upstream);
+      closeAll(client, upstream);
     }
   }
 
@@ -103,7 +103,7 @@ final class Relay implements AutoCloseable {
     } catch (IOException | InterruptedException _) {
       // One side has closed the connection, so both sockets are closed below.
     }
-    end(from, to);
+    closeAll(from, to);
   }
 
   /** Treats a connection reset as end of stream, so that a partition also delays resets. */
@@ -115,7 +115,7 @@ final class Relay implements AutoCloseable {
     }
   }
 
-  private void end(Socket... both) {
+  private void closeAll(Socket... both) {
     for (Socket socket : both) {
       sockets.remove(socket);
       close(socket);
@@ -132,8 +132,8 @@ final class Relay implements AutoCloseable {
 
   @Override
   public void close() {
-    refuse();
-    sockets.forEach(this::end);
-    cut(false);
+    stopListening();
+    sockets.forEach(this::closeAll);
+    setPartitioned(false);
   }
 }

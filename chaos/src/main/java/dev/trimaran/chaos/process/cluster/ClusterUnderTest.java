@@ -106,7 +106,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   /**
    * Waits until every server responds and knows which server is the leader.
    *
-   * @throws NoService if a server times out or exits unexpectedly
+   * @throws UnavailableException if a server times out or exits unexpectedly
    */
   public void awaitAll(Duration limit) throws InterruptedException {
     for (ServerProcess server : servers) {
@@ -119,10 +119,11 @@ public final class ClusterUnderTest implements AutoCloseable {
     long deadline = System.nanoTime() + limit.toNanos();
     while (probe(server).status().filter(status -> status.getLeader() != 0).isEmpty()) {
       if (!server.isAlive()) {
-        throw new NoService(server.member().name() + " exited unexpectedly:\n" + tail(server));
+        throw new UnavailableException(
+            server.member().name() + " exited unexpectedly:\n" + tail(server));
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new NoService(
+        throw new UnavailableException(
             server.member().name() + " knows no leader after " + limit.toSeconds() + " s");
       }
       Thread.sleep(POLL_MILLIS);
@@ -135,7 +136,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     Optional<ServerProcess> leader = leader();
     while (leader.isEmpty()) {
       if (System.nanoTime() - deadline > 0) {
-        throw new NoService("there is no leader after " + limit.toSeconds() + " s");
+        throw new UnavailableException("there is no leader after " + limit.toSeconds() + " s");
       }
       Thread.sleep(POLL_MILLIS);
       leader = leader();

@@ -17,15 +17,15 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class FreePorts {
 
-  private static final int FIRST = 20_000;
-  private static final int COUNT = 12_000;
+  private static final int FIRST_PORT = 20_000;
+  private static final int PORT_COUNT = 12_000;
 
   /**
-   * The next port to try, as an offset from {@link #FIRST}. It starts at a random value, so that
-   * concurrent processes pick different ports.
+   * The next port to try, as an offset from {@link #FIRST_PORT}. It starts at a random value, so
+   * that concurrent processes pick different ports.
    */
   private static final AtomicInteger NEXT =
-      new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_COUNT));
 
   private FreePorts() {}
 
@@ -33,17 +33,17 @@ public final class FreePorts {
   public static List<Integer> pick(int count) throws IOException {
     List<Integer> free = new ArrayList<>();
     for (int tries = 0; free.size() < count; tries++) {
-      if (tries == COUNT) {
+      if (tries == PORT_COUNT) {
         throw new IOException(
             String.format(
                 Locale.ROOT,
                 "the port range %d to %d has fewer than %d free ports; stop the programs that use"
                     + " these ports",
-                FIRST,
-                FIRST + COUNT - 1,
+                FIRST_PORT,
+                FIRST_PORT + PORT_COUNT - 1,
                 count));
       }
-      int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
+      int port = FIRST_PORT + Math.floorMod(NEXT.getAndIncrement(), PORT_COUNT);
       if (isFree(port)) {
         free.add(port);
       }

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 /** Queries the status of a single server directly, without failing over to another server. */
 public final class NodeProbe implements AutoCloseable {
 
-  private static final long STATUS_MILLIS = 500;
-  private static final long HASH_SECONDS = 30;
+  private static final long STATUS_TIMEOUT_MILLIS = 500;
+  private static final long HASH_TIMEOUT_SECONDS = 30;
 
   private final ManagedChannel channel;
 
@@ -38,7 +38,7 @@ public final class NodeProbe implements AutoCloseable {
     try {
       return Optional.of(
           MaintenanceGrpc.newBlockingStub(channel)
-              .withDeadlineAfter(STATUS_MILLIS, TimeUnit.MILLISECONDS)
+              .withDeadlineAfter(STATUS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
               .status(StatusRequest.getDefaultInstance()));
     } catch (StatusRuntimeException _) {
       return Optional.empty();
@@ -52,7 +52,7 @@ public final class NodeProbe implements AutoCloseable {
    */
   public HashKVResponse hashKv(long revision) {
     return MaintenanceGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(HASH_SECONDS, TimeUnit.SECONDS)
+        .withDeadlineAfter(HASH_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
   }
 

@@ -51,7 +51,7 @@ public record Program(
    * @param launcher the path of the {@code trimaran} script
    */
   public static Program trimaran(Path launcher) {
-    return new Program("trimaran", launched(launcher, "etcd"), NO_BUILD);
+    return new Program("trimaran", launcherCommand(launcher, "etcd"), NO_BUILD);
   }
 
   /**
@@ -59,10 +59,10 @@ public record Program(
    * the event store.
    */
   public static Program server(Path launcher) {
-    return new Program("trimaran", launched(launcher, "server"), NO_BUILD, Flags.EVENTS);
+    return new Program("trimaran", launcherCommand(launcher, "server"), NO_BUILD, Flags.EVENTS);
   }
 
-  private static List<String> launched(Path launcher, String subcommand) {
+  private static List<String> launcherCommand(Path launcher, String subcommand) {
     Checks.argument(
         Files.isExecutable(launcher),
         launcher + " is not the launcher; run ./trimaran chaos, or specify --launcher PATH");
@@ -71,9 +71,9 @@ public record Program(
 
   /** Returns this program with additional flags. */
   public Program with(List<String> flags) {
-    List<String> longer = new ArrayList<>(command);
-    longer.addAll(flags);
-    return new Program(name, longer, environment, this.flags);
+    List<String> extended = new ArrayList<>(command);
+    extended.addAll(flags);
+    return new Program(name, extended, environment, this.flags);
   }
 
   List<String> commandLine(Member self, List<Member> all, Path data) {

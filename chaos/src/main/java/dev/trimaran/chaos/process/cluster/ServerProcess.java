@@ -135,7 +135,7 @@ public final class ServerProcess {
   private void signal(String name) {
     Process target = process;
     if (target == null || !target.isAlive()) {
-      throw new NoService(member.name() + " is not running");
+      throw new UnavailableException(member.name() + " is not running");
     }
     try {
       Process kill =

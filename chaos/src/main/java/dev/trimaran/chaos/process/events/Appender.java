@@ -89,7 +89,7 @@ final class Appender implements Runnable {
       stopped = true;
       return true;
     }
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     AppendResp response;
     try {
       response = append(channel, ids).join();
@@ -102,9 +102,9 @@ final class Appender implements Runnable {
     AppendResp.Success success = response.getSuccess();
     ledger.acknowledged(
         ids,
-        new Ledger.Place(
+        new Ledger.EventLocation(
             stream, success.getCurrentRevision(), success.getPosition().getCommitPosition()));
-    meter.acknowledged(began, System.nanoTime());
+    meter.recordAcknowledgment(startNanos, System.nanoTime());
     return true;
   }
 
@@ -132,7 +132,7 @@ final class Appender implements Runnable {
         AppendReq.newBuilder()
             .setOptions(
                 AppendReq.Options.newBuilder()
-                    .setStreamIdentifier(name(stream))
+                    .setStreamIdentifier(streamIdentifier(stream))
                     .setAny(Empty.getDefaultInstance()))
             .build());
     for (String id : ids) {
@@ -150,7 +150,7 @@ final class Appender implements Runnable {
     return future;
   }
 
-  static StreamIdentifier name(String stream) {
+  static StreamIdentifier streamIdentifier(String stream) {
     return StreamIdentifier.newBuilder().setStreamName(ByteString.copyFromUtf8(stream)).build();
   }
 }

@@ -32,7 +32,7 @@ final class CompetingConsumer implements Runnable {
           channel = connection.channel()) {
         Call call = new Call();
         var requests = PersistentSubscriptionsGrpc.newStub(channel).read(call);
-        requests.onNext(ConsumerGroup.connect());
+        requests.onNext(ConsumerGroup.connectRequest());
         call.ended.await();
         connection.disconnectAndPause();
       }

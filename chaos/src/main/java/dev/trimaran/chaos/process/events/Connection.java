@@ -33,7 +33,7 @@ final class Connection implements AutoCloseable {
 
   private static final Metadata.Key<String> REQUIRES_LEADER =
       Metadata.Key.of("requires-leader", Metadata.ASCII_STRING_MARSHALLER);
-  private static final long GOSSIP_MILLIS = 1_000;
+  private static final long GOSSIP_TIMEOUT_MILLIS = 1_000;
   static final long RETRY_MILLIS = 50;
 
   private final List<String> seeds;
@@ -41,7 +41,7 @@ final class Connection implements AutoCloseable {
   private final Metadata headers = new Metadata();
   private @Nullable ManagedChannel channel;
   private boolean closed;
-  private final long began = System.nanoTime();
+  private final long createdNanos = System.nanoTime();
   private long timeoutNanos = Long.MAX_VALUE;
 
   Connection(List<String> seeds, Preference preference) {
@@ -54,18 +54,18 @@ final class Connection implements AutoCloseable {
    * Sets a deadline for this connection. Once {@code limit} has elapsed, {@link #channel()} returns
    * null, even if a node is available.
    */
-  synchronized void endAfter(Duration limit) {
-    timeoutNanos = System.nanoTime() - began + limit.toNanos();
+  synchronized void expireAfter(Duration limit) {
+    timeoutNanos = System.nanoTime() - createdNanos + limit.toNanos();
   }
 
   /**
    * Returns a channel to a node with the preferred role, waiting until such a node exists. Returns
-   * null if this connection is closed or the timeout set by {@link #endAfter} has expired.
+   * null if this connection is closed or the timeout set by {@link #expireAfter} has expired.
    */
   @Nullable Channel channel() throws InterruptedException {
     while (true) {
       synchronized (this) {
-        if (closed || System.nanoTime() - began > timeoutNanos) {
+        if (closed || System.nanoTime() - createdNanos > timeoutNanos) {
           return null;
         }
         if (channel != null) {
@@ -143,7 +143,7 @@ final class Connection implements AutoCloseable {
     ManagedChannel seedChannel = open(seed);
     try {
       return GossipGrpc.newBlockingStub(seedChannel)
-          .withDeadlineAfter(GOSSIP_MILLIS, TimeUnit.MILLISECONDS)
+          .withDeadlineAfter(GOSSIP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
           .read(Empty.getDefaultInstance())
           .getMembersList();
     } catch (StatusRuntimeException _) {

@@ -20,7 +20,7 @@ final class ConsumerGroup {
 
   private static final String NAME = "chaos";
   private static final Empty EMPTY = Empty.getDefaultInstance();
-  private static final int BUFFER = 50;
+  private static final int BUFFER_SIZE = 50;
   private static final int MESSAGE_TIMEOUT_MILLIS = 1_000;
   private static final int MAX_RETRIES = 3;
   private static final int TIMEOUT_SECONDS = 5;
@@ -45,7 +45,7 @@ final class ConsumerGroup {
                                 CreateReq.AllOptions.FilterOptions.newBuilder()
                                     .setStreamIdentifier(
                                         CreateReq.AllOptions.FilterOptions.Expression.newBuilder()
-                                            .addPrefix(EventLoad.PREFIX))
+                                            .addPrefix(EventLoad.STREAM_PREFIX))
                                     .setMax(32)
                                     .setCheckpointIntervalMultiplier(1))))
             .build();
@@ -104,13 +104,13 @@ final class ConsumerGroup {
   }
 
   /** Returns the request with which a consumer joins the group. */
-  static ReadReq connect() {
+  static ReadReq connectRequest() {
     return ReadReq.newBuilder()
         .setOptions(
             ReadReq.Options.newBuilder()
                 .setAll(EMPTY)
                 .setGroupName(NAME)
-                .setBufferSize(BUFFER)
+                .setBufferSize(BUFFER_SIZE)
                 .setUuidOption(ReadReq.Options.UUIDOption.newBuilder().setString(EMPTY)))
         .build();
   }

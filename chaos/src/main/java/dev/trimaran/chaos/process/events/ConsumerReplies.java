@@ -28,7 +28,7 @@ final class ConsumerReplies {
   private static final int SILENCE_PERCENT = 1;
 
   private final Set<String> delivered = ConcurrentHashMap.newKeySet();
-  private final Set<String> settled = ConcurrentHashMap.newKeySet();
+  private final Set<String> acknowledgedIds = ConcurrentHashMap.newKeySet();
   private final SplittableRandom random;
   private final Map<ConsumerReply, Long> counts = new EnumMap<>(ConsumerReply.class);
   private boolean acknowledgesAll;
@@ -44,16 +44,16 @@ final class ConsumerReplies {
 
   /** Records the delivery of an event and chooses the reply. */
   synchronized ConsumerReply replyTo(String id) {
-    ConsumerReply reply = acknowledgesAll ? ConsumerReply.ACK : roll();
+    ConsumerReply reply = acknowledgesAll ? ConsumerReply.ACK : randomReply();
     delivered.add(id);
     if (reply == ConsumerReply.ACK) {
-      settled.add(id);
+      acknowledgedIds.add(id);
     }
     counts.merge(reply, 1L, Long::sum);
     return reply;
   }
 
-  private ConsumerReply roll() {
+  private ConsumerReply randomReply() {
     int percent = random.nextInt(100);
     if (percent < RETRY_PERCENT) {
       return ConsumerReply.RETRY;
@@ -77,6 +77,8 @@ final class ConsumerReplies {
 
   /** Returns how many of the given events were delivered but never acknowledged. */
   long unacknowledged(Collection<String> ids) {
-    return ids.stream().filter(id -> delivered.contains(id) && !settled.contains(id)).count();
+    return ids.stream()
+        .filter(id -> delivered.contains(id) && !acknowledgedIds.contains(id))
+        .count();
   }
 }

@@ -14,7 +14,7 @@ final class EventChecker {
    * Checks that every node stores each acknowledged event exactly once, at the position that was
    * reported to the writer.
    */
-  static List<String> ofNodes(List<ReplicaEvents> nodes, Ledger ledger) {
+  static List<String> checkNodes(List<ReplicaEvents> nodes, Ledger ledger) {
     List<String> violations = new ArrayList<>();
     ReplicaEvents first = nodes.getFirst();
     for (ReplicaEvents node : nodes) {
@@ -43,19 +43,19 @@ final class EventChecker {
    * @param received the event IDs in the order in which they were received
    * @param places the locations of all events, in the order of {@code $all}
    */
-  static List<String> ofSubscriber(
-      ReadScope scope, List<String> received, Map<String, Ledger.Place> places) {
+  static List<String> checkSubscriber(
+      ReadScope scope, List<String> received, Map<String, Ledger.EventLocation> places) {
     List<String> expected =
         places.entrySet().stream()
             .filter(event -> scope.includes(event.getValue().stream()))
             .map(Map.Entry::getKey)
             .toList();
-    int same = 0;
-    while (same < Math.min(received.size(), expected.size())
-        && received.get(same).equals(expected.get(same))) {
-      same++;
+    int matchingCount = 0;
+    while (matchingCount < Math.min(received.size(), expected.size())
+        && received.get(matchingCount).equals(expected.get(matchingCount))) {
+      matchingCount++;
     }
-    return same == expected.size() && same == received.size()
+    return matchingCount == expected.size() && matchingCount == received.size()
         ? List.of()
         : List.of(
             String.format(
@@ -64,14 +64,14 @@ final class EventChecker {
                 scope.name(),
                 received.size(),
                 expected.size(),
-                same));
+                matchingCount));
   }
 
   /**
    * Checks that the consumer group has processed every successfully appended event. Each such event
    * must have been delivered to a consumer and eventually acknowledged by a consumer.
    */
-  static List<String> ofGroup(ConsumerReplies replies, Ledger ledger) {
+  static List<String> checkGroup(ConsumerReplies replies, Ledger ledger) {
     List<String> violations = new ArrayList<>();
     long undelivered = replies.undelivered(ledger.acknowledged().keySet());
     if (undelivered > 0) {

@@ -1,8 +1,8 @@
 package dev.trimaran.chaos.process.events;
 
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
-import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +19,7 @@ import java.util.List;
  */
 final class EventFaultInjector implements AutoCloseable {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
   private static final long POLL_MILLIS = 50;
   private static final int NO_CONTENT = 204;
@@ -75,9 +75,9 @@ final class EventFaultInjector implements AutoCloseable {
   }
 
   private void awaitService(String after) throws InterruptedException {
-    if (!meter.awaitService(LIMIT)) {
-      throw new NoService(
-          "no append was acknowledged within " + LIMIT.toSeconds() + " s after " + after);
+    if (!meter.awaitService(TIMEOUT)) {
+      throw new UnavailableException(
+          "no append was acknowledged within " + TIMEOUT.toSeconds() + " s after " + after);
     }
   }
 
@@ -102,16 +102,16 @@ final class EventFaultInjector implements AutoCloseable {
 
   private void awaitReady(ServerProcess server) throws InterruptedException {
     String name = server.member().name();
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (!ready(server)) {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    while (!isReady(server)) {
       if (!server.isAlive()) {
-        throw new NoService(name + " exited unexpectedly:\n" + cluster.tail(server));
+        throw new UnavailableException(name + " exited unexpectedly:\n" + cluster.tail(server));
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new NoService(
+        throw new UnavailableException(
             name
                 + " is not serving events after "
-                + LIMIT.toSeconds()
+                + TIMEOUT.toSeconds()
                 + " s:\n"
                 + cluster.tail(server));
       }
@@ -119,7 +119,7 @@ final class EventFaultInjector implements AutoCloseable {
     }
   }
 
-  private boolean ready(ServerProcess server) throws InterruptedException {
+  private boolean isReady(ServerProcess server) throws InterruptedException {
     URI uri = URI.create("http://" + server.member().events() + "/health/ready");
     try {
       return http.send(
@@ -134,7 +134,7 @@ final class EventFaultInjector implements AutoCloseable {
 
   private ServerProcess awaitLeader() throws InterruptedException {
     List<String> seeds = seeds(cluster);
-    long deadline = System.nanoTime() + LIMIT.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (System.nanoTime() - deadline < 0) {
       String leader = Connection.discover(seeds, Connection.Preference.LEADER);
       if (leader != null) {
@@ -142,7 +142,7 @@ final class EventFaultInjector implements AutoCloseable {
       }
       Thread.sleep(POLL_MILLIS);
     }
-    throw new NoService("there is no leader after " + LIMIT.toSeconds() + " s");
+    throw new UnavailableException("there is no leader after " + TIMEOUT.toSeconds() + " s");
   }
 
   static List<String> seeds(ClusterUnderTest cluster) {

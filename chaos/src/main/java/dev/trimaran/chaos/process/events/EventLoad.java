@@ -1,6 +1,6 @@
 package dev.trimaran.chaos.process.events;
 
-import dev.trimaran.chaos.process.cluster.NoService;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,12 +16,12 @@ import java.util.SplittableRandom;
 final class EventLoad implements AutoCloseable {
 
   /** The name prefix of the workload's streams. */
-  static final String PREFIX = "load-";
+  static final String STREAM_PREFIX = "load-";
 
   private static final int WRITERS = 6;
   private static final int CONSUMERS = 3;
-  private static final Duration POLL = Duration.ofMillis(100);
-  private static final Duration REPLAY = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration REPLAY_INTERVAL = Duration.ofSeconds(2);
 
   private final List<String> seeds;
   private final Ledger ledger = new Ledger();
@@ -30,7 +30,7 @@ final class EventLoad implements AutoCloseable {
   private final List<Appender> appenders = new ArrayList<>();
   private final List<Subscriber> subscribers = new ArrayList<>();
   private final List<CompetingConsumer> groupConsumers = new ArrayList<>();
-  private final List<Thread> writing = new ArrayList<>();
+  private final List<Thread> writerThreads = new ArrayList<>();
 
   /**
    * Creates the clients without starting them.
@@ -44,14 +44,14 @@ final class EventLoad implements AutoCloseable {
     for (int i = 0; i < WRITERS; i++) {
       Connection connection = connection(preference(i));
       var pace = new Appender.Pace(pause, random.split());
-      appenders.add(new Appender(PREFIX + i, connection, ledger, meter, pace));
+      appenders.add(new Appender(STREAM_PREFIX + i, connection, ledger, meter, pace));
     }
     for (Connection.Preference preference : Connection.Preference.values()) {
       for (ReadScope scope :
           List.of(
               new ReadScope("$all", ReadScope.Kind.ALL, ""),
-              new ReadScope("$all, filtered", ReadScope.Kind.PREFIX, PREFIX + "1"),
-              new ReadScope("a stream", ReadScope.Kind.STREAM, PREFIX + "2"))) {
+              new ReadScope("$all, filtered", ReadScope.Kind.PREFIX, STREAM_PREFIX + "1"),
+              new ReadScope("a stream", ReadScope.Kind.STREAM, STREAM_PREFIX + "2"))) {
         subscribers.add(new Subscriber(scope, connection(preference)));
       }
     }
@@ -61,7 +61,7 @@ final class EventLoad implements AutoCloseable {
   }
 
   static boolean isWorkloadStream(String stream) {
-    return stream.startsWith(PREFIX);
+    return stream.startsWith(STREAM_PREFIX);
   }
 
   private static Connection.Preference preference(int client) {
@@ -82,10 +82,10 @@ final class EventLoad implements AutoCloseable {
    */
   void start(Duration limit) throws InterruptedException {
     Connection leader = connection(Connection.Preference.LEADER);
-    leader.endAfter(limit);
+    leader.expireAfter(limit);
     ConsumerGroup.create(leader);
     for (Appender appender : appenders) {
-      writing.add(Thread.ofVirtual().name("writer " + writing.size()).start(appender));
+      writerThreads.add(Thread.ofVirtual().name("writer " + writerThreads.size()).start(appender));
     }
     subscribers.forEach(each -> Thread.ofVirtual().name("chaos-subscriber").start(each));
     groupConsumers.forEach(each -> Thread.ofVirtual().name("chaos-competitor").start(each));
@@ -94,14 +94,14 @@ final class EventLoad implements AutoCloseable {
   /**
    * Stops the writers after their current appends have been acknowledged.
    *
-   * @throws NoService if any writer's last append is not acknowledged in time
+   * @throws UnavailableException if any writer's last append is not acknowledged in time
    */
   void stopWriting(Duration limit) throws InterruptedException {
     appenders.forEach(Appender::stop);
     long deadline = System.nanoTime() + limit.toNanos();
-    for (Thread thread : writing) {
+    for (Thread thread : writerThreads) {
       if (!thread.join(Duration.ofNanos(deadline - System.nanoTime()))) {
-        throw new NoService(
+        throw new UnavailableException(
             thread.getName() + ": its last append is not acknowledged after " + limit);
       }
     }
@@ -111,13 +111,13 @@ final class EventLoad implements AutoCloseable {
    * Waits until every subscriber has received as many events as its subscription selects from
    * {@code events}, or until the timeout expires.
    */
-  void awaitSubscribers(Collection<Ledger.Place> events, Duration limit)
+  void awaitSubscribers(Collection<Ledger.EventLocation> events, Duration limit)
       throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
-    for (Subscriber one : subscribers) {
-      long all = events.stream().filter(at -> one.scope().includes(at.stream())).count();
-      while (one.count() < all && System.nanoTime() - deadline < 0) {
-        Thread.sleep(POLL);
+    for (Subscriber subscriber : subscribers) {
+      long all = events.stream().filter(at -> subscriber.scope().includes(at.stream())).count();
+      while (subscriber.count() < all && System.nanoTime() - deadline < 0) {
+        Thread.sleep(POLL_INTERVAL);
       }
     }
   }
@@ -126,15 +126,15 @@ final class EventLoad implements AutoCloseable {
    * Redelivers the parked (set aside) messages, and waits until the consumers have acknowledged all
    * of the given events.
    */
-  void settle(Collection<String> ids, Duration limit) throws InterruptedException {
+  void awaitAcknowledgments(Collection<String> ids, Duration limit) throws InterruptedException {
     replies.acknowledgeAll();
     Connection leader = connection(Connection.Preference.LEADER);
-    leader.endAfter(limit);
+    leader.expireAfter(limit);
     long deadline = System.nanoTime() + limit.toNanos();
     while (replies.undelivered(ids) + replies.unacknowledged(ids) > 0
         && System.nanoTime() - deadline < 0) {
       ConsumerGroup.replayParked(leader);
-      Thread.sleep(REPLAY);
+      Thread.sleep(REPLAY_INTERVAL);
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.trimaran.chaos.process.events;
 
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
-import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public final class EventRun {
       try {
         injectFaults(faults, load);
         check(cluster, load);
-      } catch (NoService e) {
+      } catch (UnavailableException e) {
         violations.add(String.valueOf(e.getMessage()));
       }
       List<String> statistics = statistics(faults, load);
@@ -81,15 +81,15 @@ public final class EventRun {
     for (ServerProcess server : cluster.servers()) {
       nodes.add(ReplicaEvents.read(server.member().name(), server.member().events()));
     }
-    Map<String, Ledger.Place> places = nodes.getFirst().places();
+    Map<String, Ledger.EventLocation> places = nodes.getFirst().places();
     load.awaitSubscribers(places.values(), TIMEOUT);
-    load.settle(load.ledger().acknowledged().keySet(), TIMEOUT);
-    violations.addAll(EventChecker.ofNodes(nodes, load.ledger()));
+    load.awaitAcknowledgments(load.ledger().acknowledged().keySet(), TIMEOUT);
+    violations.addAll(EventChecker.checkNodes(nodes, load.ledger()));
     for (Subscriber subscriber : load.subscribers()) {
       violations.addAll(
-          EventChecker.ofSubscriber(subscriber.scope(), subscriber.received(), places));
+          EventChecker.checkSubscriber(subscriber.scope(), subscriber.received(), places));
     }
-    violations.addAll(EventChecker.ofGroup(load.replies(), load.ledger()));
+    violations.addAll(EventChecker.checkGroup(load.replies(), load.ledger()));
     if (places.isEmpty()) {
       violations.add("nothing was written: the run proves nothing");
     }

@@ -9,10 +9,10 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Ledger {
 
   /** The location of an event, as acknowledged to a writer or seen by a reader. */
-  record Place(String stream, long revision, long position) {}
+  record EventLocation(String stream, long revision, long position) {}
 
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
-  private final Map<String, Place> acknowledged = new ConcurrentHashMap<>();
+  private final Map<String, EventLocation> acknowledged = new ConcurrentHashMap<>();
 
   /** Records events that are about to be sent. */
   void recordAttempt(List<String> ids) {
@@ -24,11 +24,12 @@ final class Ledger {
    *
    * @param last the location of the last event
    */
-  void acknowledged(List<String> ids, Place last) {
+  void acknowledged(List<String> ids, EventLocation last) {
     for (int i = 0; i < ids.size(); i++) {
       long before = ids.size() - 1L - i;
       acknowledged.put(
-          ids.get(i), new Place(last.stream(), last.revision() - before, last.position() - before));
+          ids.get(i),
+          new EventLocation(last.stream(), last.revision() - before, last.position() - before));
     }
   }
 
@@ -37,7 +38,7 @@ final class Ledger {
   }
 
   /** Returns the locations of the acknowledged events by event ID. */
-  Map<String, Place> acknowledged() {
+  Map<String, EventLocation> acknowledged() {
     return acknowledged;
   }
 }

@@ -22,7 +22,7 @@ record ReadScope(String name, Kind kind, String nameOrPrefix) {
   }
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
-  private static final int WINDOW = 32;
+  private static final int FILTER_WINDOW_EVENTS = 32;
 
   /** Returns whether the events of {@code stream} are in this scope. */
   boolean includes(String stream) {
@@ -37,13 +37,13 @@ record ReadScope(String name, Kind kind, String nameOrPrefix) {
    * Returns a request that subscribes to the events after the given position or revision. If {@code
    * after} is -1, the subscription begins with the first event.
    */
-  ReadReq subscription(long after) {
+  ReadReq subscribeRequest(long after) {
     return request(
         options(after).setSubscription(ReadReq.Options.SubscriptionOptions.getDefaultInstance()));
   }
 
   /** Returns a request that reads all existing events in this scope. */
-  ReadReq everything() {
+  ReadReq readAllRequest() {
     return request(options(-1).setCount(Long.MAX_VALUE));
   }
 
@@ -60,7 +60,7 @@ record ReadScope(String name, Kind kind, String nameOrPrefix) {
           ReadReq.Options.FilterOptions.newBuilder()
               .setStreamIdentifier(
                   ReadReq.Options.FilterOptions.Expression.newBuilder().addPrefix(nameOrPrefix))
-              .setMax(WINDOW)
+              .setMax(FILTER_WINDOW_EVENTS)
               .setCheckpointIntervalMultiplier(1));
     } else {
       options.setNoFilter(EMPTY);
@@ -68,7 +68,7 @@ record ReadScope(String name, Kind kind, String nameOrPrefix) {
     if (kind == Kind.STREAM) {
       var from =
           ReadReq.Options.StreamOptions.newBuilder()
-              .setStreamIdentifier(Appender.name(nameOrPrefix));
+              .setStreamIdentifier(Appender.streamIdentifier(nameOrPrefix));
       return options.setStream(after < 0 ? from.setStart(EMPTY) : from.setRevision(after));
     }
     var from = ReadReq.Options.AllOptions.newBuilder();

@@ -18,7 +18,8 @@ import java.util.Map;
  * @param places the location of each event, keyed by event ID
  * @param violations the inconsistencies within this node's events, such as gaps and duplicates
  */
-record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String> violations) {
+record ReplicaEvents(
+    String node, Map<String, Ledger.EventLocation> places, List<String> violations) {
 
   static ReplicaEvents read(String node, String endpoint) {
     ManagedChannel channel = Connection.open(endpoint);
@@ -26,11 +27,11 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
     try {
       Iterator<ReadResp> messages =
           StreamsGrpc.newBlockingStub(channel)
-              .read(new ReadScope("$all", ReadScope.Kind.ALL, "").everything());
+              .read(new ReadScope("$all", ReadScope.Kind.ALL, "").readAllRequest());
       while (messages.hasNext()) {
         ReadResp message = messages.next();
         if (message.hasEvent()) {
-          scan.take(message.getEvent());
+          scan.checkEvent(message.getEvent());
         }
       }
     } catch (StatusRuntimeException e) {
@@ -47,7 +48,7 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
     private static final int MAX_REPORTED = 5;
 
     private final String node;
-    private final Map<String, Ledger.Place> places = new LinkedHashMap<>();
+    private final Map<String, Ledger.EventLocation> places = new LinkedHashMap<>();
     private final Map<String, Long> revisions = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
     private long next = -1;
@@ -56,7 +57,7 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
       this.node = node;
     }
 
-    private void take(ReadResp.ReadEvent read) {
+    private void checkEvent(ReadResp.ReadEvent read) {
       ReadResp.ReadEvent.RecordedEvent event = read.getEvent();
       long position = read.getCommitPosition();
       if (next >= 0 && position != next) {
@@ -76,7 +77,7 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
       }
       if (EventLoad.isWorkloadStream(stream)) {
         String id = event.getData().toStringUtf8();
-        if (places.put(id, new Ledger.Place(stream, revision, position)) != null) {
+        if (places.put(id, new Ledger.EventLocation(stream, revision, position)) != null) {
           addViolation("has the event " + id + " twice");
         }
       }

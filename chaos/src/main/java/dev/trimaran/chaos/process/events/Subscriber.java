@@ -64,12 +64,12 @@ final class Subscriber implements Runnable {
     }
     try {
       Iterator<ReadResp> messages =
-          StreamsGrpc.newBlockingStub(channel).read(scope.subscription(after));
+          StreamsGrpc.newBlockingStub(channel).read(scope.subscribeRequest(after));
       while (messages.hasNext()) {
         ReadResp message = messages.next();
         last = scope.after(message, last);
         if (message.hasEvent()) {
-          take(message.getEvent().getEvent());
+          recordEvent(message.getEvent().getEvent());
         }
       }
     } catch (StatusRuntimeException _) {
@@ -78,7 +78,7 @@ final class Subscriber implements Runnable {
     return last;
   }
 
-  private synchronized void take(ReadResp.ReadEvent.RecordedEvent event) {
+  private synchronized void recordEvent(ReadResp.ReadEvent.RecordedEvent event) {
     if (EventLoad.isWorkloadStream(event.getStreamIdentifier().getStreamName().toStringUtf8())) {
       received.add(event.getData().toStringUtf8());
     }

@@ -20,14 +20,14 @@ import java.util.stream.Stream;
  */
 public final class RespClient implements AutoCloseable {
 
-  private static final int LIMIT_MILLIS = 120_000;
+  private static final int TIMEOUT_MILLIS = 120_000;
 
   private final Socket socket = new Socket();
   private final InputStream in;
 
   public RespClient(InetSocketAddress server) throws IOException {
-    socket.connect(server, LIMIT_MILLIS);
-    socket.setSoTimeout(LIMIT_MILLIS);
+    socket.connect(server, TIMEOUT_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
     in = new BufferedInputStream(socket.getInputStream());
   }
@@ -68,7 +68,7 @@ public final class RespClient implements AutoCloseable {
    * @throws ErrorReply if the reply is an error
    */
   public List<String> reply() throws IOException {
-    return words(tree()).toList();
+    return words(nestedReply()).toList();
   }
 
   private static Stream<String> words(Object reply) {
@@ -78,7 +78,7 @@ public final class RespClient implements AutoCloseable {
   }
 
   /** Like {@link #reply}, but keeps the nesting. Returns a string or a list of nested replies. */
-  public Object tree() throws IOException {
+  public Object nestedReply() throws IOException {
     String line = line();
     String rest = line.substring(1);
     return switch (line.charAt(0)) {
@@ -93,7 +93,7 @@ public final class RespClient implements AutoCloseable {
   private List<Object> array(int length) throws IOException {
     List<Object> elements = new ArrayList<>();
     while (elements.size() < length) {
-      elements.add(tree());
+      elements.add(nestedReply());
     }
     return elements;
   }

@@ -1,8 +1,8 @@
 package dev.trimaran.chaos.process.scenario;
 
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
-import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.Load;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 final class FaultInjector {
 
   /** The longest acceptable outage. A longer outage fails the run. */
-  static final Duration SERVICE_LIMIT = Duration.ofSeconds(30);
+  static final Duration MAX_OUTAGE = Duration.ofSeconds(30);
 
   private static final int STORM_GAP_MILLIS = 1_500;
   private static final int STORM_DOWNTIME_MILLIS = 300;
@@ -52,10 +52,10 @@ final class FaultInjector {
   void injectFault(Scenario scenario) throws InterruptedException {
     requireAllAlive();
     switch (scenario) {
-      case KILL_LEADER -> killOne(cluster.awaitLeader(SERVICE_LIMIT));
+      case KILL_LEADER -> killOne(cluster.awaitLeader(MAX_OUTAGE));
       case KILL_RANDOM -> killOne(pick(cluster.servers()));
       case KILL_STORM -> storm();
-      case PAUSE_LEADER -> pauseOne(cluster.awaitLeader(SERVICE_LIMIT));
+      case PAUSE_LEADER -> pauseOne(cluster.awaitLeader(MAX_OUTAGE));
     }
   }
 
@@ -71,7 +71,7 @@ final class FaultInjector {
     }
     Thread.sleep(down);
     victim.start();
-    cluster.awaitAnswer(victim, SERVICE_LIMIT);
+    cluster.awaitAnswer(victim, MAX_OUTAGE);
     requireService();
   }
 
@@ -95,7 +95,7 @@ final class FaultInjector {
         server.start();
       }
     }
-    cluster.awaitAll(SERVICE_LIMIT);
+    cluster.awaitAll(MAX_OUTAGE);
     requireService();
   }
 
@@ -125,7 +125,7 @@ final class FaultInjector {
       server.start();
     }
     requireService();
-    cluster.awaitAll(SERVICE_LIMIT);
+    cluster.awaitAll(MAX_OUTAGE);
   }
 
   private void kill(List<ServerProcess> victims) {
@@ -136,16 +136,16 @@ final class FaultInjector {
   }
 
   private void requireService() throws InterruptedException {
-    if (!meter.awaitService(SERVICE_LIMIT)) {
-      throw new NoService(
-          "no write was acknowledged for " + SERVICE_LIMIT.toSeconds() + " s after a fault");
+    if (!meter.awaitService(MAX_OUTAGE)) {
+      throw new UnavailableException(
+          "no write was acknowledged for " + MAX_OUTAGE.toSeconds() + " s after a fault");
     }
   }
 
   private void requireAllAlive() {
     for (ServerProcess server : cluster.servers()) {
       if (!server.isAlive()) {
-        throw new NoService(
+        throw new UnavailableException(
             server.member().name() + " exited unexpectedly:\n" + cluster.tail(server));
       }
     }

@@ -4,8 +4,8 @@ import dev.trimaran.chaos.history.History;
 import dev.trimaran.chaos.history.HistoryLines;
 import dev.trimaran.chaos.history.Outcome;
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
-import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.verdict.Readback;
 import dev.trimaran.chaos.process.workload.Load;
 import dev.trimaran.chaos.process.workload.OutageMeter;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FaultRun {
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(1);
   private static final int SHARED_KEY_CLIENTS = 6;
 
@@ -54,9 +54,9 @@ public final class FaultRun {
         readEverywhere(cluster, load);
       }
       History history = load.history();
-      violations.addAll(RunChecker.ofHistory(history));
+      violations.addAll(RunChecker.checkHistory(history));
       if (hasRecovered) {
-        violations.addAll(RunChecker.ofServers(cluster, history));
+        violations.addAll(RunChecker.checkServers(cluster, history));
       }
       return report(cluster, history, injector.faults());
     }
@@ -73,7 +73,7 @@ public final class FaultRun {
   private boolean injectFaults(ClusterUnderTest cluster, Load load, FaultInjector injector)
       throws IOException, InterruptedException {
     try {
-      cluster.awaitAll(START_LIMIT);
+      cluster.awaitAll(START_TIMEOUT);
       load.start();
       Thread.sleep(QUIET_PERIOD);
       long end = System.nanoTime() + plan.duration().toNanos();
@@ -87,7 +87,7 @@ public final class FaultRun {
       restart = meter.outages().getLast();
       Thread.sleep(QUIET_PERIOD);
       return true;
-    } catch (NoService e) {
+    } catch (UnavailableException e) {
       violations.add(String.valueOf(e.getMessage()));
       return false;
     }

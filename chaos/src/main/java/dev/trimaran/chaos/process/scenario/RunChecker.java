@@ -22,7 +22,7 @@ final class RunChecker {
   private RunChecker() {}
 
   /** Checks the history of client operations. */
-  static List<String> ofHistory(History history) {
+  static List<String> checkHistory(History history) {
     List<String> violations = new ArrayList<>(Revisions.violations(history));
     Verdict verdict =
         new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT).check(history);
@@ -36,7 +36,7 @@ final class RunChecker {
   }
 
   /** Checks the data on the servers after all writes have stopped. */
-  static List<String> ofServers(ClusterUnderTest cluster, History history) {
+  static List<String> checkServers(ClusterUnderTest cluster, History history) {
     Readback readback = new Readback(history, Load::isUnique);
     List<String> violations = new ArrayList<>();
     long revision = Long.MAX_VALUE;

@@ -20,14 +20,14 @@ import java.util.function.Predicate;
  */
 public final class Readback {
 
-  private static final int SHOWN = 5;
+  private static final int MAX_EXAMPLES = 5;
 
   /**
    * The state of one key on a server.
    *
    * @param version the number of writes to the key
    */
-  public record Held(String value, long modRevision, long version) {}
+  public record StoredValue(String value, long modRevision, long version) {}
 
   private final Map<String, Operation> puts = new HashMap<>();
 
@@ -54,16 +54,16 @@ public final class Readback {
    *
    * @param held the state of each unique key on the server
    */
-  public List<String> violations(String server, Map<String, Held> held) {
+  public List<String> violations(String server, Map<String, StoredValue> held) {
     List<String> lost = new ArrayList<>();
     List<String> wrong = new ArrayList<>();
     puts.forEach((key, put) -> {
-      Held found = held.get(key);
+      StoredValue found = held.get(key);
       switch (put.outcome()) {
         case OK -> {
           if (found == null) {
             lost.add(key);
-          } else if (!isWhatWasWritten(put, found)
+          } else if (!matchesPut(put, found)
               || found.modRevision() != put.requireAnswer().revision()) {
             wrong.add(
                 key
@@ -80,7 +80,7 @@ public final class Readback {
           }
         }
         case INFO -> {
-          if (found != null && !isWhatWasWritten(put, found)) {
+          if (found != null && !matchesPut(put, found)) {
             wrong.add(
                 key
                     + " (its put had an unknown outcome, and found a different write: "
@@ -99,7 +99,7 @@ public final class Readback {
     return violations;
   }
 
-  private static boolean isWhatWasWritten(Operation put, Held found) {
+  private static boolean matchesPut(Operation put, StoredValue found) {
     return put.command() instanceof Command.Put written
         && found.value().equals(written.value())
         && found.version() == 1;
@@ -107,12 +107,12 @@ public final class Readback {
 
   private static void report(List<String> violations, String words, List<String> keys) {
     if (!keys.isEmpty()) {
-      List<String> shown = keys.stream().sorted().limit(SHOWN).toList();
+      List<String> examples = keys.stream().sorted().limit(MAX_EXAMPLES).toList();
       violations.add(
           words.formatted(keys.size())
               + ": "
-              + String.join(", ", shown)
-              + (keys.size() > SHOWN ? ", ..." : ""));
+              + String.join(", ", examples)
+              + (keys.size() > MAX_EXAMPLES ? ", ..." : ""));
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.trimaran.chaos.process.verdict;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.chaos.process.verdict.Readback.Held;
+import dev.trimaran.chaos.process.verdict.Readback.StoredValue;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.etcd.RangeRequest;
@@ -19,9 +19,9 @@ import java.util.Map;
  * @param revision the store revision at which all keys were read
  * @param held the state of each key
  */
-public record Replica(String server, long revision, Map<String, Held> held) {
+public record Replica(String server, long revision, Map<String, StoredValue> held) {
 
-  private static final int PAGE = 2_000;
+  private static final int PAGE_SIZE = 2_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   public Replica {
@@ -34,7 +34,7 @@ public record Replica(String server, long revision, Map<String, Held> held) {
    * @param endpoint the server's {@code host:port}
    */
   public static Replica read(String server, String endpoint, String prefix) {
-    Map<String, Held> held = new HashMap<>();
+    Map<String, StoredValue> held = new HashMap<>();
     KvClientConfig config = KvClientConfig.of(List.of(endpoint)).withTimeout(TIMEOUT);
     try (KvClient client = KvClient.connect(config)) {
       ByteString end = end(prefix);
@@ -48,7 +48,7 @@ public record Replica(String server, long revision, Map<String, Held> held) {
                     RangeRequest.newBuilder()
                         .setKey(from)
                         .setRangeEnd(end)
-                        .setLimit(PAGE)
+                        .setLimit(PAGE_SIZE)
                         .setRevision(revision)
                         .build()));
         if (revision == 0) {
@@ -57,7 +57,8 @@ public record Replica(String server, long revision, Map<String, Held> held) {
         for (KeyValue pair : page.getKvsList()) {
           held.put(
               pair.getKey().toStringUtf8(),
-              new Held(pair.getValue().toStringUtf8(), pair.getModRevision(), pair.getVersion()));
+              new StoredValue(
+                  pair.getValue().toStringUtf8(), pair.getModRevision(), pair.getVersion()));
           from = pair.getKey().concat(ByteString.copyFrom(new byte[1]));
         }
         more = page.getMore();

@@ -19,14 +19,16 @@ import java.util.Map;
  */
 public final class Revisions {
 
-  private static final int SHOWN = 5;
+  private static final int MAX_REPORTED = 5;
 
   private Revisions() {}
 
   /** Returns descriptions of the violations, or an empty list. */
   public static List<String> violations(History history) {
     List<Operation> invoked =
-        history.operations().stream().filter(one -> one.outcome() == Outcome.OK).toList();
+        history.operations().stream()
+            .filter(candidate -> candidate.outcome() == Outcome.OK)
+            .toList();
     List<Operation> ended = new ArrayList<>(invoked);
     ended.sort(Comparator.comparingLong(Operation::ended));
     List<String> violations = new ArrayList<>();
@@ -41,7 +43,7 @@ public final class Revisions {
       if (revision == Answer.NOT_GIVEN) {
         continue;
       }
-      boolean wrote = !operation.command().readOnly() && operation.requireAnswer().succeeded();
+      boolean wrote = !operation.command().isReadOnly() && operation.requireAnswer().succeeded();
       if (revision < highest || wrote && revision == highest) {
         violations.add(
             String.format(
@@ -62,9 +64,9 @@ public final class Revisions {
                 operation.command()));
       }
     }
-    int more = violations.size() - SHOWN;
+    int more = violations.size() - MAX_REPORTED;
     if (more > 0) {
-      violations = new ArrayList<>(violations.subList(0, SHOWN));
+      violations = new ArrayList<>(violations.subList(0, MAX_REPORTED));
       violations.add("and " + more + " more revision violations");
     }
     return violations;

@@ -26,8 +26,8 @@ public final class Load implements AutoCloseable {
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(8);
-  private static final int DIRECT_PROCESS = 1_000;
-  private static final int UNIQUE_PROCESS = 1_000_000;
+  private static final int FIRST_DIRECT_PROCESS = 1_000;
+  private static final int FIRST_UNIQUE_KEY_PROCESS = 1_000_000;
 
   private final List<String> endpoints;
   private final OutageMeter meter;
@@ -36,7 +36,7 @@ public final class Load implements AutoCloseable {
   private final List<SharedKeysClient> shared = new ArrayList<>();
   private final List<RecordingClient> direct = new ArrayList<>();
   private final UniqueKeysClient unique;
-  private int nextDirect = DIRECT_PROCESS;
+  private int nextDirect = FIRST_DIRECT_PROCESS;
   private final List<Thread> threads = new ArrayList<>();
 
   /**
@@ -51,20 +51,23 @@ public final class Load implements AutoCloseable {
   public Load(List<String> endpoints, Clients settings, OutageMeter meter) {
     this.endpoints = List.copyOf(endpoints);
     this.meter = meter;
-    long began = System.nanoTime();
-    this.recorder = new HistoryRecorder(() -> System.nanoTime() - began);
+    long startNanos = System.nanoTime();
+    this.recorder = new HistoryRecorder(() -> System.nanoTime() - startNanos);
     for (int i = 0; i < settings.sharedKeyClients(); i++) {
-      RecordingClient client = client(from(i), i % 2 == 0 ? SHORT_TIMEOUT : LONG_TIMEOUT);
+      RecordingClient client =
+          client(rotatedEndpoints(i), i % 2 == 0 ? SHORT_TIMEOUT : LONG_TIMEOUT);
       shared.add(new SharedKeysClient(i, client, PAUSE, settings.seed() + i));
     }
     for (String endpoint : endpoints) {
       direct.add(client(List.of(endpoint), LONG_TIMEOUT));
     }
-    unique = new UniqueKeysClient(UNIQUE_PROCESS, client(from(0), LONG_TIMEOUT), settings.pace());
+    unique =
+        new UniqueKeysClient(
+            FIRST_UNIQUE_KEY_PROCESS, client(rotatedEndpoints(0), LONG_TIMEOUT), settings.pace());
   }
 
   /** Returns the endpoints rotated to start at index {@code first}. */
-  private List<String> from(int first) {
+  private List<String> rotatedEndpoints(int first) {
     List<String> rotated = new ArrayList<>(endpoints);
     Collections.rotate(rotated, -first);
     return rotated;

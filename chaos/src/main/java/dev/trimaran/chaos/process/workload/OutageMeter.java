@@ -14,8 +14,8 @@ import java.util.List;
 public final class OutageMeter {
 
   private final List<Duration> outages = new ArrayList<>();
-  private boolean open;
-  private long signalled;
+  private boolean isOutageInProgress;
+  private long signalTimeNanos;
   private long faultInjected;
 
   /**
@@ -27,16 +27,16 @@ public final class OutageMeter {
   public synchronized void faultInjected(long signalledNanos, long effectiveNanos) {
     Checks.argument(
         effectiveNanos - signalledNanos >= 0, "a signal must not arrive before it was sent");
-    open = true;
-    signalled = signalledNanos;
+    isOutageInProgress = true;
+    signalTimeNanos = signalledNanos;
     faultInjected = effectiveNanos;
   }
 
   /** Records an acknowledged write, which may end the current outage. */
-  public synchronized void acknowledged(long invokedNanos, long endedNanos) {
-    if (open && invokedNanos - faultInjected >= 0) {
-      open = false;
-      outages.add(Duration.ofNanos(endedNanos - signalled));
+  public synchronized void recordAcknowledgment(long invokedNanos, long endedNanos) {
+    if (isOutageInProgress && invokedNanos - faultInjected >= 0) {
+      isOutageInProgress = false;
+      outages.add(Duration.ofNanos(endedNanos - signalTimeNanos));
       notifyAll();
     }
   }
@@ -48,7 +48,7 @@ public final class OutageMeter {
    */
   public synchronized boolean awaitService(Duration limit) throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
-    while (open) {
+    while (isOutageInProgress) {
       long remaining = (deadline - System.nanoTime()) / 1_000_000;
       if (remaining <= 0) {
         return false;

@@ -48,8 +48,8 @@ public final class RecordingClient implements AutoCloseable {
             return null;
           }
           recorder.ok(id, answer);
-          if (!command.readOnly()) {
-            meter.acknowledged(invoked, System.nanoTime());
+          if (!command.isReadOnly()) {
+            meter.recordAcknowledgment(invoked, System.nanoTime());
           }
           return answer;
         });
@@ -75,7 +75,7 @@ public final class RecordingClient implements AutoCloseable {
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    if (command.readOnly() || cause instanceof KvException known && known.definite()) {
+    if (command.isReadOnly() || cause instanceof KvException known && known.definite()) {
       recorder.fail(id);
     } else {
       recorder.info(id);

@@ -3,7 +3,7 @@ package dev.trimaran.chaos.process.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.chaos.process.cluster.NoService;
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.time.Duration;
 import java.util.List;
@@ -26,11 +26,11 @@ class EventLoadTest {
   void aGroupThatIsLostIsSeen() throws Exception {
     List<String> ids = List.of("a");
     load.ledger().recordAttempt(ids);
-    load.ledger().acknowledged(ids, new Ledger.Place("load-1", 0, 0));
+    load.ledger().acknowledged(ids, new Ledger.EventLocation("load-1", 0, 0));
     try (load) {
-      load.settle(ids, SHORT);
+      load.awaitAcknowledgments(ids, SHORT);
     }
-    assertThat(EventChecker.ofGroup(load.replies(), load.ledger()))
+    assertThat(EventChecker.checkGroup(load.replies(), load.ledger()))
         .containsExactly("the group's consumers never received 1 events");
   }
 
@@ -39,7 +39,7 @@ class EventLoadTest {
     try (load) {
       load.start(SHORT);
       assertThatThrownBy(() -> load.stopWriting(SHORT))
-          .isInstanceOf(NoService.class)
+          .isInstanceOf(UnavailableException.class)
           .hasMessageContaining("is not acknowledged");
     }
   }

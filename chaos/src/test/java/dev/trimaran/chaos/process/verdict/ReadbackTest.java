@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.chaos.history.Answer;
 import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.HistoryRecorder;
-import dev.trimaran.chaos.process.verdict.Readback.Held;
+import dev.trimaran.chaos.process.verdict.Readback.StoredValue;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ReadbackTest {
 
-  private final Map<String, Held> held = new HashMap<>();
+  private final Map<String, StoredValue> held = new HashMap<>();
   private Readback readback;
 
   /** u/ok was acknowledged at revision 5, u/no was refused, nobody knows of u/maybe. */
@@ -25,14 +25,14 @@ class ReadbackTest {
     recorder.info(recorder.invoke(1, new Command.Put("u/maybe", "3")));
     recorder.ok(recorder.invoke(1, new Command.Put("other", "4")), Answer.at(6, true));
     readback = new Readback(recorder.history(), key -> key.startsWith("u/"));
-    held.put("u/ok", new Held("1", 5, 1));
+    held.put("u/ok", new StoredValue("1", 5, 1));
   }
 
   @Test
   void whatWasAcknowledgedIsThere() {
     assertThat(readback.acknowledged()).isEqualTo(1);
     assertThat(readback.violations("n1", held)).isEmpty();
-    held.put("u/maybe", new Held("3", 9, 1));
+    held.put("u/maybe", new StoredValue("3", 9, 1));
     assertThat(readback.violations("n1", held)).isEmpty();
   }
 
@@ -45,7 +45,10 @@ class ReadbackTest {
 
   @Test
   void anotherValueRevisionOrVersionIsWrong() {
-    for (Held wrong : new Held[] {new Held("x", 5, 1), new Held("1", 6, 1), new Held("1", 5, 2)}) {
+    for (StoredValue wrong :
+        new StoredValue[] {
+          new StoredValue("x", 5, 1), new StoredValue("1", 6, 1), new StoredValue("1", 5, 2)
+        }) {
       held.put("u/ok", wrong);
       assertThat(readback.violations("n1", held))
           .singleElement()
@@ -56,10 +59,10 @@ class ReadbackTest {
 
   @Test
   void whatWasRefusedOrNeverPutIsNotThere() {
-    held.put("u/no", new Held("2", 7, 1));
+    held.put("u/no", new StoredValue("2", 7, 1));
     assertThat(readback.violations("n1", held)).singleElement().asString().contains("rejected");
     held.remove("u/no");
-    held.put("u/stranger", new Held("2", 7, 1));
+    held.put("u/stranger", new StoredValue("2", 7, 1));
     assertThat(readback.violations("n1", held))
         .singleElement()
         .asString()
@@ -68,7 +71,7 @@ class ReadbackTest {
 
   @Test
   void aPutOfUnknownOutcomeIsThereOnceOrNot() {
-    held.put("u/maybe", new Held("3", 9, 2));
+    held.put("u/maybe", new StoredValue("3", 9, 2));
     assertThat(readback.violations("n1", held)).singleElement().asString().contains("unknown");
   }
 }

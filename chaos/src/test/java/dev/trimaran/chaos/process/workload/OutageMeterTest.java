@@ -12,23 +12,23 @@ class OutageMeterTest {
   @Test
   void anOutageEndsWithTheFirstAcknowledgementOfAWriteThatBeganAfterTheHit() {
     meter.faultInjected(1_000, 1_500);
-    meter.acknowledged(1_600, 4_000);
-    meter.acknowledged(4_000, 4_100);
+    meter.recordAcknowledgment(1_600, 4_000);
+    meter.recordAcknowledgment(4_000, 4_100);
     assertThat(meter.outages()).containsExactly(Duration.ofNanos(3_000));
   }
 
   @Test
   void aWriteThatWasUnderWayProvesNothing() throws InterruptedException {
     meter.faultInjected(1_000, 1_500);
-    meter.acknowledged(900, 1_600);
-    meter.acknowledged(1_400, 1_700);
+    meter.recordAcknowledgment(900, 1_600);
+    meter.recordAcknowledgment(1_400, 1_700);
     assertThat(meter.outages()).isEmpty();
     assertThat(meter.awaitService(Duration.ofMillis(1))).isFalse();
   }
 
   @Test
   void writesBeforeAnyHitAreNoOutage() throws InterruptedException {
-    meter.acknowledged(1, 2);
+    meter.recordAcknowledgment(1, 2);
     assertThat(meter.outages()).isEmpty();
     assertThat(meter.awaitService(Duration.ofMillis(1))).isTrue();
   }
@@ -36,9 +36,9 @@ class OutageMeterTest {
   @Test
   void everyHitIsMeasured() {
     meter.faultInjected(0, 0);
-    meter.acknowledged(1, 10);
+    meter.recordAcknowledgment(1, 10);
     meter.faultInjected(20, 20);
-    meter.acknowledged(20, 50);
+    meter.recordAcknowledgment(20, 50);
     assertThat(meter.outages()).containsExactly(Duration.ofNanos(10), Duration.ofNanos(30));
   }
 }

@@ -87,7 +87,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                 self,
                 ids.stream().collect(Collectors.toUnmodifiableSet()),
                 directory.resolve("n" + self.value()),
-                network.of(self),
+                network.forNode(self),
                 names.get(node)));
   }
 

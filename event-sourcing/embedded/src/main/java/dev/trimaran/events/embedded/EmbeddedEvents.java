@@ -52,7 +52,7 @@ public final class EmbeddedEvents implements EventLog {
     String name = InProcessServerBuilder.generateName();
     var context =
         new EmbeddedNode.EmbeddedNodeContext(
-            SELF, Set.of(SELF), directory, new LocalNetwork().of(SELF), name);
+            SELF, Set.of(SELF), directory, new LocalNetwork().forNode(SELF), name);
     EmbeddedNode node = EmbeddedNode.start(context);
     try {
       node.ready().join();

@@ -15,7 +15,7 @@ final class LocalNetwork {
   private final Map<NodeId, Network.Receiver> receivers = new ConcurrentHashMap<>();
 
   /** Returns the network as seen by one node. */
-  Network of(NodeId self) {
+  Network forNode(NodeId self) {
     return new Network() {
       @Override
       public void open(Receiver receiver) {

@@ -53,7 +53,7 @@ class LostAnswersTest {
 
   @BeforeEach
   void start() throws Exception {
-    var network = new LocalNetwork().of(SELF);
+    var network = new LocalNetwork().forNode(SELF);
     node =
         EmbeddedNode.start(
             new EmbeddedNode.EmbeddedNodeContext(

@@ -94,7 +94,7 @@ public final class EventNode implements AutoCloseable {
     }
     raft.stopped()
         .whenComplete((_, _) -> {
-          machine.stopped();
+          machine.onStopped();
           index.close();
         });
     // A failed fsync cannot safely be retried, so such a failure stops the node.
@@ -126,7 +126,7 @@ public final class EventNode implements AutoCloseable {
     machine.onScavenge(scavenger::wake);
     raft.stopped()
         .whenComplete((_, _) -> {
-          machine.stopped(); // unblocks the scavenger if it is waiting for the state machine
+          machine.onStopped(); // unblocks the scavenger if it is waiting for the state machine
           scavenger.stop();
         });
     return new EventNode(raft, machine, index, new EventNodeContext(world, writer, scavenger));

@@ -10,16 +10,16 @@ import java.util.List;
  */
 public final class ConcurrentOutcome<S, E> {
 
-  private final List<Story.Result<S, E>> results;
+  private final List<DeciderScenario.Result<S, E>> results;
 
-  ConcurrentOutcome(Story.Result<S, E> first, Story.Result<S, E> second) {
+  ConcurrentOutcome(DeciderScenario.Result<S, E> first, DeciderScenario.Result<S, E> second) {
     this.results = List.of(first, second);
   }
 
   /** Asserts that exactly these events were produced, in any order. */
   @SafeVarargs
   public final ConcurrentOutcome<S, E> then(E... events) {
-    for (Story.Result<S, E> result : results) {
+    for (DeciderScenario.Result<S, E> result : results) {
       Difference.check(
           result.description(), inOrderOf(result.events(), List.of(events)), result.events());
     }

@@ -39,7 +39,7 @@ public final class DeciderFixture<C, S, E> {
 
   /** Passes a command to the decider and returns the outcome. */
   public Outcome<S, E> when(C command) {
-    return new Outcome<>(new Story<>(decider, given).play(command));
+    return new Outcome<>(new DeciderScenario<>(decider, given).run(command));
   }
 
   /**
@@ -50,7 +50,7 @@ public final class DeciderFixture<C, S, E> {
    */
   public ConcurrentOutcome<S, E> whenConcurrently(C one, C other) {
     return new ConcurrentOutcome<>(
-        new Story<>(decider, given).playConflict(one, other),
-        new Story<>(decider, given).playConflict(other, one));
+        new DeciderScenario<>(decider, given).runConflict(one, other),
+        new DeciderScenario<>(decider, given).runConflict(other, one));
   }
 }

@@ -18,7 +18,7 @@ final class Difference {
       throw new AssertionError(
           description
               + "then (- expected but missing, + happened but not expected)"
-              + lines(expected, actual));
+              + formatDiff(expected, actual));
     }
   }
 
@@ -26,8 +26,8 @@ final class Difference {
    * Formats a diff with one line per value. Missing values are marked with {@code -} and unexpected
    * values with {@code +}. The longest common subsequence of the two lists is left unmarked.
    */
-  private static String lines(List<?> expected, List<?> actual) {
-    int[][] common = common(expected, actual);
+  private static String formatDiff(List<?> expected, List<?> actual) {
+    int[][] commonLengths = commonLengths(expected, actual);
     var text = new StringBuilder();
     int i = 0;
     int j = 0;
@@ -36,9 +36,10 @@ final class Difference {
       if (both && expected.get(i).equals(actual.get(j))) {
         text.append("\n    ").append(expected.get(i++));
         j++;
-      } else if (both && common[i + 1][j + 1] == common[i][j]) {
-        text.append(changed(expected.get(i++), actual.get(j++)));
-      } else if (j == actual.size() || (both && common[i + 1][j] >= common[i][j + 1])) {
+      } else if (both && commonLengths[i + 1][j + 1] == commonLengths[i][j]) {
+        text.append(describeChange(expected.get(i++), actual.get(j++)));
+      } else if (j == actual.size()
+          || (both && commonLengths[i + 1][j] >= commonLengths[i][j + 1])) {
         text.append("\n  - ").append(expected.get(i++));
       } else {
         text.append("\n  + ").append(actual.get(j++));
@@ -48,24 +49,24 @@ final class Difference {
   }
 
   /** Computes the length of the longest common subsequence for every pair of suffixes. */
-  private static int[][] common(List<?> expected, List<?> actual) {
-    int[][] common = new int[expected.size() + 1][actual.size() + 1];
+  private static int[][] commonLengths(List<?> expected, List<?> actual) {
+    int[][] commonLengths = new int[expected.size() + 1][actual.size() + 1];
     for (int i = expected.size() - 1; i >= 0; i--) {
       for (int j = actual.size() - 1; j >= 0; j--) {
-        common[i][j] =
+        commonLengths[i][j] =
             expected.get(i).equals(actual.get(j))
-                ? common[i + 1][j + 1] + 1
-                : Math.max(common[i + 1][j], common[i][j + 1]);
+                ? commonLengths[i + 1][j + 1] + 1
+                : Math.max(commonLengths[i + 1][j], commonLengths[i][j + 1]);
       }
     }
-    return common;
+    return commonLengths;
   }
 
   /**
    * Describes two different values at the same index. If both are instances of the same record
    * class, also lists the components that differ.
    */
-  private static String changed(Object expected, Object actual) {
+  private static String describeChange(Object expected, Object actual) {
     var text = new StringBuilder("\n  - " + expected + "\n  + " + actual);
     if (expected.getClass().equals(actual.getClass()) && expected.getClass().isRecord()) {
       for (RecordComponent component : expected.getClass().getRecordComponents()) {

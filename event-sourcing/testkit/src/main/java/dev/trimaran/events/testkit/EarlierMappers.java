@@ -39,30 +39,30 @@ final class EarlierMappers {
     if (!modules.removeIf(EarlierMappers::isFromToolkit)) {
       return List.of(mapper);
     }
-    JsonMapper.Builder first = mapper.rebuild().removeAllModules().addModules(modules);
-    JsonMapper.Builder second = mapper.rebuild();
-    AnnotationIntrospector introspector = second.annotationIntrospector();
+    JsonMapper.Builder release010 = mapper.rebuild().removeAllModules().addModules(modules);
+    JsonMapper.Builder release020 = mapper.rebuild();
+    AnnotationIntrospector introspector = release020.annotationIntrospector();
     if (isFromToolkit(introspector)) {
-      first.annotationIntrospector(new SealedKinds(false));
-      second.annotationIntrospector(
-          AnnotationIntrospector.pair(introspector, new SealedKinds(true)));
+      release010.annotationIntrospector(new LegacyTypeIds(false));
+      release020.annotationIntrospector(
+          AnnotationIntrospector.pair(introspector, new LegacyTypeIds(true)));
     }
     if (isFromToolkit(mapper.serializationConfig().getAccessorNaming())) {
-      first.accessorNaming(new DefaultAccessorNamingStrategy.Provider());
-      second.accessorNaming(new OtherGetters());
+      release010.accessorNaming(new DefaultAccessorNamingStrategy.Provider());
+      release020.accessorNaming(new LegacyGetterNaming());
     }
     // Release 0.1.0 used Jackson's default date settings, unless the application had changed them.
     // It is not known which case applies, so a mapper is returned for each.
-    JsonMapper firstWithOwnDates = first.build();
-    JsonMapper firstWithDefaults =
-        firstWithOwnDates
+    JsonMapper release010WithCustomDates = release010.build();
+    JsonMapper release010WithDefaultDates =
+        release010WithCustomDates
             .rebuild()
             .enable(
                 DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
                 DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
             .disable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
             .build();
-    return List.of(second.build(), firstWithDefaults, firstWithOwnDates);
+    return List.of(release020.build(), release010WithDefaultDates, release010WithCustomDates);
   }
 
   private static boolean isFromToolkit(Object part) {
@@ -74,7 +74,7 @@ final class EarlierMappers {
    * Release 0.1.0 added it for every sealed type. Release 0.2.0 differed from the current release
    * only by adding it for time zones.
    */
-  private static final class SealedKinds extends JacksonAnnotationIntrospector {
+  private static final class LegacyTypeIds extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1;
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "kind")
@@ -82,7 +82,7 @@ final class EarlierMappers {
 
     private final boolean zonesOnly;
 
-    SealedKinds(boolean zonesOnly) {
+    LegacyTypeIds(boolean zonesOnly) {
       this.zonesOnly = zonesOnly;
     }
 
@@ -90,10 +90,10 @@ final class EarlierMappers {
     public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(
         MapperConfig<?> config, Annotated annotated) {
       JsonTypeInfo.Value annotation = super.findPolymorphicTypeInfo(config, annotated);
-      boolean named =
+      boolean writesClassName =
           annotated.getAnnotated() instanceof Class<?> type
               && (zonesOnly ? type == ZoneId.class : type.isSealed());
-      return annotation == null && named
+      return annotation == null && writesClassName
           ? JsonTypeInfo.Value.from(ByKind.class.getAnnotation(JsonTypeInfo.class))
           : annotation;
     }
@@ -104,7 +104,7 @@ final class EarlierMappers {
    * record. A getter such as {@code getName()} was ignored if the record had a component {@code
    * name}.
    */
-  private static final class OtherGetters extends DefaultAccessorNamingStrategy.Provider {
+  private static final class LegacyGetterNaming extends DefaultAccessorNamingStrategy.Provider {
     private static final long serialVersionUID = 1;
 
     @Override

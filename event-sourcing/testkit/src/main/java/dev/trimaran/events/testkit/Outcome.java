@@ -5,9 +5,9 @@ import java.util.List;
 /** The outcome of a command. Each assertion throws an {@link AssertionError} if it fails. */
 public final class Outcome<S, E> {
 
-  private final Story.Result<S, E> result;
+  private final DeciderScenario.Result<S, E> result;
 
-  Outcome(Story.Result<S, E> result) {
+  Outcome(DeciderScenario.Result<S, E> result) {
     this.result = result;
   }
 

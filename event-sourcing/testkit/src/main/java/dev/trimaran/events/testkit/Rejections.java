@@ -6,7 +6,9 @@ final class Rejections {
   private Rejections() {}
 
   static void check(
-      Story.Result<?, ?> result, Class<? extends RuntimeException> exceptionType, String message) {
+      DeciderScenario.Result<?, ?> result,
+      Class<? extends RuntimeException> exceptionType,
+      String message) {
     String expected =
         result.description()
             + "expected the command to be rejected with "

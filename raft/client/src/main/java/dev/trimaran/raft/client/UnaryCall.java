@@ -19,8 +19,8 @@ final class UnaryCall<Q, R> {
 
   private static final Status NO_RESPONSE =
       Status.INTERNAL.withDescription("the server ended the call without a response");
-  private static final long FIRST_PAUSE_MILLIS = 10;
-  private static final long MAX_PAUSE_MILLIS = 250;
+  private static final long INITIAL_BACKOFF_MILLIS = 10;
+  private static final long MAX_BACKOFF_MILLIS = 250;
 
   /**
    * An RPC method.
@@ -68,7 +68,7 @@ final class UnaryCall<Q, R> {
    * The failure to report if all attempts fail. This is the failure with the highest {@link #rank};
    * if several have the same rank, it is the most recent of them.
    */
-  private @Nullable KvException lastFailure;
+  private @Nullable KvException failureToReport;
 
   UnaryCall(Endpoints endpoints, KvClientConfig config, Method<Q, R> method, Q request) {
     this.endpoints = endpoints;
@@ -88,7 +88,7 @@ final class UnaryCall<Q, R> {
   private void attempt() {
     long remainingNanos = deadlineNanos - System.nanoTime();
     if (remainingNanos <= 0) {
-      outcome.completeExceptionally(expired());
+      outcome.completeExceptionally(timeoutFailure());
       return;
     }
     long timeout = method.idempotent() && endpoints.size() > 1 ? attemptNanos() : remainingNanos;
@@ -111,13 +111,13 @@ final class UnaryCall<Q, R> {
             Status status = Status.fromThrowable(cause);
             boolean wasNotSent =
                 status.getCode() == Status.Code.UNAVAILABLE && !transmission.wasSent;
-            failed(GrpcFailures.of(status, method.idempotent() || wasNotSent));
+            onAttemptFailed(GrpcFailures.of(status, method.idempotent() || wasNotSent));
           }
 
           @Override
           public void onCompleted() {
             if (!outcome.isDone()) {
-              failed(GrpcFailures.of(NO_RESPONSE, method.idempotent()));
+              onAttemptFailed(GrpcFailures.of(NO_RESPONSE, method.idempotent()));
             }
           }
         });
@@ -127,17 +127,17 @@ final class UnaryCall<Q, R> {
     return Durations.nanos(config.attemptTimeout());
   }
 
-  private void failed(KvException failure) {
+  private void onAttemptFailed(KvException failure) {
     if (!failure.mayRetry()) {
       outcome.completeExceptionally(failure);
       return;
     }
-    KvException previous = lastFailure;
+    KvException previous = failureToReport;
     KvException chosen = previous == null || rank(failure) >= rank(previous) ? failure : previous;
-    lastFailure = chosen;
+    failureToReport = chosen;
     endpoint = endpoints.nextAfter(endpoint);
     attempts++;
-    long pause = attempts < endpoints.size() ? 0 : pauseMillis();
+    long pause = attempts < endpoints.size() ? 0 : backoffMillis();
     boolean failFast =
         !config.waitForEndpoint() && pause > 0 && chosen.kind() == KvException.Kind.UNREACHABLE;
     if (failFast || Duration.ofMillis(pause).toNanos() >= deadlineNanos - System.nanoTime()) {
@@ -160,13 +160,13 @@ final class UnaryCall<Q, R> {
     return failure.code() == Status.Code.DEADLINE_EXCEEDED ? 1 : 2;
   }
 
-  private long pauseMillis() {
+  private long backoffMillis() {
     int doublings = Math.min(10, attempts / endpoints.size() - 1);
-    return Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << doublings);
+    return Math.min(MAX_BACKOFF_MILLIS, INITIAL_BACKOFF_MILLIS << doublings);
   }
 
-  private KvException expired() {
-    KvException previous = lastFailure;
+  private KvException timeoutFailure() {
+    KvException previous = failureToReport;
     return previous != null
         ? previous
         : new KvException(

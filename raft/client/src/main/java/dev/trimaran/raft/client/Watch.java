@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Watch implements AutoCloseable {
 
-  private static final long PAUSE_MILLIS = 100;
+  private static final long RECONNECT_DELAY_MILLIS = 100;
 
   private final Endpoints endpoints;
   private final WatchCreateRequest request;
@@ -62,14 +62,14 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  private synchronized void received(WatchResponse response) {
+  private synchronized void onResponse(WatchResponse response) {
     if (closed) {
       return;
     }
     failures = 0;
     if (response.getCanceled()) {
       closed = true;
-      listener.ended(refusal(response));
+      listener.ended(cancellationFailure(response));
       return;
     }
     advanceRevision(response);
@@ -97,7 +97,7 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  private static KvException refusal(WatchResponse response) {
+  private static KvException cancellationFailure(WatchResponse response) {
     Status status =
         response.getCompactRevision() > 0
             ? Status.OUT_OF_RANGE.withDescription(
@@ -127,14 +127,15 @@ public final class Watch implements AutoCloseable {
     }
     failures++;
     endpoint = endpoints.nextAfter(endpoint);
-    CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS).execute(this::open);
+    CompletableFuture.delayedExecutor(RECONNECT_DELAY_MILLIS, TimeUnit.MILLISECONDS)
+        .execute(this::open);
   }
 
   private final class Responses implements StreamObserver<WatchResponse> {
 
     @Override
     public void onNext(WatchResponse response) {
-      received(response);
+      onResponse(response);
     }
 
     @Override

@@ -91,7 +91,7 @@ final class Admission {
   private final NodeId self;
   private final Set<NodeId> otherVoters;
   private final GroupLog logger;
-  private final int timeout;
+  private final int electionTicks;
   private final MemberFile file;
   private final Context context;
   private final Map<NodeId, Long> durablePeerIds;
@@ -129,12 +129,12 @@ final class Admission {
     this.logger = config.logger();
     this.otherVoters = new TreeSet<>(config.voters());
     otherVoters.remove(self);
-    this.timeout = config.raft().electionTicks();
+    this.electionTicks = config.raft().electionTicks();
     this.file = file;
     this.context = context;
     this.memberRecord = startState;
     this.memberState = startState.state();
-    this.durablePeerIds = new HashMap<>(startState.known());
+    this.durablePeerIds = new HashMap<>(startState.peerStorageIds());
     this.startedAsNew = memberState == MemberState.NEWBORN;
     this.rejoinedSinceStart =
         memberState == MemberState.REJOINING || memberState == MemberState.REJOINED;
@@ -143,7 +143,7 @@ final class Admission {
         memberState.participates() && config.voters().contains(self) && !otherVoters.isEmpty();
     this.olderCopyCheck =
         needsStartCheck
-            ? new OlderCopyCheck(otherVoters, context.randomness().nextLong(), log, timeout)
+            ? new OlderCopyCheck(otherVoters, context.randomness().nextLong(), log, electionTicks)
             : null;
   }
 
@@ -220,7 +220,7 @@ final class Admission {
    * sender is unknown, or if the frame is a rejoin handshake that announces a new ID.
    */
   boolean shouldAccept(NodeId from, long storage, Frame frame) {
-    Long recordedId = memberRecord.known().get(from);
+    Long recordedId = memberRecord.peerStorageIds().get(from);
     boolean announcesNewId = frame instanceof Frame.Handshake handshake && handshake.rejoining();
     if (recordedId == null || (recordedId != storage && announcesNewId)) {
       durablePeerIds.remove(from);
@@ -250,7 +250,7 @@ final class Admission {
    * that introduced the ID was a handshake, this method also answers it.
    */
   private void onPeerRecorded(NodeId from, long storage, Frame frame) {
-    if (memberRecord.known().getOrDefault(from, 0L) == storage) {
+    if (memberRecord.peerStorageIds().getOrDefault(from, 0L) == storage) {
       durablePeerIds.put(from, storage);
       if (frame instanceof Frame.Handshake handshake) {
         onHandshake(from, handshake);
@@ -273,7 +273,7 @@ final class Admission {
   /** Handles a peer's response to this node's handshake. */
   void onHandshakeResponse(NodeId from, Frame.HandshakeResponse handshakeResponse) {
     boolean isForCurrentId =
-        handshakeResponse.storageId() == memberRecord.storage() && otherVoters.contains(from);
+        handshakeResponse.storageId() == memberRecord.storageId() && otherVoters.contains(from);
     if (!isForCurrentId) {
       return; // the response refers to a previous storage ID of this node
     }
@@ -342,7 +342,7 @@ final class Admission {
         memberRecord,
         () -> {
           storageIdDurable = true;
-          context.codec().storage(storage);
+          context.codec().storageId(storage);
           sendHandshakes();
         });
   }
@@ -406,7 +406,7 @@ final class Admission {
     int voters = otherVoters.size() + 1;
     int majority = voters / 2 + 1;
     boolean confirmedByMajority = confirmedPeers.size() >= Math.min(majority, otherVoters.size());
-    boolean groupIsNew = newPeers.size() + 1 >= majority && ticks >= timeout;
+    boolean groupIsNew = newPeers.size() + 1 >= majority && ticks >= electionTicks;
     if (memberState == MemberState.NEWBORN && (confirmedByMajority || groupIsNew)) {
       promote(MemberState.MEMBER);
     }
@@ -443,9 +443,9 @@ final class Admission {
         .forEach(other -> context.network().send(other, context.codec().encode(handshake)));
   }
 
-  private void handshakeResponse(NodeId to, long directory, boolean refused) {
+  private void handshakeResponse(NodeId to, long storageId, boolean refused) {
     Frame.HandshakeResponse handshakeResponse =
-        new Frame.HandshakeResponse(directory, refused, startedAsNew);
+        new Frame.HandshakeResponse(storageId, refused, startedAsNew);
     context.network().send(to, context.codec().encode(handshakeResponse));
   }
 }

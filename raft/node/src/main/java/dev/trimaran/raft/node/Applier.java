@@ -88,14 +88,14 @@ final class Applier implements Poller {
 
   /**
    * The pending requests to take a snapshot, oldest first. The snapshot that is currently being
-   * written will complete the first {@code capturedCalls} requests.
+   * written will complete the first {@code capturedRequests} requests.
    */
-  private final Queue<CompletableFuture<Long>> snapshotCalls = new ConcurrentLinkedQueue<>();
+  private final Queue<CompletableFuture<Long>> snapshotRequests = new ConcurrentLinkedQueue<>();
 
   /** A durable snapshot that must be restored but could not be opened yet. */
-  private @Nullable Restore postponed;
+  private @Nullable Restore postponedRestore;
 
-  private int capturedCalls;
+  private int capturedRequests;
   private volatile long applied;
 
   /** Term of the last entry that was applied. */
@@ -150,7 +150,7 @@ final class Applier implements Poller {
   void checkReads() {
     inbox.execute(() -> {
       waiting.removeIf(await -> reads.failIfOverdue(await.calls()));
-      Restore retry = postponed;
+      Restore retry = postponedRestore;
       if (retry != null) {
         restore(retry);
       }
@@ -159,7 +159,7 @@ final class Applier implements Poller {
 
   /** Requests a new snapshot and completes the future with its index. Thread-safe. */
   void takeSnapshot(CompletableFuture<Long> call) {
-    snapshotCalls.add(call);
+    snapshotRequests.add(call);
     inbox.execute(this::captureWhenDue);
   }
 
@@ -185,18 +185,18 @@ final class Applier implements Poller {
           new RaftException(
               RaftException.Reason.DISK_FULL,
               "the disk of this node has no room for a snapshot; free space on it, then try again");
-      finishCapturedCalls(call -> call.completeExceptionally(reason));
+      finishCapturedRequests(call -> call.completeExceptionally(reason));
       captureWhenDue();
     });
   }
 
   private void completeCaptured(long index) {
-    finishCapturedCalls(call -> call.complete(index));
+    finishCapturedRequests(call -> call.complete(index));
   }
 
-  private void finishCapturedCalls(Consumer<CompletableFuture<Long>> finisher) {
-    for (; capturedCalls > 0; capturedCalls--) {
-      CompletableFuture<Long> call = snapshotCalls.poll();
+  private void finishCapturedRequests(Consumer<CompletableFuture<Long>> finisher) {
+    for (; capturedRequests > 0; capturedRequests--) {
+      CompletableFuture<Long> call = snapshotRequests.poll();
       if (call != null) { // null if a shutdown has already failed the request
         finisher.accept(call);
       }
@@ -247,7 +247,7 @@ final class Applier implements Poller {
 
   /** Fails all pending calls. Called after the loop has stopped. */
   void stop(String reason) {
-    for (var call = snapshotCalls.poll(); call != null; call = snapshotCalls.poll()) {
+    for (var call = snapshotRequests.poll(); call != null; call = snapshotRequests.poll()) {
       call.completeExceptionally(new RaftException(RaftException.Reason.STOPPED, reason));
     }
     for (Await await : waiting) {
@@ -298,11 +298,11 @@ final class Applier implements Poller {
   }
 
   private void captureWhenDue() {
-    int calls = snapshotCalls.size();
+    int calls = snapshotRequests.size();
     if (writingSnapshot || (calls == 0 && !isDue())) {
       return;
     }
-    capturedCalls = calls;
+    capturedRequests = calls;
     if (machine.index() == 0) {
       completeCaptured(0); // an empty state machine needs no snapshot
       return;
@@ -327,11 +327,11 @@ final class Applier implements Poller {
   }
 
   private void restore(Restore restore) {
-    postponed = null;
+    postponedRestore = null;
     try {
       machine.restore(disk, restore.path(), identity);
     } catch (FileSystemException e) {
-      postponed = restore; // too many files are open; checkReads tries again
+      postponedRestore = restore; // too many files are open; checkReads tries again
       return;
     } catch (IOException e) {
       listener.failed(e);

@@ -155,10 +155,10 @@ final class Driver implements Poller {
 
   /**
    * Notifies the core that a snapshot taken by this node is durable. The core is not notified if a
-   * newer snapshot from the leader has arrived in the meantime, because {@link #installed} reports
-   * that snapshot.
+   * newer snapshot from the leader has arrived in the meantime, because {@link
+   * #onSnapshotInstalled} reports that snapshot.
    */
-  void snapshotTaken(SnapshotMeta meta, long from, long retainedBytes) {
+  void onSnapshotTaken(SnapshotMeta meta, long from, long retainedBytes) {
     reportApplied();
     if (meta.index() <= reportedApplied) {
       step(new Input.SnapshotTaken(meta, from, retainedBytes));
@@ -166,31 +166,31 @@ final class Driver implements Poller {
   }
 
   /** Reports that a snapshot from the leader has been restored into the state machine. */
-  void installed(SnapshotMeta meta) {
+  void onSnapshotInstalled(SnapshotMeta meta) {
     reportedApplied = meta.index();
     step(new Input.SnapshotInstalled(meta));
     // This node's pending proposals may be included in the snapshot, in which case this node will
     // never apply their entries. Propose them again, so that duplicate detection returns their
     // stored results.
-    context.proposals().leaderChanged();
+    context.proposals().retryAll();
   }
 
   private void event(Event event) {
     switch (event) {
-      case Event.Received received -> received(received);
+      case Event.Received onReceived -> onReceived(onReceived);
       case Event.Unreachable hint -> step(new Input.Unreachable(hint.peer()));
       case Event.Propose propose -> submit(propose.pending());
       case Event.Read read -> submit(read.call());
     }
   }
 
-  private void received(Event.Received received) {
-    NodeId from = received.from();
+  private void onReceived(Event.Received onReceived) {
+    NodeId from = onReceived.from();
     Admission admission = components.admission();
-    if (!admission.shouldAccept(from, received.storage(), received.frame())) {
+    if (!admission.shouldAccept(from, onReceived.storage(), onReceived.frame())) {
       return;
     }
-    switch (received.frame()) {
+    switch (onReceived.frame()) {
       case Frame.Messages messages -> {
         for (Message message : messages.messages()) {
           // A node that is low on disk space declines a leadership transfer.
@@ -208,7 +208,7 @@ final class Driver implements Poller {
           admission.onStartCheckReply(from, startCheckReply);
       case Frame.Ask ask -> components.peerRequests().answer(from, ask);
       case Frame.Answer answer -> components.peerRequests().onResponse(from, answer);
-      case Frame.EntriesWanted _, Frame.EntriesFound _ -> repair(from, received.frame());
+      case Frame.EntriesWanted _, Frame.EntriesFound _ -> repair(from, onReceived.frame());
     }
   }
 
@@ -276,7 +276,7 @@ final class Driver implements Poller {
       components.wal().checkSpace();
       components.admission().checkSpace();
       components.snapshots().checkSpace();
-      boolean low = components.wal().lowOnSpace();
+      boolean low = components.wal().isLowOnSpace();
       if (low != lowOnSpace) {
         context.config().logger().warn("the disk is {}", low ? "nearly full" : "no longer full");
       }
@@ -388,7 +388,7 @@ final class Driver implements Poller {
     knownTerm = change.term();
     if (newLeader) {
       leaderChanges.add(1);
-      context.proposals().leaderChanged();
+      context.proposals().retryAll();
     }
   }
 }

@@ -39,11 +39,11 @@ final class GracefulShutdown {
   private final BooleanSupplier drained;
   private final Runnable stop;
   private final Map<Long, CompletableFuture<Void>> transfers = new HashMap<>();
-  private final Deque<NodeId> successors = new ArrayDeque<>();
+  private final Deque<NodeId> transferTargets = new ArrayDeque<>();
   private volatile Phase phase = Phase.RUNNING;
   private long deadline;
   private long lastId;
-  private boolean handingOver;
+  private boolean transferInProgress;
 
   /**
    * The earliest time at which a leader with a full disk may start another round of transfer
@@ -71,7 +71,7 @@ final class GracefulShutdown {
     return phase == Phase.STOPPED;
   }
 
-  void stopped() {
+  void markStopped() {
     phase = Phase.STOPPED;
     RaftException cause = new RaftException(Reason.STOPPED, "the node has stopped");
     transfers.values().forEach(future -> future.completeExceptionally(cause));
@@ -105,14 +105,14 @@ final class GracefulShutdown {
     }
     phase = Phase.HANDING_OVER;
     deadline = clock.nanoTime() + timeoutNanos;
-    findSuccessors(view);
+    findTransferTargets(view);
   }
 
-  private void findSuccessors(View view) {
-    successors.clear();
+  private void findTransferTargets(View view) {
+    transferTargets.clear();
     for (NodeId voter : view.configuration().voters()) {
       if (!voter.equals(view.self())) {
-        successors.add(voter);
+        transferTargets.add(voter);
       }
     }
   }
@@ -129,10 +129,10 @@ final class GracefulShutdown {
     }
     if (clock.nanoTime() - nextTransferAttempt >= 0) {
       nextTransferAttempt = clock.nanoTime() + TRANSFER_RETRY_NANOS;
-      findSuccessors(view);
+      findTransferTargets(view);
     }
-    if (!handingOver && !successors.isEmpty()) {
-      handOver(successors.remove());
+    if (!transferInProgress && !transferTargets.isEmpty()) {
+      startTransfer(transferTargets.remove());
     }
   }
 
@@ -143,10 +143,12 @@ final class GracefulShutdown {
     }
     boolean timedOut = clock.nanoTime() - deadline >= 0;
     if (phase == Phase.HANDING_OVER) {
-      if (view.role() != Role.LEADER || timedOut || (successors.isEmpty() && !handingOver)) {
+      if (view.role() != Role.LEADER
+          || timedOut
+          || (transferTargets.isEmpty() && !transferInProgress)) {
         phase = Phase.DRAINING;
-      } else if (!handingOver) {
-        handOver(successors.remove());
+      } else if (!transferInProgress) {
+        startTransfer(transferTargets.remove());
       }
     }
     if (phase == Phase.DRAINING && (drained.getAsBoolean() || timedOut)) {
@@ -154,10 +156,10 @@ final class GracefulShutdown {
     }
   }
 
-  private void handOver(NodeId successor) {
-    handingOver = true;
+  private void startTransfer(NodeId successor) {
+    transferInProgress = true;
     CompletableFuture<Void> done = new CompletableFuture<>();
-    done.whenComplete((nothing, failure) -> handingOver = false);
+    done.whenComplete((nothing, failure) -> transferInProgress = false);
     transfer(successor, done);
   }
 }

@@ -46,7 +46,8 @@ final class LogExport implements EntrySource {
 
   private static KeptLog read(Disk disk, RaftNodeConfig config) throws IOException {
     MemberRecord members = MemberFile.read(disk, config.identity());
-    if (members != null && !members.known().keySet().stream().allMatch(config.self()::equals)) {
+    if (members != null
+        && !members.peerStorageIds().keySet().stream().allMatch(config.self()::equals)) {
       throw new IOException(
           disk.place()
               + " belongs to a node with peers, which may have newer data; back up the cluster"

@@ -96,7 +96,7 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
     try {
       boolean hasMoreWork = step();
       wal.flush();
-      if (stage != Stage.CHECKPOINT && wal.lowOnSpace()) {
+      if (stage != Stage.CHECKPOINT && wal.isLowOnSpace()) {
         throw new IOException(
             "the disk is too full for this log; free space on it, then try again");
       }

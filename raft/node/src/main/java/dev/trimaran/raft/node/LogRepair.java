@@ -47,17 +47,17 @@ final class LogRepair {
    * The minimum time between repair attempts. Once this time has passed, the next read of a damaged
    * entry starts a new attempt.
    */
-  private static final long PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long RETRY_DELAY_NANOS = Duration.ofSeconds(2).toNanos();
 
-  private static final int RESPONSE_ENTRIES = 1000;
-  private static final int RESPONSE_BYTES = 1 << 20;
+  private static final int MAX_RESPONSE_ENTRIES = 1000;
+  private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
   private final LocalLog stored;
   private final Context context;
   private final Executor loop;
   private final AtomicBoolean repairing = new AtomicBoolean();
   private volatile long notBefore;
-  private volatile @Nullable Search search;
+  private volatile @Nullable RepairAttempt attempt;
   private long lastId;
 
   LogRepair(LocalLog stored, Context context, Executor loop) {
@@ -71,9 +71,9 @@ final class LogRepair {
    * The state of one repair: the entries that are still missing, the entries received so far, and
    * the peers that remain to be asked.
    */
-  private static final class Search {
+  private static final class RepairAttempt {
     final long segment;
-    final TreeSet<Long> lost;
+    final TreeSet<Long> missing;
     final TreeMap<Long, Entry> found = new TreeMap<>();
 
     /**
@@ -85,15 +85,15 @@ final class LogRepair {
     long requestId;
     long deadlineNanos;
 
-    Search(long segment, List<Long> lost, Deque<NodeId> peers) {
+    RepairAttempt(long segment, List<Long> missing, Deque<NodeId> peers) {
       this.segment = segment;
-      this.lost = new TreeSet<>(lost);
+      this.missing = new TreeSet<>(missing);
       this.peers = peers;
     }
   }
 
   /** Starts a repair of a segment that could not be read. Thread-safe. */
-  void damaged(long segment) {
+  void onDamagedSegment(long segment) {
     if (context.clock().nanoTime() - notBefore >= 0 && repairing.compareAndSet(false, true)) {
       loop.execute(() -> begin(segment));
     }
@@ -107,14 +107,14 @@ final class LogRepair {
       end(); // there is no peer to ask; the read error already explains the remedy
       return;
     }
-    List<Long> lost;
+    List<Long> missing;
     try {
-      lost = stored.segments().unreadable(segment, stored.applied().getAsLong());
+      missing = stored.segments().unreadable(segment, stored.applied().getAsLong());
     } catch (IOException e) {
       giveUp(segment, e.getMessage());
       return;
     }
-    if (lost.isEmpty()) {
+    if (missing.isEmpty()) {
       end(); // the segment is already repaired, or is not full yet
       return;
     }
@@ -124,18 +124,18 @@ final class LogRepair {
         .warn(
             "{} entries of segment {} of the log are unreadable, starting at entry {}; requesting"
                 + " them from the other nodes",
-            lost.size(),
+            missing.size(),
             segment,
-            lost.getFirst());
-    Search started = new Search(segment, lost, peers);
-    search = started;
+            missing.getFirst());
+    RepairAttempt started = new RepairAttempt(segment, missing, peers);
+    attempt = started;
     request(started);
   }
 
-  private void request(Search current) {
-    long first = current.lost.first();
+  private void request(RepairAttempt current) {
+    long first = current.missing.first();
     long last = first;
-    while (current.lost.contains(last + 1)) {
+    while (current.missing.contains(last + 1)) {
       last++;
     }
     current.requestId = ++lastId;
@@ -167,7 +167,7 @@ final class LogRepair {
     try {
       return first > last
           ? List.of()
-          : stored.reader().read(first, last, RESPONSE_ENTRIES, RESPONSE_BYTES);
+          : stored.reader().read(first, last, MAX_RESPONSE_ENTRIES, MAX_RESPONSE_BYTES);
     } catch (IOException e) {
       return List.of(); // the peer will try another node
     }
@@ -176,7 +176,7 @@ final class LogRepair {
   /** Handles a peer's response. Called on the node's main event loop. */
   void found(NodeId from, Frame.EntriesFound response) {
     loop.execute(() -> {
-      Search current = search;
+      RepairAttempt current = attempt;
       if (current != null
           && response.id() == current.requestId
           && from.equals(current.peers.peekFirst())) {
@@ -185,36 +185,36 @@ final class LogRepair {
     });
   }
 
-  private void acceptEntries(Search current, List<Entry> entries) {
-    int missingBefore = current.lost.size();
+  private void acceptEntries(RepairAttempt current, List<Entry> entries) {
+    int missingBefore = current.missing.size();
     for (Entry entry : entries) {
-      if (current.lost.remove(entry.index())) {
+      if (current.missing.remove(entry.index())) {
         current.found.put(entry.index(), entry);
       }
     }
-    if (current.lost.isEmpty()) {
+    if (current.missing.isEmpty()) {
       write(current);
       return;
     }
-    if (current.lost.size() == missingBefore) {
+    if (current.missing.size() == missingBefore) {
       current.peers.removeFirst();
     }
     request(current);
   }
 
-  private void write(Search current) {
+  private void write(RepairAttempt current) {
     current.requestId = 0;
     try {
       stored
           .segments()
           .repair(current.segment, stored.applied().getAsLong(), current.found)
-          .whenComplete((_, failure) -> loop.execute(() -> written(current, failure)));
+          .whenComplete((_, failure) -> loop.execute(() -> onWritten(current, failure)));
     } catch (IOException | IllegalStateException e) { // another rewrite may be running
       giveUp(current.segment, e.getMessage());
     }
   }
 
-  private void written(Search current, @Nullable Throwable failure) {
+  private void onWritten(RepairAttempt current, @Nullable Throwable failure) {
     if (failure != null) {
       giveUp(current.segment, failure.getMessage());
       return;
@@ -231,13 +231,13 @@ final class LogRepair {
 
   /** Checks whether the pending request has timed out. Called on the node's main event loop. */
   void tick() {
-    if (search != null) {
+    if (attempt != null) {
       loop.execute(this::checkTimeout);
     }
   }
 
   private void checkTimeout() {
-    Search current = search;
+    RepairAttempt current = attempt;
     if (current != null
         && current.requestId != 0
         && context.clock().nanoTime() - current.deadlineNanos >= 0) {
@@ -259,8 +259,8 @@ final class LogRepair {
   }
 
   private void end() {
-    search = null;
-    notBefore = context.clock().nanoTime() + PAUSE_NANOS;
+    attempt = null;
+    notBefore = context.clock().nanoTime() + RETRY_DELAY_NANOS;
     repairing.set(false);
   }
 }

@@ -47,7 +47,7 @@ final class MachineRecovery {
       restored.restore(disk, snapshot.path(), config.identity());
       return new Recovered(restored, false);
     } catch (DamagedFileException e) {
-      throw Remedy.of(e, config, disk);
+      throw Remedy.addInstructions(e, config, disk);
     } catch (ReplayNeededException e) {
       KeptLog kept = stored.log().kept();
       if (kept == null) {
@@ -64,7 +64,7 @@ final class MachineRecovery {
       try {
         replay(fresh, snapshot.meta(), reader);
       } catch (DamagedFileException damage) {
-        throw Remedy.of(damage, config, disk);
+        throw Remedy.addInstructions(damage, config, disk);
       } finally {
         reader.close();
       }

@@ -56,7 +56,7 @@ final class NodeRuntime {
     World world = context.world();
     StoredState stored = StoredState.read(world, config, context.bugs());
     StartingMember member = StartingMember.read(world, config, stored);
-    this.codec = new FrameCodec(config.group(), member.initial().storage());
+    this.codec = new FrameCodec(config.group(), member.initial().storageId());
     Configuration initial = Configuration.of(config.voters());
     var recovered = MachineRecovery.machine(stored, config, world.disk(), machine);
     // Create the core before opening the log for writing. The application's factory may throw an
@@ -75,7 +75,7 @@ final class NodeRuntime {
     if (recovered.replayed()) {
       applier.takeSnapshot(new CompletableFuture<>()); // avoid another replay at the next start
     }
-    var usable = recovered.replayed() ? null : stored.usable();
+    var usable = recovered.replayed() ? null : stored.usableSnapshot();
     this.snapshots = new SnapshotLoop(context, usable, new SnapshotListener());
     KeptLog kept = stored.log().kept();
     KeptLogReader reader =
@@ -93,7 +93,7 @@ final class NodeRuntime {
         new GracefulShutdown(
             world.clock(),
             Durations.nanos(config.limits().closeTimeout()),
-            new GracefulShutdown.Context(this::step, wal::idle, () -> stop(null)));
+            new GracefulShutdown.Context(this::step, wal::isIdle, () -> stop(null)));
     this.admission =
         new Admission(
             config,
@@ -145,7 +145,7 @@ final class NodeRuntime {
             new LogRepair.LocalLog(reader, segments, applier::applied),
             new LogRepair.Context(world.clock(), world.network(), codec, () -> driver().view()),
             snapshots.inbox());
-    reader.onDamage(repair::damaged);
+    reader.onDamage(repair::onDamagedSegment);
     return repair;
   }
 
@@ -264,7 +264,7 @@ final class NodeRuntime {
     if (shutdown.isStopped()) {
       return;
     }
-    shutdown.stopped();
+    shutdown.markStopped();
     if (cause == null) {
       context.config().logger().info("stopped");
     } else {
@@ -310,7 +310,7 @@ final class NodeRuntime {
       try {
         ByteBuffer original = frame.duplicate().slice();
         Frame decoded = codec.decode(frame);
-        long storage = FrameCodec.storage(original);
+        long storage = FrameCodec.storageId(original);
         if (!context.inbox().offer(new Event.Received(from, storage, decoded))) {
           framesDropped.incrementAndGet();
         }
@@ -344,7 +344,7 @@ final class NodeRuntime {
 
     @Override
     public void restored(SnapshotMeta meta) {
-      context.inbox().execute(() -> driver.installed(meta));
+      context.inbox().execute(() -> driver.onSnapshotInstalled(meta));
     }
 
     @Override
@@ -376,7 +376,7 @@ final class NodeRuntime {
           .execute(() -> {
             // Compact the log before completing the request, because the caller of takeSnapshot()
             // expects the log to be compacted by then.
-            driver.snapshotTaken(meta, from, policy.everyLogBytes());
+            driver.onSnapshotTaken(meta, from, policy.everyLogBytes());
             applier.snapshotWritten(meta.index());
           });
     }

@@ -20,10 +20,10 @@ final class Pending {
   int attempts;
 
   /** The number of attempts that were rejected and therefore not appended to any log. */
-  int refusals;
+  int rejections;
 
   long lastAttemptTick;
-  boolean waitsForRetry;
+  boolean retryScheduled;
 
   Pending(byte[] command) {
     this.command = command;
@@ -31,6 +31,6 @@ final class Pending {
 
   /** Returns whether every attempt was rejected, so that no log can contain the command. */
   boolean certainlyNotAppended() {
-    return attempts == refusals;
+    return attempts == rejections;
   }
 }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * stays the same across retries. The session table, which is part of the replicated state, uses
  * these values to apply the command only once.
  *
- * <p>Any thread may call {@link #admit}. {@link #complete} is called by the thread that applies
- * entries. All other methods are called on the node's main event loop.
+ * <p>Any thread may call {@link #tryReserve}. {@link #complete} is called by the thread that
+ * applies entries. All other methods are called on the node's main event loop.
  */
 final class Proposals {
 
@@ -45,7 +45,7 @@ final class Proposals {
 
   private final AtomicInteger inFlight = new AtomicInteger();
   private final List<Pending> retries = new ArrayList<>();
-  private final List<Proposal> next = new ArrayList<>();
+  private final List<Proposal> outgoing = new ArrayList<>();
   private long lowest = 1;
   private long nextSequence = 1;
   private long ticks;
@@ -71,15 +71,15 @@ final class Proposals {
   }
 
   /**
-   * Returns the number of proposals that failed after {@link #admit} accepted them. Some of these
-   * proposals may still have been applied.
+   * Returns the number of proposals that failed after {@link #tryReserve} accepted them. Some of
+   * these proposals may still have been applied.
    */
   long failed() {
     return failed.get();
   }
 
   /** Reserves capacity for a proposal, or returns false if too many are in flight. */
-  boolean admit() {
+  boolean tryReserve() {
     if (inFlight.incrementAndGet() > limits.maxInFlight()) {
       inFlight.decrementAndGet();
       return false;
@@ -87,9 +87,9 @@ final class Proposals {
     return true;
   }
 
-  /** Adds a proposal for which {@link #admit} has reserved capacity. */
+  /** Adds a proposal for which {@link #tryReserve} has reserved capacity. */
   void add(Pending pending) {
-    advance();
+    advanceLowest();
     if (nextSequence - lowest >= WINDOW - 1) {
       fail(pending, Reason.OVERLOADED, "an older proposal is still pending; try again later");
       return;
@@ -109,15 +109,15 @@ final class Proposals {
    * each batch to the leader in a single frame. A single proposal may exceed that limit.
    */
   List<Proposal> takeNext() {
-    if (next.isEmpty()) {
+    if (outgoing.isEmpty()) {
       return List.of();
     }
     int count = 0;
     long bytes = 0;
-    while (count < next.size() && bytes < BATCH_BYTES) {
-      bytes += next.get(count++).data().length;
+    while (count < outgoing.size() && bytes < BATCH_BYTES) {
+      bytes += outgoing.get(count++).data().length;
     }
-    List<Proposal> first = next.subList(0, count);
+    List<Proposal> first = outgoing.subList(0, count);
     List<Proposal> taken = List.copyOf(first);
     first.clear();
     return taken;
@@ -128,14 +128,14 @@ final class Proposals {
     for (long id : ids) {
       Pending pending = slots.get(slot(id));
       if (pending != null && pending.sequence == id) {
-        pending.refusals++;
+        pending.rejections++;
         retry(pending);
       }
     }
   }
 
   /** Schedules all pending proposals for a retry after a leader change. */
-  void leaderChanged() {
+  void retryAll() {
     for (long sequence = lowest; sequence < nextSequence; sequence++) {
       Pending pending = slots.get(slot(sequence));
       if (pending != null) {
@@ -151,7 +151,7 @@ final class Proposals {
    */
   void tick(boolean leaderKnown) {
     ticks++;
-    advance();
+    advanceLowest();
     expire();
     if (ticks % (retryTicks / 4) == 0) {
       for (long sequence = lowest; sequence < nextSequence; sequence++) {
@@ -163,7 +163,7 @@ final class Proposals {
     }
     if (leaderKnown) {
       for (Pending pending : retries) {
-        pending.waitsForRetry = false;
+        pending.retryScheduled = false;
         if (slots.get(slot(pending.sequence)) == pending) {
           reproposed.add(1);
           attempt(pending);
@@ -194,8 +194,8 @@ final class Proposals {
   }
 
   /**
-   * Fails a proposal and releases the capacity that {@link #admit} reserved for it. The proposal
-   * must not be in the {@code slots} array.
+   * Fails a proposal and releases the capacity that {@link #tryReserve} reserved for it. The
+   * proposal must not be in the {@code slots} array.
    */
   void fail(Pending pending, Reason reason, String message) {
     inFlight.decrementAndGet();
@@ -207,13 +207,13 @@ final class Proposals {
     pending.lastAttemptTick = ticks;
     Proposal proposal = pending.proposal;
     if (proposal != null) {
-      next.add(proposal);
+      outgoing.add(proposal);
     }
   }
 
   private void retry(Pending pending) {
-    if (!pending.waitsForRetry) {
-      pending.waitsForRetry = true;
+    if (!pending.retryScheduled) {
+      pending.retryScheduled = true;
       retries.add(pending);
     }
   }
@@ -242,7 +242,7 @@ final class Proposals {
     }
   }
 
-  private void advance() {
+  private void advanceLowest() {
     while (lowest < nextSequence && slots.get(slot(lowest)) == null) {
       lowest++;
     }

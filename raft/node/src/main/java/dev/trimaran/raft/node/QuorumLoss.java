@@ -26,13 +26,13 @@ final class QuorumLoss {
    * reported. Within this time, every peer that is allowed to vote will have requested votes, so it
    * cannot be mistaken for a peer that is waiting to rejoin.
    */
-  private static final int DETECTION_DELAY = 10;
+  private static final int DETECTION_ELECTION_TIMEOUTS = 10;
 
   /**
    * The interval between repetitions of the error message, as a multiple of {@link
-   * #DETECTION_DELAY}.
+   * #DETECTION_ELECTION_TIMEOUTS}.
    */
-  private static final int REPEAT_INTERVAL = 6;
+  private static final int REPEAT_INTERVAL_FACTOR = 6;
 
   private final RaftNodeConfig config;
   private final long detectionTicks;
@@ -49,7 +49,7 @@ final class QuorumLoss {
 
   QuorumLoss(RaftNodeConfig config) {
     this.config = config;
-    this.detectionTicks = (long) DETECTION_DELAY * config.raft().electionTicks();
+    this.detectionTicks = (long) DETECTION_ELECTION_TIMEOUTS * config.raft().electionTicks();
   }
 
   /**
@@ -91,7 +91,8 @@ final class QuorumLoss {
     if (leaderKnown || voters - waiting > voters / 2) {
       lastHealthyTick = ticks;
       errorMessage = null;
-    } else if ((ticks - lastHealthyTick) % (REPEAT_INTERVAL * detectionTicks) == detectionTicks) {
+    } else if ((ticks - lastHealthyTick) % (REPEAT_INTERVAL_FACTOR * detectionTicks)
+        == detectionTicks) {
       errorMessage = formatError(waiting, voters);
       config.logger().error("{}", errorMessage);
     }

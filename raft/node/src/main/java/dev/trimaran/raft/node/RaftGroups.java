@@ -46,7 +46,7 @@ public final class RaftGroups implements AutoCloseable {
   /** The group whose files are stored directly in the data directory. */
   private static final long FIRST_GROUP = 1;
 
-  private static final Duration HEARTBEAT = Duration.ofMillis(100);
+  private static final Duration DEFAULT_HEARTBEAT_DELAY = Duration.ofMillis(100);
 
   private final World world;
   private final SharedNetwork network;
@@ -66,7 +66,7 @@ public final class RaftGroups implements AutoCloseable {
    * groups are delayed by up to 100 ms so that they can be sent together.
    */
   public static RaftGroups open(World world) {
-    return open(world, HEARTBEAT);
+    return open(world, DEFAULT_HEARTBEAT_DELAY);
   }
 
   /**

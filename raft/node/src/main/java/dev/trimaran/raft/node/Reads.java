@@ -42,7 +42,7 @@ final class Reads {
     this.clock = clock;
   }
 
-  boolean admit() {
+  boolean tryReserve() {
     if (inFlight.incrementAndGet() > limits.maxReads()) {
       inFlight.decrementAndGet();
       return false;

@@ -13,7 +13,8 @@ final class Remedy {
   private Remedy() {}
 
   /** Returns a copy of the exception with the file's full path and recovery instructions. */
-  static DamagedFileException of(DamagedFileException damage, RaftNodeConfig config, Disk disk) {
+  static DamagedFileException addInstructions(
+      DamagedFileException damage, RaftNodeConfig config, Disk disk) {
     return damage.on(disk).withRemedy(instructions(config, disk));
   }
 
@@ -23,7 +24,7 @@ final class Remedy {
    * addition to the usual instructions, the message explains how to start the node anyway, at the
    * cost of losing writes. This option exists for no other kind of damage.
    */
-  static DamagedFileException ofLostEnd(
+  static DamagedFileException addTruncatedLogInstructions(
       DamagedFileException damage, RaftNodeConfig config, Disk disk) {
     return damage
         .on(disk)

@@ -47,7 +47,7 @@ final class RunningNode implements RaftNode {
     if (runtime.isStopped()) {
       return failed(Reason.STOPPED, "the node has stopped");
     }
-    if (!context.proposals().admit()) {
+    if (!context.proposals().tryReserve()) {
       return failed(
           Reason.OVERLOADED,
           String.format(
@@ -65,7 +65,7 @@ final class RunningNode implements RaftNode {
     if (runtime.isStopped()) {
       return failed(Reason.STOPPED, "the node has stopped");
     }
-    if (!context.reads().admit()) {
+    if (!context.reads().tryReserve()) {
       return failed(
           Reason.OVERLOADED,
           String.format(

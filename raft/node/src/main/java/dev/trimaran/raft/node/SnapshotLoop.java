@@ -55,7 +55,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
    */
   private final Map<NodeId, Effect.ReadSnapshotChunk> waitingRequests = new TreeMap<>();
 
-  private CompletableFuture<Long> renewal = CompletableFuture.completedFuture(0L);
+  private CompletableFuture<Long> replacementSnapshot = CompletableFuture.completedFuture(0L);
   final Counter taken = new Counter();
   final Counter installed = new Counter();
 
@@ -104,9 +104,9 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   }
 
   private void requestNewSnapshot() {
-    if (renewal.isDone()) {
-      renewal = new CompletableFuture<>();
-      listener.requestNewSnapshot(renewal);
+    if (replacementSnapshot.isDone()) {
+      replacementSnapshot = new CompletableFuture<>();
+      listener.requestNewSnapshot(replacementSnapshot);
     }
   }
 

@@ -60,7 +60,7 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord initial) {
                     + " them",
                 truncation.on(world.disk()).getMessage());
         MemberRecord replacement =
-            new MemberRecord(newStorageId, MemberState.REJOINING, found.known());
+            new MemberRecord(newStorageId, MemberState.REJOINING, found.peerStorageIds());
         return new StartingMember(found, replacement);
       }
       boolean lost = found.state() == MemberState.NEWBORN && config.rejoin();

@@ -51,11 +51,11 @@ record StoredState(
             case KEEP -> readKept(world, config, found);
           };
     } catch (DamagedFileException e) {
-      throw Remedy.of(e, config, world.disk());
+      throw Remedy.addInstructions(e, config, world.disk());
     }
     DamagedFileException truncation = stored.log().truncation();
     if (truncation != null && config.voters().size() == 1) {
-      throw Remedy.ofLostEnd(truncation, config, world.disk());
+      throw Remedy.addTruncatedLogInstructions(truncation, config, world.disk());
     }
     FoundSnapshot.Damaged damaged = found.damaged();
     if (damaged != null) {
@@ -119,7 +119,7 @@ record StoredState(
   }
 
   /** Returns the latest snapshot, or null if there is none or it is unreadable. */
-  SnapshotStore.@Nullable Stored usable() {
+  SnapshotStore.@Nullable Stored usableSnapshot() {
     return intact ? snapshot : null;
   }
 

@@ -54,31 +54,32 @@ public final class AclCommands {
         CommandSpec.named("acl")
             .arity(-2)
             .group(Group.SERVER, "6.0.0")
-            .does("Shows and changes users.", "");
-    acl.with(sub("whoami", 2, "", call -> call.reply().bulk(call.session().identity().name())));
-    acl.with(sub("cat", -2, "[category]", commands::categories));
-    acl.with(sub("genpass", -2, "[bits]", AclCommands::generatePassword));
-    acl.with(sub("list", 2, "", commands::list, ADMIN));
-    acl.with(sub("users", 2, "", commands::names, ADMIN));
-    acl.with(sub("getuser", 3, "username", commands::get, ADMIN));
-    acl.with(sub("setuser", -3, "username [rule [rule ...]]", commands::set, ADMIN));
-    acl.with(sub("deluser", -3, "username [username ...]", commands::remove, ADMIN));
-    acl.with(sub("dryrun", -4, "username command [arg [arg ...]]", commands::dryRun, ADMIN));
-    acl.with(sub("log", -2, "[count|RESET]", commands::log, ADMIN));
-    acl.with(sub("save", 2, "", commands::save, ADMIN));
-    acl.with(sub("load", 2, "", commands::load, ADMIN));
+            .docs("Shows and changes users.", "");
+    acl.with(
+        subcommand("whoami", 2, "", call -> call.reply().bulk(call.session().identity().name())));
+    acl.with(subcommand("cat", -2, "[category]", commands::categories));
+    acl.with(subcommand("genpass", -2, "[bits]", AclCommands::generatePassword));
+    acl.with(subcommand("list", 2, "", commands::list, ADMIN));
+    acl.with(subcommand("users", 2, "", commands::names, ADMIN));
+    acl.with(subcommand("getuser", 3, "username", commands::get, ADMIN));
+    acl.with(subcommand("setuser", -3, "username [rule [rule ...]]", commands::set, ADMIN));
+    acl.with(subcommand("deluser", -3, "username [username ...]", commands::remove, ADMIN));
+    acl.with(subcommand("dryrun", -4, "username command [arg [arg ...]]", commands::dryRun, ADMIN));
+    acl.with(subcommand("log", -2, "[count|RESET]", commands::log, ADMIN));
+    acl.with(subcommand("save", 2, "", commands::save, ADMIN));
+    acl.with(subcommand("load", 2, "", commands::load, ADMIN));
     table.add(acl.container());
   }
 
-  private static CommandSpec sub(
+  private static CommandSpec subcommand(
       String name, int arity, String syntax, Handler handler, Flag... flags) {
     return CommandSpec.named("acl|" + name)
         .arity(arity)
         .flags(NOSCRIPT, LOADING, STALE)
         .flags(flags)
         .group(Group.SERVER, "6.0.0")
-        .does("Manages users and their permissions.", syntax)
-        .runs(handler);
+        .docs("Manages users and their permissions.", syntax)
+        .build(handler);
   }
 
   private void categories(Call call) {
@@ -96,7 +97,7 @@ public final class AclCommands {
       names.clear();
       for (CommandSpec spec : table.all()) {
         collect(spec, category, names);
-        spec.subcommands().forEach(sub -> collect(sub, category, names));
+        spec.subcommands().forEach(subcommand -> collect(subcommand, category, names));
       }
     }
     call.reply().array(names.size());
@@ -238,7 +239,7 @@ public final class AclCommands {
     String fullName = request.count() > 1 ? spec.name() + "|" + request.text(1) : "";
     CommandSpec resolved =
         spec.subcommands().stream()
-            .filter(sub -> sub.name().equalsIgnoreCase(fullName))
+            .filter(subcommand -> subcommand.name().equalsIgnoreCase(fullName))
             .findFirst()
             .orElse(spec);
     if (!resolved.acceptsCount(request.count())) {

@@ -34,7 +34,7 @@ final class Selector {
     }
   }
 
-  private static final IllegalArgumentException UNKNOWN =
+  private static final IllegalArgumentException UNKNOWN_COMMAND =
       new IllegalArgumentException("Unknown command or category name in ACL");
 
   private final CommandTable table;
@@ -65,10 +65,10 @@ final class Selector {
 
   /** Returns whether this selector allows all commands, keys and channels. */
   boolean isUnrestricted() {
-    return allCommands && allKeys() && channels.contains("*");
+    return allCommands && allowsAllKeys() && channels.contains("*");
   }
 
-  private boolean allKeys() {
+  private boolean allowsAllKeys() {
     return keys.stream().anyMatch(key -> key.pattern.equals("*") && key.read && key.write);
   }
 
@@ -94,7 +94,7 @@ final class Selector {
   }
 
   /** Returns whether this selector allows the command and grants read access to every key. */
-  boolean readsAllKeys(String command) {
+  boolean mayReadAllKeys(String command) {
     return (allCommands || commands.contains(command) || firstArguments.containsKey(command))
         && keys.stream().anyMatch(key -> key.pattern.equals("*") && key.read);
   }
@@ -162,7 +162,7 @@ final class Selector {
   }
 
   private void key(KeyPattern added) {
-    if (allKeys() && !added.pattern.equals("*")) {
+    if (allowsAllKeys() && !added.pattern.equals("*")) {
       throw new IllegalArgumentException(
           "Adding a pattern after the * pattern (or the 'allkeys' flag) is not valid and does not"
               + " have any effect. Try 'resetkeys' to start with an empty list of patterns");
@@ -241,7 +241,7 @@ final class Selector {
       }
     }
     if (named.isEmpty() && !(name.startsWith("@") && Categories.ALL.contains(name.substring(1)))) {
-      throw UNKNOWN;
+      throw UNKNOWN_COMMAND;
     }
     if (allCommands) {
       expandAllCommands();

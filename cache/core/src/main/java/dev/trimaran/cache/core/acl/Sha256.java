@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 final class Sha256 {
 
-  private static final int BLOCK = 64;
+  private static final int BLOCK_BYTES = 64;
   private static final String HEX = "0123456789abcdef";
   private static final int[] K = constants();
 
@@ -38,8 +38,8 @@ final class Sha256 {
   }
 
   private static int[] digest(byte[] message) {
-    int blocks = (message.length + 9 + BLOCK - 1) / BLOCK;
-    byte[] padded = Arrays.copyOf(message, blocks * BLOCK);
+    int blocks = (message.length + 9 + BLOCK_BYTES - 1) / BLOCK_BYTES;
+    byte[] padded = Arrays.copyOf(message, blocks * BLOCK_BYTES);
     padded[message.length] = (byte) 0x80;
     long bits = 8L * message.length;
     for (int i = 0; i < 8; i++) {
@@ -48,7 +48,7 @@ final class Sha256 {
     int[] hash = initialHash();
     int[] words = new int[64];
     for (int block = 0; block < blocks; block++) {
-      schedule(padded, block * BLOCK, words);
+      schedule(padded, block * BLOCK_BYTES, words);
       compress(hash, words);
     }
     return hash;

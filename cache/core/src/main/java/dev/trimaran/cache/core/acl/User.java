@@ -23,7 +23,7 @@ public final class User implements Identity {
   private Selector root;
   private boolean enabled;
   private boolean noPassword;
-  private boolean unlimited;
+  private boolean unrestricted;
 
   /** Creates a user without permissions or passwords. */
   User(String name, CommandTable table) {
@@ -39,13 +39,13 @@ public final class User implements Identity {
 
   @Override
   public boolean isUnrestricted() {
-    return unlimited;
+    return unrestricted;
   }
 
   @Override
-  public boolean readsAllKeys(String command) {
-    return root.readsAllKeys(command)
-        || selectors.stream().anyMatch(selector -> selector.readsAllKeys(command));
+  public boolean mayReadAllKeys(String command) {
+    return root.mayReadAllKeys(command)
+        || selectors.stream().anyMatch(selector -> selector.mayReadAllKeys(command));
   }
 
   /** Returns whether this user may subscribe to the channel or channel pattern. */
@@ -101,7 +101,7 @@ public final class User implements Identity {
     root = other.root.copy();
     enabled = other.enabled;
     noPassword = other.noPassword;
-    unlimited = other.unlimited;
+    unrestricted = other.unrestricted;
   }
 
   /**
@@ -142,7 +142,7 @@ public final class User implements Identity {
       case "reset" -> copyFrom(new User(name, table));
       default -> applyOther(rule);
     }
-    unlimited = root.isUnrestricted();
+    unrestricted = root.isUnrestricted();
   }
 
   private void applyOther(String rule) {

@@ -247,7 +247,7 @@ public final class Users {
   }
 
   private static boolean isQueueing(Session session) {
-    return session.clientState().queued() >= 0;
+    return session.clientState().queuedCount() >= 0;
   }
 
   private @Nullable Denial checkAndLog(

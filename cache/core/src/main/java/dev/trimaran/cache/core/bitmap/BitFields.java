@@ -147,7 +147,7 @@ final class BitFields {
         continue;
       }
       call.reply().integer(operation instanceof Increment ? after : before);
-      if (!(operation instanceof Get) && (string.grown() || before != after)) {
+      if (!(operation instanceof Get) && (string.hasGrown() || before != after)) {
         int width = operation.type().width();
         Bits.write(keys.array(handle), keys.offset(handle), operation.bit(), width, after);
         changes++;
@@ -157,7 +157,7 @@ final class BitFields {
       keys.touch(handle);
       call.changed(KeyEvent.STRING, "setbit", 1);
       call.dirty(changes - 1);
-    } else if (string.grown()) {
+    } else if (string.hasGrown()) {
       // No field changed its value, so no keyspace event is published. However, the string grew, so
       // the command must still be written to the append-only log.
       call.dirty(1);

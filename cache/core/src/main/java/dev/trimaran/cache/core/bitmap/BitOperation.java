@@ -99,7 +99,7 @@ final class BitOperation {
     Keyspace keys = call.keys();
     Arguments args = call.arguments();
     if (result.length > 0) {
-      StringValue value = new StringValue().edited(result, 0, result.length);
+      StringValue value = new StringValue().ofEdited(result, 0, result.length);
       keys.set(args.array(), args.offset(2), args.length(2), value, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.STRING, "set", 2);
       return;

@@ -16,9 +16,9 @@ final class BitString {
 
   private static final byte[] EMPTY = new byte[0];
 
-  private final StringValue emptyString = new StringValue().edited(EMPTY, 0, 0);
+  private final StringValue emptyString = new StringValue().ofEdited(EMPTY, 0, 0);
   private final ValueLimits limits;
-  private boolean grown;
+  private boolean hasGrown;
 
   BitString(ValueLimits limits) {
     this.limits = limits;
@@ -34,13 +34,13 @@ final class BitString {
     int newLength = (int) (bit >>> 3) + 1;
     int oldLength = handle == Keyspace.ABSENT ? 0 : keys.length(handle);
     limits.checkGrowth(oldLength, newLength);
-    grown = oldLength < newLength;
+    hasGrown = oldLength < newLength;
     if (handle == Keyspace.ABSENT) {
       Arguments args = call.arguments();
       handle =
           keys.set(args.array(), args.offset(1), args.length(1), emptyString, Keyspace.NO_EXPIRY);
     }
-    if (grown) {
+    if (hasGrown) {
       return keys.resize(handle, newLength);
     }
     keys.markEdited(handle);
@@ -48,7 +48,7 @@ final class BitString {
   }
 
   /** Returns whether the last call to {@link #ensureBit} created or extended the string. */
-  boolean grown() {
-    return grown;
+  boolean hasGrown() {
+    return hasGrown;
   }
 }

@@ -32,36 +32,36 @@ public final class BitmapCommands {
     BitFields fields = new BitFields(limits);
     table.add(
         spec("getbit", 3, "2.2.0", READONLY, FAST)
-            .does("Returns a bit of a value.", "key offset")
-            .runs(single::get));
+            .docs("Returns a bit of a value.", "key offset")
+            .build(single::get));
     table.add(
         spec("setbit", 4, "2.2.0", WRITE, DENYOOM)
-            .does(
+            .docs(
                 "Sets or clears a bit of a value and returns the previous bit.", "key offset value")
-            .runs(single::set));
+            .build(single::set));
     table.add(
         spec("bitcount", -2, "2.6.0", READONLY)
-            .does("Counts the bits that are set.", "key [start end [BYTE|BIT]]")
-            .runs(search::count));
+            .docs("Counts the bits that are set.", "key [start end [BYTE|BIT]]")
+            .build(search::count));
     table.add(
         spec("bitpos", -3, "2.8.7", READONLY)
-            .does("Finds the first set or clear bit.", "key bit [start [end [BYTE|BIT]]]")
-            .runs(search::find));
+            .docs("Finds the first set or clear bit.", "key bit [start [end [BYTE|BIT]]]")
+            .build(search::find));
     table.add(
         spec("bitop", -4, "2.6.0", WRITE, DENYOOM)
             .keys(KeySpec.at(2, KeyUse.OVERWRITE), KeySpec.range(3, -1, 1, KeyUse.READ))
-            .does("Combines values bit by bit.", "AND|OR|XOR|NOT destkey key [key ...]")
-            .runs(new BitOperation()::run));
+            .docs("Combines values bit by bit.", "AND|OR|XOR|NOT destkey key [key ...]")
+            .build(new BitOperation()::run));
     table.add(
         spec("bitfield", -2, "3.2.0", WRITE, DENYOOM)
             .key(KeyUse.BY_OPTIONS)
-            .does("Reads and writes integers of any width within a value.", FIELD_SYNTAX)
-            .runs(fields::run));
+            .docs("Reads and writes integers of any width within a value.", FIELD_SYNTAX)
+            .build(fields::run));
     table.add(
         spec("bitfield_ro", -2, "6.0.0", READONLY, FAST)
-            .does(
+            .docs(
                 "Reads integers of any width within a value.",
                 "key [GET encoding offset [GET encoding offset ...]]")
-            .runs(fields::runReadOnly));
+            .build(fields::runReadOnly));
   }
 }

@@ -44,7 +44,7 @@ final class SingleBits {
     byte[] array = keys.array(handle);
     int offset = keys.offset(handle);
     long before = Bits.read(array, offset, keys.length(handle), bit, 1);
-    if (string.grown() || before != value) {
+    if (string.hasGrown() || before != value) {
       Bits.write(array, offset, bit, 1, value);
       keys.touch(handle);
       call.changed(KeyEvent.STRING, "setbit", 1);

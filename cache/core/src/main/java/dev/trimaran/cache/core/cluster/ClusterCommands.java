@@ -64,7 +64,7 @@ public final class ClusterCommands {
         CommandSpec.named("cluster")
             .arity(-2)
             .group(Group.CLUSTER, "3.0.0")
-            .does("Describes the cluster. Available on the cluster port.", "");
+            .docs("Describes the cluster. Available on the cluster port.", "");
     cluster.with(
         all.spec("slots", 2, "Returns the node of each slot.", "", ClusterCommands::slots));
     cluster.with(
@@ -124,8 +124,8 @@ public final class ClusterCommands {
         .arity(arity)
         .flags(Flag.LOADING, Flag.STALE)
         .group(Group.CLUSTER, "3.0.0")
-        .does(summary, syntax)
-        .runs(call -> {
+        .docs(summary, syntax)
+        .build(call -> {
           RingView view = ring.get();
           if (view == null || call.session().port() != Session.Port.CLUSTER) {
             throw DISABLED;

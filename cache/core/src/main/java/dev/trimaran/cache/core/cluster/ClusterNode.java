@@ -91,8 +91,8 @@ public final class ClusterNode {
     peers.listen(copies, router, this::received);
     // Until the table has given this start its number, ids begin with a random one that it never
     // gives.
-    routed.numberClientsFrom((long) ((1 << 19) + randomness.nextInt(1 << 19)) << 32);
-    engine.counters().section("ring", view::info);
+    routed.setNextClientId((long) ((1 << 19) + randomness.nextInt(1 << 19)) << 32);
+    engine.counters().addInfoSection("ring", view::info);
   }
 
   /** Makes the engine of a node. */
@@ -231,7 +231,7 @@ public final class ClusterNode {
     }
     peers.table(next, self);
     if (gossip == null && peers.hasJoined()) {
-      engine.routed().numberClientsFrom(((long) self.run() << 32) + 1);
+      engine.routed().setNextClientId(((long) self.run() << 32) + 1);
       gossip = new Gossip(self.run(), GossipTimes.LAN, randomness, this::sendGossip);
     }
     if (gossip != null) {

@@ -49,33 +49,33 @@ final class RingCommands {
     return CommandSpec.named("ring")
         .arity(-2)
         .group(Group.CLUSTER, "7.0.0")
-        .does("Shows and changes the ring of a cluster.", "")
+        .docs("Shows and changes the ring of a cluster.", "")
         .with(
             spec("show", 2)
-                .does("Describes nodes and virtual nodes.", "")
-                .runs(call -> show(call.reply(), view())))
+                .docs("Describes nodes and virtual nodes.", "")
+                .build(call -> show(call.reply(), view())))
         .with(
             spec("lookup", 3)
-                .does("Returns the nodes that store a key.", "key")
-                .runs(call -> lookUp(call, view())))
+                .docs("Returns the nodes that store a key.", "key")
+                .build(call -> lookUp(call, view())))
         .with(
             spec("plan", -2)
-                .does(
+                .docs(
                     "Shows the data that would move if nodes were added or removed.",
                     "[ADD node [ZONE zone] [WEIGHT weight]] [REMOVE node]")
-                .runs(call -> plan(call, view())))
+                .build(call -> plan(call, view())))
         .with(
             spec("add", 3)
                 .flags(Flag.ADMIN)
-                .does("Assigns data to a previously removed node again.", "node")
-                .runs(call -> add(call, view())))
+                .docs("Assigns data to a previously removed node again.", "node")
+                .build(call -> add(call, view())))
         .with(
             spec("remove", -3)
                 .flags(Flag.ADMIN)
-                .does(
+                .docs(
                     "Moves all data off a node. LOST abandons data that only that node has.",
                     "node [LOST]")
-                .runs(call -> remove(call, view())))
+                .build(call -> remove(call, view())))
         .container();
   }
 

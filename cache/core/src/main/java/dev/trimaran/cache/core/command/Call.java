@@ -45,10 +45,10 @@ public final class Call {
   private Reply reply;
   private Keyspace keys;
   private long dirty;
-  private boolean journalled;
+  private boolean isJournaled;
   private boolean mayBlock;
   private long blockedUntil;
-  private boolean blocked;
+  private boolean isBlocked;
   private Handler onTimeout = _ -> {};
   private @Nullable Handler onChange;
 
@@ -63,8 +63,8 @@ public final class Call {
   }
 
   /**
-   * Prepares this object for the next call. Resets the change count, {@link #journalled()} and
-   * {@link #blocked()}.
+   * Prepares this object for the next call. Resets the change count, {@link #isJournaled()} and
+   * {@link #isBlocked()}.
    */
   public Call begin(Session session, Arguments arguments, Reply reply, boolean mayBlock) {
     Keyspace selected = databases.database(session.database());
@@ -82,8 +82,8 @@ public final class Call {
     }
     this.mayBlock = mayBlock;
     dirty = 0;
-    journalled = false;
-    blocked = false;
+    isJournaled = false;
+    isBlocked = false;
     return this;
   }
 
@@ -268,20 +268,20 @@ public final class Call {
   /** Journals the given request instead of the client's request. May be called more than once. */
   public void journal(Arguments request) {
     effects.journal(session.database(), request);
-    journalled = true;
+    isJournaled = true;
   }
 
   /** Prevents this call from being journaled, even if it changed data. */
   public void journalNothing() {
-    journalled = true;
+    isJournaled = true;
   }
 
   /**
    * Returns whether the command has called {@link #journal} or {@link #journalNothing}. If so, the
    * engine does not journal the client's request.
    */
-  public boolean journalled() {
-    return journalled;
+  public boolean isJournaled() {
+    return isJournaled;
   }
 
   // Blocking.
@@ -302,7 +302,7 @@ public final class Call {
    * @param deadlineMs the deadline in milliseconds since the Unix epoch, or 0 to wait indefinitely
    */
   public void block(long deadlineMs, Handler onTimeout) {
-    blocked = true;
+    isBlocked = true;
     blockedUntil = deadlineMs;
     this.onTimeout = onTimeout;
     onChange = null;
@@ -318,8 +318,8 @@ public final class Call {
     this.onChange = onChange;
   }
 
-  public boolean blocked() {
-    return blocked;
+  public boolean isBlocked() {
+    return isBlocked;
   }
 
   public long blockedUntil() {

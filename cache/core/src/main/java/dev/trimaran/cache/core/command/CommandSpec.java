@@ -145,7 +145,7 @@ public record CommandSpec(
     }
 
     /** Sets the command's documentation: a one-sentence summary and the argument syntax. */
-    public Builder does(String description, String arguments) {
+    public Builder docs(String description, String arguments) {
       summary = description;
       syntax = arguments;
       return this;
@@ -157,16 +157,16 @@ public record CommandSpec(
     }
 
     /** Builds the specification of a command that is implemented by {@code handler}. */
-    public CommandSpec runs(Handler handler) {
-      return build(handler);
+    public CommandSpec build(Handler handler) {
+      return buildSpec(handler);
     }
 
     /** Builds a container command, which consists only of subcommands. */
     public CommandSpec container() {
-      return build(null);
+      return buildSpec(null);
     }
 
-    private CommandSpec build(@Nullable Handler handler) {
+    private CommandSpec buildSpec(@Nullable Handler handler) {
       List<CommandSpec> all = new ArrayList<>(subcommands);
       if (!all.isEmpty()) {
         all.add(Help.of(name, group, since, subcommands));

@@ -30,12 +30,12 @@ public final class CommandStats {
    * Records a request that was rejected before execution, for example for wrong arguments, missing
    * permissions or lack of memory.
    */
-  public void reject() {
+  public void recordRejection() {
     rejected++;
   }
 
   /** Records an execution that returned an error. */
-  public void fail() {
+  public void recordFailure() {
     failed++;
   }
 

@@ -20,8 +20,8 @@ final class Help {
         .arity(2)
         .flags(Flag.LOADING, Flag.STALE)
         .group(group, since)
-        .does("Describes the subcommands.", "")
-        .runs(call -> {
+        .docs("Describes the subcommands.", "")
+        .build(call -> {
           call.reply().array(lines.size());
           lines.forEach(call.reply()::simple);
         });

@@ -53,7 +53,7 @@ public final class KeyPositions {
     int first = spec.counted() ? spec.at() + 1 : spec.at();
     long last = spec.last() < 0 ? request.count() + spec.last() : spec.last();
     if (spec.counted()) {
-      last = spec.at() + number(request, spec.at());
+      last = spec.at() + keyCount(request, spec.at());
     }
     boolean isAbsent = spec.last() == -1 && last == first - 1 && !found.isEmpty();
     if (isAbsent) {
@@ -72,7 +72,7 @@ public final class KeyPositions {
    * Parses an argument as a key count, capped at {@code Integer.MAX_VALUE}. Returns 0 if the
    * argument is missing or is not an integer.
    */
-  private static long number(Arguments request, int index) {
+  private static long keyCount(Arguments request, int index) {
     if (index >= request.count()) {
       return 0;
     }

@@ -52,15 +52,15 @@ final class Authentication {
     table.add(
         ConnectionCommands.spec(
                 "auth", -2, "1.0.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-            .does("Authenticates the connection.", "[username] password")
-            .runs(commands::auth));
+            .docs("Authenticates the connection.", "[username] password")
+            .build(commands::auth));
     table.add(
         ConnectionCommands.spec(
                 "hello", -1, "6.0.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-            .does(
+            .docs(
                 "Selects the protocol version and describes the server.",
                 "[protover [AUTH username password] [SETNAME clientname]]")
-            .runs(commands::hello));
+            .build(commands::hello));
   }
 
   private void auth(Call call) {

@@ -50,22 +50,22 @@ final class ClientCommands {
     ClientCommands commands = new ClientCommands(clients, sessions);
     ClientFilters filters = new ClientFilters(sessions, clients);
     CommandSpec.Builder client =
-        ConnectionCommands.spec("client", -2, "2.4.0").does("Shows and changes connections.", "");
+        ConnectionCommands.spec("client", -2, "2.4.0").docs("Shows and changes connections.", "");
     commands.addInfoCommands(client);
     commands.addControlCommands(client);
     client.with(
         spec("list", -2, ADMIN)
-            .does(
+            .docs(
                 "Describes all connections.",
                 "[TYPE NORMAL|MASTER|REPLICA|PUBSUB] [ID client-id [client-id ...]]")
-            .runs(filters::list));
+            .build(filters::list));
     client.with(
         spec("kill", -3, ADMIN)
-            .does(
+            .docs(
                 "Closes connections.",
                 "ip:port|[ID client-id] [TYPE NORMAL|MASTER|SLAVE|REPLICA|PUBSUB]"
                     + " [USER username] [ADDR ip:port] [LADDR ip:port] [SKIPME yes/no]")
-            .runs(filters::kill));
+            .build(filters::kill));
     extraSubcommands.forEach(client::with);
     table.add(client.container());
   }
@@ -78,40 +78,40 @@ final class ClientCommands {
   private void addInfoCommands(CommandSpec.Builder client) {
     client.with(
         spec("id", 2)
-            .does("Returns the ID of this connection.", "")
-            .runs(call -> call.reply().integer(call.session().id())));
-    client.with(spec("info", 2).does("Describes this connection.", "").runs(this::info));
+            .docs("Returns the ID of this connection.", "")
+            .build(call -> call.reply().integer(call.session().id())));
+    client.with(spec("info", 2).docs("Describes this connection.", "").build(this::info));
     client.with(
-        spec("getname", 2).does("Returns the name of this connection.", "").runs(this::getName));
+        spec("getname", 2).docs("Returns the name of this connection.", "").build(this::getName));
     client.with(
         spec("setname", 3)
-            .does("Sets the name of this connection.", "connection-name")
-            .runs(this::setName));
+            .docs("Sets the name of this connection.", "connection-name")
+            .build(this::setName));
     client.with(
         spec("setinfo", 4)
-            .does(
+            .docs(
                 "Sets the name or version of the client library.",
                 "LIB-NAME libname|LIB-VER libver")
-            .runs(ClientCommands::setInfo));
+            .build(ClientCommands::setInfo));
     client.with(
         spec("reply", 3)
-            .does("Controls whether the server sends replies on this connection.", "ON|OFF|SKIP")
-            .runs(this::reply));
+            .docs("Controls whether the server sends replies on this connection.", "ON|OFF|SKIP")
+            .build(this::reply));
     client.with(
         spec("no-evict", 3, ADMIN)
-            .does(
+            .docs(
                 "Protects this connection from being closed when clients use too much memory.",
                 "ON|OFF")
-            .runs(call -> {
+            .build(call -> {
               call.session().noEvict(isOn(call));
               call.reply().ok();
             }));
     client.with(
         spec("no-touch", 3)
-            .does(
+            .docs(
                 "Controls whether this connection's commands update the LRU and LFU data of keys.",
                 "ON|OFF")
-            .runs(call -> {
+            .build(call -> {
               call.session().noTouch(isOn(call));
               call.reply().ok();
             }));
@@ -120,30 +120,30 @@ final class ClientCommands {
   private void addControlCommands(CommandSpec.Builder client) {
     client.with(
         spec("consistency", -2)
-            .does(
+            .docs(
                 "Sets or returns the consistency levels, which determine how many nodes must"
                     + " respond.",
                 "[WRITE ONE|QUORUM|ALL] [READ ONE|QUORUM]")
-            .runs(this::consistency));
+            .build(this::consistency));
     client.with(
         spec("pause", -3, ADMIN)
-            .does(
+            .docs(
                 "Suspends all requests, or only writes, for the given number of milliseconds.",
                 "timeout [WRITE|ALL]")
-            .runs(this::pause));
+            .build(this::pause));
     client.with(
         spec("unpause", 2, ADMIN)
-            .does("Resumes the requests suspended by CLIENT PAUSE.", "")
-            .runs(call -> {
+            .docs("Resumes the requests suspended by CLIENT PAUSE.", "")
+            .build(call -> {
               clients.pause(0, false);
               call.reply().ok();
             }));
     client.with(
         spec("unblock", -3, ADMIN)
-            .does(
+            .docs(
                 "Unblocks a client that is waiting in a blocking command.",
                 "client-id [TIMEOUT|ERROR]")
-            .runs(this::unblock));
+            .build(this::unblock));
   }
 
   private void info(Call call) {

@@ -33,7 +33,7 @@ public final class ClientLine {
         clientState.channels(),
         clientState.patterns(),
         clientState.shards(),
-        clientState.queued(),
+        clientState.queuedCount(),
         outbox.queryBytes(),
         clientState.queuedBytes(),
         outbox.reply().array().length,
@@ -65,7 +65,7 @@ public final class ClientLine {
     if (session.isSubscribed()) {
       flags.append('P');
     }
-    if (clientState.queued() >= 0) {
+    if (clientState.queuedCount() >= 0) {
       flags.append('x');
     }
     if (clientState.blocked()) {
@@ -75,7 +75,7 @@ public final class ClientLine {
     if (clientState.watchedKeyChanged()) {
       flags.append('d');
     }
-    if (session.closing()) {
+    if (session.isClosing()) {
       flags.append('c');
     }
     if (session.noEvict()) {

@@ -51,16 +51,16 @@ public final class ConnectionCommands {
   private void registerBasics(CommandTable table) {
     table.add(
         spec("ping", -1, "1.0.0", FAST)
-            .does("Returns PONG, or the given message.", "[message]")
-            .runs(this::ping));
+            .docs("Returns PONG, or the given message.", "[message]")
+            .build(this::ping));
     table.add(
         spec("echo", 2, "1.0.0", LOADING, STALE, FAST)
-            .does("Returns the given message.", "message")
-            .runs(call -> echoArgument(call, 1)));
+            .docs("Returns the given message.", "message")
+            .build(call -> echoArgument(call, 1)));
     table.add(
         spec("quit", -1, "1.0.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-            .does("Closes the connection.", "")
-            .runs(call -> {
+            .docs("Closes the connection.", "")
+            .build(call -> {
               call.reply().ok();
               call.session().close();
             }));
@@ -69,28 +69,28 @@ public final class ConnectionCommands {
   private void registerStateCommands(CommandTable table) {
     table.add(
         spec("select", 2, "1.0.0", LOADING, STALE, FAST)
-            .does("Selects a database.", "index")
-            .runs(this::select));
+            .docs("Selects a database.", "index")
+            .build(this::select));
     table.add(
         spec("reset", 1, "6.2.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-            .does("Resets the connection to its initial state.", "")
-            .runs(this::reset));
+            .docs("Resets the connection to its initial state.", "")
+            .build(this::reset));
     for (String name : new String[] {"readonly", "readwrite"}) {
       table.add(
           CommandSpec.named(name)
               .arity(1)
               .flags(LOADING, STALE, FAST)
               .group(Group.CLUSTER, "3.0.0")
-              .does("Has no effect. Accepted only on the cluster port.", "")
-              .runs(ConnectionCommands::clusterNoOp));
+              .docs("Has no effect. Accepted only on the cluster port.", "")
+              .build(ConnectionCommands::clusterNoOp));
     }
     table.add(
         CommandSpec.named("asking")
             .arity(1)
             .flags(FAST)
             .group(Group.CLUSTER, "3.0.0")
-            .does("Has no effect. Accepted only on the cluster port.", "")
-            .runs(ConnectionCommands::clusterNoOp));
+            .docs("Has no effect. Accepted only on the cluster port.", "")
+            .build(ConnectionCommands::clusterNoOp));
   }
 
   private static void echoArgument(Call call, int index) {

@@ -24,7 +24,7 @@ final class Deserializer {
    * The RDB code that marks a list node as a single element. Other nodes hold several elements in a
    * listpack, a compact Redis encoding.
    */
-  private static final int ONE_ELEMENT = 1;
+  private static final int SINGLE_ELEMENT_NODE = 1;
 
   private final ValueLimits limits;
   private final long seed;
@@ -82,7 +82,7 @@ final class Deserializer {
     for (int i = 0; i < nodes; i++) {
       if (!listpacks) {
         CompactEncodings.ziplist(in.string(), elements::add);
-      } else if (in.length() == ONE_ELEMENT) {
+      } else if (in.length() == SINGLE_ELEMENT_NODE) {
         elements.add(in.string());
       } else {
         CompactEncodings.listpack(in.string(), elements::add);

@@ -25,18 +25,18 @@ public final class DumpCommands {
             .flags(READONLY)
             .key()
             .group(Group.GENERIC, "2.6.0")
-            .does("Returns a value in its serialized form.", "key")
-            .runs(DumpCommands::dump));
+            .docs("Returns a value in its serialized form.", "key")
+            .build(DumpCommands::dump));
     table.add(
         CommandSpec.named("restore")
             .arity(-4)
             .flags(WRITE, DENYOOM)
             .key(KeyUse.OVERWRITE)
             .group(Group.GENERIC, "2.6.0")
-            .does(
+            .docs(
                 "Stores a value from its serialized form.",
                 "key ttl serialized-value [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]")
-            .runs(new Restore(limits)));
+            .build(new Restore(limits)));
   }
 
   private static void dump(Call call) {

@@ -72,7 +72,7 @@ public final class CacheEngine {
   private final Libraries libraries;
   private final ServerContext server;
   private @Nullable Client current;
-  private long nextClient = 1;
+  private long nextClientId = 1;
 
   /**
    * Creates an engine.
@@ -193,7 +193,7 @@ public final class CacheEngine {
 
   /** Registers a new client, with database 0 selected. */
   public Client open(Outbox outbox) {
-    Client client = new Client(nextClient++, outbox);
+    Client client = new Client(nextClientId++, outbox);
     client.session.identity(users.defaultUser());
     client.session.authenticated(users.allowsAnonymous());
     client.session.connectedAt(databases.now());
@@ -218,7 +218,7 @@ public final class CacheEngine {
    */
   void reset(Client client) {
     Transactions.end(client, watches);
-    tracking.off(client.tracker);
+    tracking.disable(client.tracker);
     pubSub.removeSubscriber(client);
     observer.monitors.remove(client.session);
     client.outbox.listening(false);
@@ -300,7 +300,7 @@ public final class CacheEngine {
     } catch (CommandException rejection) {
       reply.rewind(mark);
       CommandException error = admitted ? rejection : onRejected(client, spec, request, rejection);
-      observer.counters.error(error.text());
+      observer.counters.countError(error.text());
       reply.refused(error);
     }
     client.finishRequest(spec, reply, mark);
@@ -336,7 +336,7 @@ public final class CacheEngine {
       // Send a redirection such as MOVED unchanged, rather than wrapped in EXECABORT, because
       // cluster clients must recognize it.
       CommandException process = rejection == error ? rejection : aborted;
-      observer.counters.error(process.text());
+      observer.counters.countError(process.text());
       reply.refused(process);
     }
     client.finishRequest(spec, reply, mark);
@@ -358,11 +358,11 @@ public final class CacheEngine {
   private CommandException onRejected(
       Client client, @Nullable CommandSpec spec, Arguments request, CommandException rejection) {
     client.queueingFailed |= client.queueing;
-    if (rejection == Dispatcher.HTTP) {
+    if (rejection == Dispatcher.HTTP_ERROR) {
       client.session.close();
     }
     if (spec != null) {
-      spec.stats().reject();
+      spec.stats().recordRejection();
     }
     return request.is(0, Transactions.EXEC)
         ? Transactions.abort(client, watches, rejection)
@@ -453,8 +453,8 @@ public final class CacheEngine {
     return changes.keyChanges;
   }
 
-  void nextClient(long id) {
-    nextClient = id;
+  void nextClientId(long id) {
+    nextClientId = id;
   }
 
   Dispatcher dispatcher() {

@@ -45,7 +45,7 @@ final class Change {
    * key's entry had reached memory.
    */
   @SuppressWarnings("ReferenceEquality")
-  Change of(Keyspace keys, View key, @Nullable KeyEvent kind, String event) {
+  Change set(Keyspace keys, View key, @Nullable KeyEvent kind, String event) {
     this.key.of(key);
     if (this.keys != keys || this.kind != kind || this.event != event) {
       this.keys = keys;

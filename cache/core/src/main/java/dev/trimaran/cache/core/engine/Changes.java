@@ -111,17 +111,17 @@ final class Changes implements Effects, StoreListener {
 
   @Override
   public void changed(Keyspace keys, KeyEvent kind, String event, View key) {
-    dispatch(commandChange.of(keys, key, kind, event));
+    dispatch(commandChange.set(keys, key, kind, event));
   }
 
   @Override
   public void modified(Keyspace keys, byte[] key, int offset, int length) {
-    dispatch(commandChange.of(keys, commandChange.key.of(key, offset, length), null, ""));
+    dispatch(commandChange.set(keys, commandChange.key.of(key, offset, length), null, ""));
   }
 
   @Override
   public void event(Keyspace keys, KeyEvent kind, String event, View key) {
-    commandChange.of(keys, key, kind, event).modifies = false;
+    commandChange.set(keys, key, kind, event).modifies = false;
     dispatch(commandChange);
   }
 
@@ -176,17 +176,19 @@ final class Changes implements Effects, StoreListener {
 
   @Override
   public void expired(Keyspace keys, byte[] key, int offset, int length, long lateMs) {
-    requireNonNull(observer).counters.expired(lateMs);
+    requireNonNull(observer).counters.recordExpiryLag(lateMs);
     storeChange.cause = Change.Cause.EXPIRY;
     dispatch(
-        storeChange.of(keys, storeChange.key.of(key, offset, length), KeyEvent.EXPIRED, "expired"));
+        storeChange.set(
+            keys, storeChange.key.of(key, offset, length), KeyEvent.EXPIRED, "expired"));
   }
 
   @Override
   public void evicted(Keyspace keys, byte[] key, int offset, int length) {
     storeChange.cause = Change.Cause.EVICTION;
     dispatch(
-        storeChange.of(keys, storeChange.key.of(key, offset, length), KeyEvent.EVICTED, "evicted"));
+        storeChange.set(
+            keys, storeChange.key.of(key, offset, length), KeyEvent.EVICTED, "evicted"));
   }
 
   @Override

@@ -22,8 +22,8 @@ public final class Client implements Subscriber, ClientState {
   /** A request of a transaction, to be run at {@code EXEC}. */
   record Queued(CommandSpec spec, Arguments request) {}
 
-  private static final int QUEUED_BYTES = 256;
-  private static final int ARGUMENT_BYTES = 8;
+  private static final int REQUEST_OVERHEAD_BYTES = 256;
+  private static final int ARGUMENT_OVERHEAD_BYTES = 8;
 
   final Session session;
   final Outbox outbox;
@@ -124,7 +124,7 @@ public final class Client implements Subscriber, ClientState {
   }
 
   @Override
-  public int queued() {
+  public int queuedCount() {
     return queueing ? queue.size() : -1;
   }
 
@@ -154,9 +154,9 @@ public final class Client implements Subscriber, ClientState {
 
   /** Estimates the memory that a queued request uses, in bytes. */
   static long bytes(Arguments request) {
-    long sum = QUEUED_BYTES;
+    long sum = REQUEST_OVERHEAD_BYTES;
     for (int i = 0; i < request.count(); i++) {
-      sum += ARGUMENT_BYTES + request.length(i);
+      sum += ARGUMENT_OVERHEAD_BYTES + request.length(i);
     }
     return sum;
   }

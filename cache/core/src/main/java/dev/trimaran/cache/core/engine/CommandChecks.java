@@ -25,15 +25,15 @@ final class CommandChecks {
 
   private static final CommandException NOT_AUTHENTICATED =
       new CommandException("NOAUTH Authentication required.");
-  private static final CommandException NOT_IN_TRANSACTION =
+  private static final CommandException FORBIDDEN_IN_TRANSACTION =
       new CommandException("ERR Command not allowed inside a transaction");
   private static final CommandException QUEUE_TOO_LARGE =
       new CommandException("OOM the transaction is larger than 'client-query-buffer-limit' allows");
-  private static final CommandException MONITOR_ONLY =
+  private static final CommandException FORBIDDEN_FOR_MONITOR =
       new CommandException("ERR Replica can't interact with the keyspace");
   private static final long LARGE_BYTES = 64 << 10;
   private static final Set<String> PUBLISHING = Set.of("publish", "spublish");
-  private static final Set<String> WHILE_SUBSCRIBED =
+  private static final Set<String> ALLOWED_WHEN_SUBSCRIBED =
       Set.of(
           "ping",
           "subscribe",
@@ -80,7 +80,7 @@ final class CommandChecks {
       throw NOT_AUTHENTICATED;
     }
     if (client.queueing && spec.is(Flag.NO_MULTI)) {
-      throw NOT_IN_TRANSACTION;
+      throw FORBIDDEN_IN_TRANSACTION;
     }
     if (!session.identity().isUnrestricted()) {
       users.check(session, spec, request, databases.now());
@@ -146,14 +146,14 @@ final class CommandChecks {
       client.takeQueue(); // Free the queued requests, because the transaction will fail anyway.
       throw QUEUE_TOO_LARGE;
     }
-    if (SubscribedMode.isActive(session, reply) && !WHILE_SUBSCRIBED.contains(spec.name())) {
+    if (SubscribedMode.isActive(session, reply) && !ALLOWED_WHEN_SUBSCRIBED.contains(spec.name())) {
       throw new CommandException(
           "ERR Can't execute '%s': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are"
                   .formatted(spec.name())
               + " allowed in this context");
     }
     if (session.isMonitoring() && accessesKeyspace(spec)) {
-      throw MONITOR_ONLY;
+      throw FORBIDDEN_FOR_MONITOR;
     }
   }
 
@@ -195,13 +195,13 @@ final class CommandChecks {
 
   CommandException outOfMemory() {
     long limit = databases.maxBytes();
-    if (limit > 0 && limit <= databases.memory()) {
+    if (limit > 0 && limit <= databases.heapBudget()) {
       return CommandErrors.OUT_OF_MEMORY;
     }
     return new CommandException(
         CommandErrors.OUT_OF_MEMORY.text()
             + " The limit is set by the Java heap, which has room for "
-            + databases.memory()
+            + databases.heapBudget()
             + " bytes of entries. Increase the heap size (-Xmx).");
   }
 

@@ -26,7 +26,7 @@ final class Dispatcher {
    * any TCP port, with Redis commands in the body. The engine closes the connection so that those
    * commands do not run.
    */
-  static final CommandException HTTP =
+  static final CommandException HTTP_ERROR =
       new CommandException(
           "ERR this port uses the Redis protocol, not HTTP; closing the connection");
 
@@ -44,7 +44,7 @@ final class Dispatcher {
     CommandSpec spec = table.find(request.array(), request.offset(0), request.length(0));
     if (spec == null) {
       boolean http = request.is(0, POST) || request.is(0, HOST);
-      throw http ? HTTP : new CommandException(unknownCommandMessage(request));
+      throw http ? HTTP_ERROR : new CommandException(unknownCommandMessage(request));
     }
     if (!spec.subcommands().isEmpty() && request.count() > 1) {
       spec = subcommand(spec, request);

@@ -23,7 +23,7 @@ final class EngineParameters {
   private EngineParameters() {}
 
   static void register(Settings settings, KeyspaceEvents events, Users users) {
-    settings.live(
+    settings.addLive(
         "notify-keyspace-events",
         ParameterType.custom(EngineParameters::validateEventClasses),
         () -> events.classes().text(),
@@ -34,12 +34,12 @@ final class EngineParameters {
 
   static void register(Settings settings, Leases leases, Tracking tracking, HotKeys hotKeys) {
     settings.watch("tracking-table-max-keys", text -> tracking.limit(Long.parseLong(text)));
-    settings.live(
+    settings.addLive(
         "lease-max-keys",
         ParameterType.integer(0, MAX_LEASES),
         () -> Integer.toString(leases.limit()),
         text -> leases.limit(Integer.parseInt(text)));
-    settings.live(
+    settings.addLive(
         "hotkeys-sample",
         ParameterType.integer(0, MAX_SAMPLE_INTERVAL),
         () -> Integer.toString(hotKeys.sample()),
@@ -49,7 +49,8 @@ final class EngineParameters {
   static void register(Settings settings, ScriptRun scripts, Interpreter interpreter) {
     settings.add("busy-reply-threshold", ParameterType.integer(0, Long.MAX_VALUE), "5000", _ -> {});
     settings.alias("lua-time-limit", "busy-reply-threshold");
-    settings.watch("busy-reply-threshold", text -> scripts.threshold(Long.parseLong(text)));
+    settings.watch(
+        "busy-reply-threshold", text -> scripts.setBusyThresholdMs(Long.parseLong(text)));
     settings.add(
         "script-max-memory",
         ParameterType.memory(MIN_SCRIPT_BYTES),

@@ -22,7 +22,7 @@ final class HotKeyInfo {
 
   static void register(CommandObserver observer, Databases databases) {
     observer.counters.onReset(observer.hotKeys::clear);
-    observer.counters.section("hotkeys", () -> lines(observer, databases.now()));
+    observer.counters.addInfoSection("hotkeys", () -> lines(observer, databases.now()));
   }
 
   private static Map<String, String> lines(CommandObserver observer, long nowMs) {

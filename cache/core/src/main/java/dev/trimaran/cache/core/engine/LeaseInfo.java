@@ -14,13 +14,13 @@ final class LeaseInfo {
 
   static void register(Counters counters, Leases leases) {
     LeaseCounts counts = leases.counts();
-    counters.info("leases", leases::size);
-    counters.info("leases_granted", counts::granted);
-    counters.info("leases_filled", counts::filled);
-    counters.info("leases_released", counts::released);
-    counters.info("leases_overtaken", counts::invalidated);
-    counters.info("leases_expired", counts::expired);
-    counters.info("leases_refused", counts::rejected);
+    counters.addInfoField("leases", leases::size);
+    counters.addInfoField("leases_granted", counts::granted);
+    counters.addInfoField("leases_filled", counts::filled);
+    counters.addInfoField("leases_released", counts::released);
+    counters.addInfoField("leases_overtaken", counts::invalidated);
+    counters.addInfoField("leases_expired", counts::expired);
+    counters.addInfoField("leases_refused", counts::rejected);
     counters.onReset(counts::reset);
   }
 }

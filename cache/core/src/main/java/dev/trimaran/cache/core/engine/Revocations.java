@@ -14,12 +14,12 @@ record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
 
   @Override
   public void onUserRemoved(String user) {
-    sessions.of(user).forEach(this::disconnect);
+    sessions.ofUser(user).forEach(this::disconnect);
   }
 
   @Override
   public void onChannelsRevoked(String user) {
-    for (Session session : sessions.of(user)) {
+    for (Session session : sessions.ofUser(user)) {
       if (session.identity() instanceof User current
           && session.clientState() instanceof Client client
           && !client.subscriptions().areAllowed(current::maySubscribe)) {

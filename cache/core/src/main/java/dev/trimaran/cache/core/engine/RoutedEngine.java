@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoutedEngine {
 
-  private static final String USER = "user ";
-  private static final String LIBRARY = "library ";
+  private static final String USER_PREFIX = "user ";
+  private static final String LIBRARY_PREFIX = "library ";
 
   private final CacheEngine engine;
   private final Changes changes;
   private final Session replicationSession = new Session(0);
-  private final Reply ignored = new Reply();
+  private final Reply discardedReply = new Reply();
 
   RoutedEngine(CacheEngine engine, Changes changes) {
     this.engine = engine;
@@ -51,8 +51,8 @@ public final class RoutedEngine {
   // Clients and their requests.
 
   /** Sets the id of the next client. */
-  public void numberClientsFrom(long id) {
-    engine.nextClient(id);
+  public void setNextClientId(long id) {
+    engine.nextClientId(id);
   }
 
   /**
@@ -230,10 +230,10 @@ public final class RoutedEngine {
     CommandSpec spec = engine.dispatcher().find(effect);
     Dispatcher.check(spec, effect);
     replicationSession.database(database);
-    ignored.clear();
+    discardedReply.clear();
     changes.replicating = true;
     try {
-      engine.runner().apply(replicationSession, spec, effect, ignored);
+      engine.runner().apply(replicationSession, spec, effect, discardedReply);
     } finally {
       changes.replicating = false;
     }
@@ -248,7 +248,7 @@ public final class RoutedEngine {
    */
   public SortedMap<String, String> definitions() {
     SortedMap<String, String> all = libraryDefinitions();
-    engine.users().descriptions().forEach((name, line) -> all.put(USER + name, line));
+    engine.users().descriptions().forEach((name, line) -> all.put(USER_PREFIX + name, line));
     return all;
   }
 
@@ -256,7 +256,7 @@ public final class RoutedEngine {
   public SortedMap<String, String> libraryDefinitions() {
     SortedMap<String, String> all = new TreeMap<>();
     for (Library library : engine.libraries().all()) {
-      all.put(LIBRARY + library.name(), new String(library.code(), ISO_8859_1));
+      all.put(LIBRARY_PREFIX + library.name(), new String(library.code(), ISO_8859_1));
     }
     return all;
   }
@@ -272,10 +272,10 @@ public final class RoutedEngine {
     List<byte[]> codes = new ArrayList<>();
     List<String> libraries = new ArrayList<>();
     changed.forEach((name, text) -> {
-      if (name.startsWith(USER)) {
-        users.put(name.substring(USER.length()), text);
+      if (name.startsWith(USER_PREFIX)) {
+        users.put(name.substring(USER_PREFIX.length()), text);
       } else {
-        libraries.add(name.substring(LIBRARY.length()));
+        libraries.add(name.substring(LIBRARY_PREFIX.length()));
         codes.add(text.getBytes(ISO_8859_1));
       }
     });

@@ -72,7 +72,7 @@ final class Runner {
     }
     runTimed(client, spec, call.begin(client.session, request, reply, mayBlock));
     recordChanges(call);
-    if (call.blocked()) {
+    if (call.isBlocked()) {
       List<DatabaseKey> keys = BlockedRequests.keys(spec, request, client.session.database());
       blocking.add(
           new BlockedRequest(
@@ -101,7 +101,7 @@ final class Runner {
   private void recordChanges(Call call) {
     if (call.dirty() > 0) {
       changes += call.dirty();
-      if (!call.journalled()) {
+      if (!call.isJournaled()) {
         journal.append(call.session().database(), call.arguments());
       }
     }
@@ -115,7 +115,7 @@ final class Runner {
     try {
       Dispatcher.run(spec, call);
     } catch (CommandException error) {
-      spec.stats().fail();
+      spec.stats().recordFailure();
       throw error;
     } finally {
       depth--;
@@ -181,9 +181,9 @@ final class Runner {
         return; // The key has a different type, so the request stays blocked.
       }
       reply.refused(error);
-      observer.counters.error(error.text());
+      observer.counters.countError(error.text());
     }
-    if (retryCall.blocked()) {
+    if (retryCall.isBlocked()) {
       return;
     }
     recordChanges(retryCall);

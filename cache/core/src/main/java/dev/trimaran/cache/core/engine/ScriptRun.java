@@ -46,7 +46,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
           "UNKILLABLE Sorry the script already executed write commands against the dataset. You"
               + " can either wait the script termination or kill the server in a hard way using"
               + " the SHUTDOWN NOSAVE command.");
-  private static final CommandException UNKNOWN =
+  private static final CommandException UNKNOWN_COMMAND =
       new CommandException("ERR Unknown Redis command called from script");
   private static final CommandException WRONG_ARITY =
       new CommandException("ERR Wrong number of args calling Redis command from script");
@@ -54,7 +54,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
       new CommandException("ERR This Redis command is not allowed from script");
   private static final CommandException READ_ONLY =
       new CommandException("ERR Write commands are not allowed from read-only scripts.");
-  private static final CommandException MAY_WRITE =
+  private static final CommandException NOT_READ_ONLY_SCRIPT =
       new CommandException("ERR Can not execute a script with write flag using *_ro command.");
   private static final CommandException TOO_MUCH_WRITTEN =
       new CommandException("OOM the script writes more than 'client-query-buffer-limit' allows");
@@ -97,7 +97,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
    * Sets how long a script may run before it counts as busy, in milliseconds. A value of 0 means
    * that scripts never count as busy.
    */
-  void threshold(long ms) {
+  void setBusyThresholdMs(long ms) {
     thresholdNanos = ms == 0 || ms > Long.MAX_VALUE / 1_000_000 ? Long.MAX_VALUE : ms * 1_000_000;
   }
 
@@ -166,7 +166,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     }
     checks.checkWritable();
     if (readOnlyCommand) {
-      throw MAY_WRITE;
+      throw NOT_READ_ONLY_SCRIPT;
     }
     if (checks.wasFull() && !newScript.is(ScriptFlag.ALLOW_OOM)) {
       throw checks.outOfMemory();
@@ -181,7 +181,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     if (reply.length() > mark && reply.array()[mark] == '-') {
       String text = new String(reply.array(), mark + 1, reply.length() - mark - 3, UTF_8);
       if (lastError.isEmpty() || !text.startsWith(lastError)) {
-        engine.counters().error(text);
+        engine.counters().countError(text);
       }
     }
   }
@@ -205,7 +205,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
       replies.clear();
       replies.refused(error);
       lastError = error.text();
-      engine.counters().error(lastError);
+      engine.counters().countError(lastError);
     }
     return replies;
   }
@@ -214,7 +214,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     try {
       return dispatcher.find(inner);
     } catch (CommandException _) {
-      throw UNKNOWN;
+      throw UNKNOWN_COMMAND;
     }
   }
 

@@ -29,11 +29,11 @@ final class Transactions {
   static final Word EXEC = Word.of("EXEC");
   private static final CommandException NESTED =
       new CommandException("ERR MULTI calls can not be nested");
-  private static final CommandException EXEC_WITHOUT =
+  private static final CommandException EXEC_WITHOUT_MULTI =
       new CommandException("ERR EXEC without MULTI");
-  private static final CommandException DISCARD_WITHOUT =
+  private static final CommandException DISCARD_WITHOUT_MULTI =
       new CommandException("ERR DISCARD without MULTI");
-  private static final CommandException WATCH_INSIDE =
+  private static final CommandException WATCH_INSIDE_MULTI =
       new CommandException("ERR WATCH inside MULTI is not allowed");
   private static final CommandException ABORTED =
       new CommandException("EXECABORT Transaction discarded because of previous errors.");
@@ -55,25 +55,25 @@ final class Transactions {
     Transactions target = new Transactions(engine, users);
     Flag[] flags = {NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY};
     table.add(
-        spec("multi", 1, "1.2.0", flags).does("Starts a transaction.", "").runs(target::multi));
+        spec("multi", 1, "1.2.0", flags).docs("Starts a transaction.", "").build(target::multi));
     table.add(
         spec("exec", 1, "1.2.0", NOSCRIPT, LOADING, STALE, Flag.SKIP_SLOWLOG)
-            .does("Runs the requests of the transaction.", "")
-            .runs(target::exec));
+            .docs("Runs the requests of the transaction.", "")
+            .build(target::exec));
     table.add(
         spec("discard", 1, "2.0.0", flags)
-            .does("Discards the transaction.", "")
-            .runs(target::discard));
+            .docs("Discards the transaction.", "")
+            .build(target::discard));
     table.add(
         spec("watch", -2, "2.2.0", flags)
             .keys(KeySpec.range(1, -1, 1, KeyUse.METADATA))
-            .does(
+            .docs(
                 "Watches keys. The next transaction fails if any of them changes.", "key [key ...]")
-            .runs(target::watch));
+            .build(target::watch));
     table.add(
         spec("unwatch", 1, "2.2.0", flags)
-            .does("Stops watching all keys.", "")
-            .runs(target::unwatch));
+            .docs("Stops watching all keys.", "")
+            .build(target::unwatch));
   }
 
   private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
@@ -92,7 +92,7 @@ final class Transactions {
   private void exec(Call call) {
     Client client = engine.current();
     if (!client.queueing) {
-      throw EXEC_WITHOUT;
+      throw EXEC_WITHOUT_MULTI;
     }
     boolean queueingFailed = client.queueingFailed;
     boolean watchedKeyChanged =
@@ -124,14 +124,14 @@ final class Transactions {
     } catch (CommandException error) {
       reply.rewind(mark);
       reply.refused(error);
-      engine.counters().error(error.text());
+      engine.counters().countError(error.text());
     }
   }
 
   private void discard(Call call) {
     Client client = engine.current();
     if (!client.queueing) {
-      throw DISCARD_WITHOUT;
+      throw DISCARD_WITHOUT_MULTI;
     }
     end(client);
     call.reply().ok();
@@ -164,7 +164,7 @@ final class Transactions {
   private void watch(Call call) {
     Client client = engine.current();
     if (client.queueing) {
-      throw WATCH_INSIDE;
+      throw WATCH_INSIDE_MULTI;
     }
     Arguments target = call.arguments();
     for (int i = 1; i < target.count(); i++) {

@@ -11,11 +11,11 @@ package dev.trimaran.cache.core.eviction;
  */
 public final class Candidates {
 
-  private static final int SIZE = 16;
+  private static final int CAPACITY = 16;
 
-  private final long[] hashes = new long[SIZE];
-  private final int[] databases = new int[SIZE];
-  private final long[] ranks = new long[SIZE];
+  private final long[] hashes = new long[CAPACITY];
+  private final int[] databases = new int[CAPACITY];
+  private final long[] ranks = new long[CAPACITY];
   private int count;
 
   /**
@@ -32,7 +32,7 @@ public final class Candidates {
     while (at > 0 && ranks[at - 1] > rank) {
       at--;
     }
-    if (count == SIZE) {
+    if (count == CAPACITY) {
       if (at == 0) {
         return;
       }

@@ -15,9 +15,9 @@ import java.util.Arrays;
  */
 public final class GhostQueue {
 
-  private static final int WAYS = 4;
-  private static final int CHUNK = 1 << 14;
-  private static final int AGES = 1 << 14;
+  private static final int SLOTS_PER_BUCKET = 4;
+  private static final int CHUNK_SLOTS = 1 << 14;
+  private static final int AGE_STEPS = 1 << 14;
   private static final int MIN_SLOTS = 1 << 10;
 
   private static final int[] UNALLOCATED = new int[0];
@@ -43,8 +43,10 @@ public final class GhostQueue {
    */
   public void resizeFor(long entries) {
     if (slots == 0 || entries > 2 * slots || entries < slots / 4 && slots > MIN_SLOTS) {
-      slots = Math.max(MIN_SLOTS, (entries + WAYS - 1) / WAYS * WAYS);
-      chunks = new int[(int) ((slots + CHUNK - 1) / CHUNK)][];
+      slots =
+          Math.max(
+              MIN_SLOTS, (entries + SLOTS_PER_BUCKET - 1) / SLOTS_PER_BUCKET * SLOTS_PER_BUCKET);
+      chunks = new int[(int) ((slots + CHUNK_SLOTS - 1) / CHUNK_SLOTS)][];
       Arrays.fill(chunks, UNALLOCATED);
       evictions = 0;
       bytes = 16 + 4L * chunks.length;
@@ -66,9 +68,9 @@ public final class GhostQueue {
     evictions++;
     long bucket = bucket(hash);
     int[] chunk = chunk(bucket);
-    int at = (int) (bucket % CHUNK);
+    int at = (int) (bucket % CHUNK_SLOTS);
     int oldest = at;
-    for (int i = at; i < at + WAYS; i++) {
+    for (int i = at; i < at + SLOTS_PER_BUCKET; i++) {
       if (chunk[i] == 0) {
         oldest = i;
         break;
@@ -86,12 +88,12 @@ public final class GhostQueue {
       return false;
     }
     long bucket = bucket(hash);
-    int[] chunk = chunks[(int) (bucket / CHUNK)];
+    int[] chunk = chunks[(int) (bucket / CHUNK_SLOTS)];
     if (chunk.length == 0) {
       return false;
     }
-    int at = (int) (bucket % CHUNK);
-    for (int i = at; i < at + WAYS; i++) {
+    int at = (int) (bucket % CHUNK_SLOTS);
+    for (int i = at; i < at + SLOTS_PER_BUCKET; i++) {
       if (chunk[i] >>> 16 == fingerprint(hash) && age(chunk[i]) <= slots / evictionsPerTick()) {
         return true;
       }
@@ -101,7 +103,7 @@ public final class GhostQueue {
 
   /** Returns the first slot of the bucket, which is selected by the high bits of the hash. */
   private long bucket(long hash) {
-    return (hash >>> 32) * (slots / WAYS) >>> 32 << 2;
+    return (hash >>> 32) * (slots / SLOTS_PER_BUCKET) >>> 32 << 2;
   }
 
   /**
@@ -113,7 +115,7 @@ public final class GhostQueue {
   }
 
   private long evictionsPerTick() {
-    return Math.max(1, slots / AGES);
+    return Math.max(1, slots / AGE_STEPS);
   }
 
   private int now() {
@@ -125,10 +127,10 @@ public final class GhostQueue {
   }
 
   private int[] chunk(long bucket) {
-    int number = (int) (bucket / CHUNK);
+    int number = (int) (bucket / CHUNK_SLOTS);
     int[] chunk = chunks[number];
     if (chunk.length == 0) {
-      chunk = new int[(int) Math.min(CHUNK, slots - (long) number * CHUNK)];
+      chunk = new int[(int) Math.min(CHUNK_SLOTS, slots - (long) number * CHUNK_SLOTS)];
       chunks[number] = chunk;
       bytes += 16 + 4L * chunk.length;
     }

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * times differ. All timers on one level are therefore due before any timer on the level above, and
  * the next timer to fire is in the first occupied slot of the lowest occupied level.
  *
- * <p>Timer numbers are grouped into chunks of {@value #CHUNK}. A chunk is allocated when one of its
- * timers is first armed, and is kept until {@link #drop} is called for it.
+ * <p>Timer numbers are grouped into chunks of {@value #CHUNK_SIZE}. A chunk is allocated when one
+ * of its timers is first armed, and is kept until {@link #drop} is called for it.
  */
 public final class TimerWheel {
 
   /** The number of timers in a chunk. */
-  public static final int CHUNK = 128;
+  public static final int CHUNK_SIZE = 128;
 
   /**
    * The time that means "not scheduled". It is the due time of an unarmed timer, and {@link #next}
@@ -34,10 +34,10 @@ public final class TimerWheel {
 
   /** The size of one chunk in bytes. */
   public static final long CHUNK_BYTES =
-      24 + 16 + CHUNK * 8L + 2 * (16 + CHUNK * 4L) + 16 + CHUNK * 2L;
+      24 + 16 + CHUNK_SIZE * 8L + 2 * (16 + CHUNK_SIZE * 4L) + 16 + CHUNK_SIZE * 2L;
 
-  private static final int BITS = 6;
-  private static final int SLOTS = 1 << BITS;
+  private static final int BITS_PER_LEVEL = 6;
+  private static final int SLOTS = 1 << BITS_PER_LEVEL;
   private static final int LEVELS = 10;
   private static final int NONE = -1;
 
@@ -53,10 +53,10 @@ public final class TimerWheel {
    * timer.
    */
   private static final class Chunk {
-    final long[] dueTimes = new long[CHUNK];
-    final int[] nexts = new int[CHUNK];
-    final int[] previous = new int[CHUNK];
-    final short[] slots = new short[CHUNK];
+    final long[] dueTimes = new long[CHUNK_SIZE];
+    final int[] nexts = new int[CHUNK_SIZE];
+    final int[] previous = new int[CHUNK_SIZE];
+    final short[] slots = new short[CHUNK_SIZE];
 
     Chunk() {
       Arrays.fill(slots, (short) NONE);
@@ -87,28 +87,28 @@ public final class TimerWheel {
   /** Returns the due time of a timer, or {@link #NEVER}. */
   public long due(int timer) {
     Chunk chunk = chunkOf(timer);
-    if (chunk == null || chunk.slots[timer % CHUNK] == NONE) {
+    if (chunk == null || chunk.slots[timer % CHUNK_SIZE] == NONE) {
       return NEVER;
     }
-    return chunk.dueTimes[timer % CHUNK];
+    return chunk.dueTimes[timer % CHUNK_SIZE];
   }
 
   /** Arms or reschedules a timer. A timer with a due time in the past is due immediately. */
   public void arm(int timer, long due) {
     Chunk chunk = chunkOf(timer);
     if (chunk == null) {
-      chunk = allocateChunk(timer / CHUNK);
-    } else if (chunk.slots[timer % CHUNK] != NONE) {
+      chunk = allocateChunk(timer / CHUNK_SIZE);
+    } else if (chunk.slots[timer % CHUNK_SIZE] != NONE) {
       unlink(chunk, timer);
     }
-    chunk.dueTimes[timer % CHUNK] = due;
+    chunk.dueTimes[timer % CHUNK_SIZE] = due;
     link(chunk, timer);
   }
 
   /** Disarms a timer. Does nothing if it is not armed. */
   public void disarm(int timer) {
     Chunk chunk = chunkOf(timer);
-    if (chunk != null && chunk.slots[timer % CHUNK] != NONE) {
+    if (chunk != null && chunk.slots[timer % CHUNK_SIZE] != NONE) {
       unlink(chunk, timer);
     }
   }
@@ -119,9 +119,9 @@ public final class TimerWheel {
     if (chunk == null) {
       return;
     }
-    for (int i = 0; i < CHUNK; i++) {
+    for (int i = 0; i < CHUNK_SIZE; i++) {
       if (chunk.slots[i] != NONE) {
-        unlink(chunk, number * CHUNK + i);
+        unlink(chunk, number * CHUNK_SIZE + i);
       }
     }
     chunks[number] = null;
@@ -200,7 +200,7 @@ public final class TimerWheel {
 
   /** Returns the next timer in the same slot, or -1 if there is none. */
   public int nextInSlot(int timer) {
-    return requireChunk(timer).nexts[timer % CHUNK];
+    return requireChunk(timer).nexts[timer % CHUNK_SIZE];
   }
 
   /** Moves the wheel's time backward and redistributes all timers relative to the new time. */
@@ -212,8 +212,8 @@ public final class TimerWheel {
       heads[list] = NONE;
       while (timer != NONE) {
         Chunk chunk = requireChunk(timer);
-        int next = chunk.nexts[timer % CHUNK];
-        chunk.nexts[timer % CHUNK] = pending;
+        int next = chunk.nexts[timer % CHUNK_SIZE];
+        chunk.nexts[timer % CHUNK_SIZE] = pending;
         pending = timer;
         timer = next;
       }
@@ -233,7 +233,7 @@ public final class TimerWheel {
     int timer = first;
     while (timer != NONE) {
       Chunk chunk = requireChunk(timer);
-      int next = chunk.nexts[timer % CHUNK];
+      int next = chunk.nexts[timer % CHUNK_SIZE];
       armed--;
       link(chunk, timer);
       timer = next;
@@ -253,24 +253,28 @@ public final class TimerWheel {
    * the wheel's current time supplies all higher bits, and the lower bits are zero.
    */
   private long startTime(int level, int slot) {
-    int shift = level * BITS;
-    long highBits = shift + BITS < Long.SIZE ? (time >>> (shift + BITS)) << (shift + BITS) : 0;
+    int shift = level * BITS_PER_LEVEL;
+    long highBits =
+        shift + BITS_PER_LEVEL < Long.SIZE
+            ? (time >>> (shift + BITS_PER_LEVEL)) << (shift + BITS_PER_LEVEL)
+            : 0;
     return highBits + ((long) slot << shift);
   }
 
   private void link(Chunk chunk, int timer) {
-    int index = timer % CHUNK;
+    int index = timer % CHUNK_SIZE;
     long at = Math.max(chunk.dueTimes[index], time);
-    int level = (Long.SIZE - 1 - Long.numberOfLeadingZeros((at ^ time) | (SLOTS - 1))) / BITS;
+    int level =
+        (Long.SIZE - 1 - Long.numberOfLeadingZeros((at ^ time) | (SLOTS - 1))) / BITS_PER_LEVEL;
     Checks.that(level < LEVELS, "a timer's due time must be within the range of the wheel");
-    int slot = (int) (at >>> (level * BITS)) & (SLOTS - 1);
+    int slot = (int) (at >>> (level * BITS_PER_LEVEL)) & (SLOTS - 1);
     int list = level * SLOTS + slot;
     int head = heads[list];
     chunk.slots[index] = (short) list;
     chunk.previous[index] = NONE;
     chunk.nexts[index] = head;
     if (head != NONE) {
-      requireChunk(head).previous[head % CHUNK] = timer;
+      requireChunk(head).previous[head % CHUNK_SIZE] = timer;
     }
     heads[list] = timer;
     occupied[level] |= 1L << slot;
@@ -278,15 +282,15 @@ public final class TimerWheel {
   }
 
   private void unlink(Chunk chunk, int timer) {
-    int index = timer % CHUNK;
+    int index = timer % CHUNK_SIZE;
     int list = chunk.slots[index];
     int next = chunk.nexts[index];
     int before = chunk.previous[index];
     if (next != NONE) {
-      requireChunk(next).previous[next % CHUNK] = before;
+      requireChunk(next).previous[next % CHUNK_SIZE] = before;
     }
     if (before != NONE) {
-      requireChunk(before).nexts[before % CHUNK] = next;
+      requireChunk(before).nexts[before % CHUNK_SIZE] = next;
     } else {
       heads[list] = next;
       if (next == NONE) {
@@ -298,7 +302,7 @@ public final class TimerWheel {
   }
 
   private @Nullable Chunk chunkOf(int timer) {
-    int number = timer / CHUNK;
+    int number = timer / CHUNK_SIZE;
     return number < chunks.length ? chunks[number] : null;
   }
 

@@ -150,7 +150,7 @@ final class FieldExpiry implements PeriodicTask {
           unschedule(number, view);
           removed += removeExpired(databases, effects, keys, key);
         } else {
-          waitForPrimary(databases, keys, key);
+          scheduleRecheck(databases, keys, key);
         }
         removed++;
         index = indexes.get(number);
@@ -159,7 +159,7 @@ final class FieldExpiry implements PeriodicTask {
     return removed;
   }
 
-  private void waitForPrimary(Databases databases, Keyspace keys, byte[] key) {
+  private void scheduleRecheck(Databases databases, Keyspace keys, byte[] key) {
     View name = new View().of(key);
     reindex(keys, name);
     RankedMembers index = indexes.get(keys.number());

@@ -56,139 +56,143 @@ public final class HashCommands {
   private static void reads(CommandTable table, HashReads reads) {
     table.add(
         spec("hget", 3, "2.0.0", READONLY, FAST)
-            .does("Returns the value of a field.", "key field")
-            .runs(reads::get));
+            .docs("Returns the value of a field.", "key field")
+            .build(reads::get));
     table.add(
         spec("hmget", -3, "2.0.0", READONLY, FAST)
-            .does("Returns the values of several fields.", "key field [field ...]")
-            .runs(reads::getMany));
+            .docs("Returns the values of several fields.", "key field [field ...]")
+            .build(reads::getMany));
     table.add(
         spec("hgetall", 2, "2.0.0", READONLY)
-            .does("Returns all fields and their values.", "key")
-            .runs(reads::getAll));
+            .docs("Returns all fields and their values.", "key")
+            .build(reads::getAll));
     table.add(
-        spec("hkeys", 2, "2.0.0", READONLY).does("Returns all fields.", "key").runs(reads::fields));
+        spec("hkeys", 2, "2.0.0", READONLY)
+            .docs("Returns all fields.", "key")
+            .build(reads::fields));
     table.add(
-        spec("hvals", 2, "2.0.0", READONLY).does("Returns all values.", "key").runs(reads::values));
+        spec("hvals", 2, "2.0.0", READONLY)
+            .docs("Returns all values.", "key")
+            .build(reads::values));
     table.add(
         spec("hlen", 2, "2.0.0", READONLY, FAST)
             .key(KeyUse.METADATA)
-            .does("Returns the number of fields.", "key")
-            .runs(reads::length));
+            .docs("Returns the number of fields.", "key")
+            .build(reads::length));
     table.add(
         spec("hexists", 3, "2.0.0", READONLY, FAST)
             .key(KeyUse.METADATA)
-            .does("Returns whether a field exists.", "key field")
-            .runs(reads::exists));
+            .docs("Returns whether a field exists.", "key field")
+            .build(reads::exists));
     table.add(
         spec("hstrlen", 3, "3.2.0", READONLY, FAST)
             .key(KeyUse.METADATA)
-            .does("Returns the length of a field's value.", "key field")
-            .runs(reads::valueLength));
+            .docs("Returns the length of a field's value.", "key field")
+            .build(reads::valueLength));
   }
 
   private static void writes(CommandTable table, HashWrites writes) {
     table.add(
         spec("hset", -4, "2.0.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
-            .does("Sets the values of fields.", "key field value [field value ...]")
-            .runs(writes::set));
+            .docs("Sets the values of fields.", "key field value [field value ...]")
+            .build(writes::set));
     table.add(
         spec("hmset", -4, "2.0.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
-            .does("Sets the values of several fields.", "key field value [field value ...]")
-            .runs(writes::setMany));
+            .docs("Sets the values of several fields.", "key field value [field value ...]")
+            .build(writes::setMany));
     table.add(
         spec("hsetnx", 4, "2.0.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.INSERT)
-            .does("Sets a field only if it does not exist.", "key field value")
-            .runs(writes::setNew));
+            .docs("Sets a field only if it does not exist.", "key field value")
+            .build(writes::setNew));
     table.add(
         spec("hdel", -3, "2.0.0", WRITE, FAST)
             .key(KeyUse.DELETE)
-            .does("Deletes fields. Deletes the hash if no fields remain.", "key field [field ...]")
-            .runs(writes::delete));
+            .docs("Deletes fields. Deletes the hash if no fields remain.", "key field [field ...]")
+            .build(writes::delete));
   }
 
   private static void numbers(CommandTable table, HashNumbers numbers) {
     table.add(
         spec("hincrby", 4, "2.0.0", WRITE, DENYOOM, FAST)
-            .does(
+            .docs(
                 "Increments the integer value of a field. A missing field counts as 0.",
                 "key field increment")
-            .runs(numbers::add));
+            .build(numbers::add));
     table.add(
         spec("hincrbyfloat", 4, "2.6.0", WRITE, DENYOOM, FAST)
-            .does(
+            .docs(
                 "Increments the floating-point value of a field. A missing field counts as 0.",
                 "key field increment")
-            .runs(numbers::addFloat));
+            .build(numbers::addFloat));
   }
 
   private static void samples(CommandTable table, HashSamples samples) {
     table.add(
         spec("hscan", -3, "2.8.0", READONLY)
-            .does(
+            .docs(
                 "Iterates incrementally over fields and values.",
                 "key cursor [MATCH pattern] [COUNT count]")
-            .runs(samples::scan));
+            .build(samples::scan));
     table.add(
         spec("hrandfield", -2, "6.2.0", READONLY)
-            .does("Returns random fields.", "key [count [WITHVALUES]]")
-            .runs(samples::random));
+            .docs("Returns random fields.", "key [count [WITHVALUES]]")
+            .build(samples::random));
   }
 
   private static void ttlWrites(CommandTable table, FieldTtlWrites ttlWrites) {
     table.add(
         spec("hexpire", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
-            .does("Sets the TTL of fields in seconds.", "key seconds" + CONDITION + FIELDS)
-            .runs(ttlWrites::expire));
+            .docs("Sets the TTL of fields in seconds.", "key seconds" + CONDITION + FIELDS)
+            .build(ttlWrites::expire));
     table.add(
         spec("hpexpire", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
-            .does(
+            .docs(
                 "Sets the TTL of fields in milliseconds.", "key milliseconds" + CONDITION + FIELDS)
-            .runs(ttlWrites::expireMs));
+            .build(ttlWrites::expireMs));
     table.add(
         spec("hexpireat", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
-            .does(
+            .docs(
                 "Sets the expiry time of fields as a Unix time in seconds.",
                 "key unix-time-seconds" + CONDITION + FIELDS)
-            .runs(ttlWrites::expireAt));
+            .build(ttlWrites::expireAt));
     table.add(
         spec("hpexpireat", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
-            .does(
+            .docs(
                 "Sets the expiry time of fields as a Unix time in milliseconds.",
                 "key unix-time-milliseconds" + CONDITION + FIELDS)
-            .runs(ttlWrites::expireAtMs));
+            .build(ttlWrites::expireAtMs));
     table.add(
         spec("hpersist", -5, "7.4.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does("Removes the TTL of fields.", "key " + FIELDS)
-            .runs(ttlWrites::persist));
+            .docs("Removes the TTL of fields.", "key " + FIELDS)
+            .build(ttlWrites::persist));
   }
 
   private static void times(CommandTable table, FieldTtlReads times) {
     table.add(
         spec("httl", -5, "7.4.0", READONLY, FAST)
-            .does("Returns the TTL of fields in seconds.", "key " + FIELDS)
-            .runs(times::ttl));
+            .docs("Returns the TTL of fields in seconds.", "key " + FIELDS)
+            .build(times::ttl));
     table.add(
         spec("hpttl", -5, "7.4.0", READONLY, FAST)
-            .does("Returns the TTL of fields in milliseconds.", "key " + FIELDS)
-            .runs(times::ttlMs));
+            .docs("Returns the TTL of fields in milliseconds.", "key " + FIELDS)
+            .build(times::ttlMs));
     table.add(
         spec("hexpiretime", -5, "7.4.0", READONLY, FAST)
-            .does("Returns the expiry time of fields as a Unix time in seconds.", "key " + FIELDS)
-            .runs(times::expireTime));
+            .docs("Returns the expiry time of fields as a Unix time in seconds.", "key " + FIELDS)
+            .build(times::expireTime));
     table.add(
         spec("hpexpiretime", -5, "7.4.0", READONLY, FAST)
-            .does(
+            .docs(
                 "Returns the expiry time of fields as a Unix time in milliseconds.",
                 "key " + FIELDS)
-            .runs(times::expireTimeMs));
+            .build(times::expireTimeMs));
   }
 }

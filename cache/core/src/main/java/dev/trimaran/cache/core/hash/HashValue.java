@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
  * The value of a hash. A small hash is stored as a packed list of alternating fields and values in
  * insertion order. A large hash is stored as a hash table.
  *
- * <p>{@code OBJECT ENCODING} reports the encoding that Redis would use under the configured size
- * limits, which may differ from the actual representation. In particular, a hash may be reported as
- * {@code hashtable} but still be small enough to be stored as a list.
+ * <p>{@code OBJECT_HEADER ENCODING} reports the encoding that Redis would use under the configured
+ * size limits, which may differ from the actual representation. In particular, a hash may be
+ * reported as {@code hashtable} but still be small enough to be stored as a list.
  *
  * <p>Methods return data by pointing a {@link View} at the internal storage. Such a view is valid
  * until the hash is next modified.
  */
 public final class HashValue implements CollectionValue, Sampleable {
 
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 24;
-  private static final int LIST_FIELDS = 64;
-  private static final int LIST_BYTES = 4096;
-  private static final int PAIR = 2;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 24;
+  private static final int MAX_LIST_FIELDS = 64;
+  private static final int MAX_LIST_BYTES = 4096;
+  private static final int ITEMS_PER_FIELD = 2;
   private static final long NO_EXPIRY = -1;
 
   private final long seed;
@@ -68,7 +68,7 @@ public final class HashValue implements CollectionValue, Sampleable {
 
   @Override
   public int size() {
-    return table == null ? list.count() / PAIR : table.size();
+    return table == null ? list.count() / ITEMS_PER_FIELD : table.size();
   }
 
   @Override
@@ -102,7 +102,7 @@ public final class HashValue implements CollectionValue, Sampleable {
     if (large != null) {
       return large.find(field, value);
     }
-    int at = list.find(field, PAIR);
+    int at = list.find(field, ITEMS_PER_FIELD);
     if (at < 0) {
       return false;
     }
@@ -113,7 +113,7 @@ public final class HashValue implements CollectionValue, Sampleable {
   /** Sets the value of a field. Returns whether the field is new. */
   public boolean put(View field, View value, ValueLimits limits) {
     if (reportsListpack
-        && (field.length() > limits.hashValue() || value.length() > limits.hashValue())) {
+        && (field.length() > limits.maxHashValue() || value.length() > limits.maxHashValue())) {
       reportsListpack = false;
       convertIfTooLarge(field.length() + value.length());
     }
@@ -121,7 +121,7 @@ public final class HashValue implements CollectionValue, Sampleable {
     if (large != null) {
       return large.put(field, value);
     }
-    int at = list.find(field, PAIR);
+    int at = list.find(field, ITEMS_PER_FIELD);
     if (at >= 0) {
       list.replace(list.next(at), value);
       convertIfTooLarge(0);
@@ -129,7 +129,7 @@ public final class HashValue implements CollectionValue, Sampleable {
     }
     list.add(field);
     list.add(value);
-    reportsListpack = reportsListpack && list.count() / PAIR <= limits.hashEntries();
+    reportsListpack = reportsListpack && list.count() / ITEMS_PER_FIELD <= limits.maxHashEntries();
     convertIfTooLarge(0);
     return true;
   }
@@ -141,11 +141,11 @@ public final class HashValue implements CollectionValue, Sampleable {
     if (large != null) {
       return large.remove(field);
     }
-    int at = list.find(field, PAIR);
+    int at = list.find(field, ITEMS_PER_FIELD);
     if (at < 0) {
       return false;
     }
-    list.remove(at, PAIR);
+    list.remove(at, ITEMS_PER_FIELD);
     return true;
   }
 
@@ -155,7 +155,8 @@ public final class HashValue implements CollectionValue, Sampleable {
    */
   private void convertIfTooLarge(int extraBytes) {
     boolean small =
-        list.count() / PAIR <= LIST_FIELDS && (long) list.end() + extraBytes <= LIST_BYTES;
+        list.count() / ITEMS_PER_FIELD <= MAX_LIST_FIELDS
+            && (long) list.end() + extraBytes <= MAX_LIST_BYTES;
     if (reportsListpack || small || table != null) {
       return;
     }
@@ -283,7 +284,7 @@ public final class HashValue implements CollectionValue, Sampleable {
       large.random(randomness, field, value);
       return;
     }
-    int at = list.at(PAIR * randomness.nextInt(size()));
+    int at = list.at(ITEMS_PER_FIELD * randomness.nextInt(size()));
     list.view(at, field);
     list.view(list.next(at), value);
   }

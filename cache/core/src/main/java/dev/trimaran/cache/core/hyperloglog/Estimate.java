@@ -10,7 +10,7 @@ final class Estimate {
    * The number of distinct values that a 6-bit register can hold. The histogram has a bucket for
    * each value, although the largest values never occur in practice.
    */
-  static final int VALUES = 64;
+  static final int REGISTER_VALUES = 64;
 
   private static final int MAX_RANK = 50;
   private static final double ALPHA = 0.721347520444481703680;

@@ -32,22 +32,22 @@ public final class HyperLogLogCommands {
     table.add(
         spec("pfadd", -2, WRITE, DENYOOM, FAST)
             .key(KeyUse.INSERT)
-            .does("Adds elements to a HyperLogLog.", "key [element [element ...]]")
-            .runs(handlers::add));
+            .docs("Adds elements to a HyperLogLog.", "key [element [element ...]]")
+            .build(handlers::add));
     table.add(
         spec("pfcount", -2, READONLY)
             .keys(KeySpec.range(1, -1, 1, KeyUse.READ_AND_CACHE))
-            .does("Estimates the number of distinct elements that were added.", "key [key ...]")
-            .runs(handlers::count));
+            .docs("Estimates the number of distinct elements that were added.", "key [key ...]")
+            .build(handlers::count));
     table.add(
         spec("pfmerge", -2, WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.READ_AND_INSERT), KeySpec.range(2, -1, 1, KeyUse.READ))
-            .does("Merges several HyperLogLogs into one.", "destkey [sourcekey [sourcekey ...]]")
-            .runs(handlers::merge));
+            .docs("Merges several HyperLogLogs into one.", "destkey [sourcekey [sourcekey ...]]")
+            .build(handlers::merge));
     table.add(
         spec("pfdebug", 3, WRITE, DENYOOM, ADMIN)
             .keys(KeySpec.at(2, KeyUse.READ_AND_CACHE))
-            .does("Shows the internal representation of a HyperLogLog.", "subcommand key")
-            .runs(new HyperLogLogDebug()::run));
+            .docs("Shows the internal representation of a HyperLogLog.", "subcommand key")
+            .build(new HyperLogLogDebug()::run));
   }
 }

@@ -82,7 +82,7 @@ final class HyperLogLogs {
   }
 
   private static long estimate(byte[] registers) {
-    int[] histogram = new int[Estimate.VALUES];
+    int[] histogram = new int[Estimate.REGISTER_VALUES];
     for (byte register : registers) {
       histogram[register]++;
     }
@@ -134,7 +134,7 @@ final class HyperLogLogs {
     Keyspace keys = call.keys();
     Arguments args = call.arguments();
     if (handle == Keyspace.ABSENT) {
-      value.edited(sketch.array(), sketch.offset(), sketch.length());
+      value.ofEdited(sketch.array(), sketch.offset(), sketch.length());
       keys.set(args.array(), args.offset(1), args.length(1), value, Keyspace.NO_EXPIRY);
     } else {
       sketch.store(keys, handle);

@@ -20,8 +20,8 @@ final class Sketch {
   private static final CommandException CORRUPTED =
       new CommandException("INVALIDOBJ Corrupted HLL object detected");
   private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
-  private static final int ENCODING = 4;
-  private static final int CARDINALITY = 8;
+  private static final int ENCODING_OFFSET = 4;
+  private static final int CARDINALITY_OFFSET = 8;
   private static final long STALE_BIT = Long.MIN_VALUE;
   private static final int LOOK_AHEAD = 5;
 
@@ -40,7 +40,7 @@ final class Sketch {
   void clear() {
     Arrays.fill(buffer, 0, HEADER_BYTES, (byte) 0);
     System.arraycopy(MAGIC, 0, buffer, 0, MAGIC.length);
-    buffer[ENCODING] = 1;
+    buffer[ENCODING_OFFSET] = 1;
     array = buffer;
     offset = 0;
     length = Runs.putZeros(buffer, HEADER_BYTES, Registers.COUNT);
@@ -54,8 +54,8 @@ final class Sketch {
     boolean valid =
         bytes >= HEADER_BYTES
             && Arrays.equals(from, start, start + MAGIC.length, MAGIC, 0, MAGIC.length)
-            && (from[start + ENCODING] == 1
-                || (from[start + ENCODING] == 0 && bytes == DENSE_BYTES));
+            && (from[start + ENCODING_OFFSET] == 1
+                || (from[start + ENCODING_OFFSET] == 0 && bytes == DENSE_BYTES));
     if (!valid) {
       throw INVALID;
     }
@@ -97,21 +97,21 @@ final class Sketch {
   }
 
   boolean isDense() {
-    return array[offset + ENCODING] == 0;
+    return array[offset + ENCODING_OFFSET] == 0;
   }
 
   // Cardinality.
 
   boolean hasCachedCardinality() {
-    return LittleEndian.getLong(array, offset + CARDINALITY) >= 0;
+    return LittleEndian.getLong(array, offset + CARDINALITY_OFFSET) >= 0;
   }
 
   long cardinality() {
-    return LittleEndian.getLong(array, offset + CARDINALITY);
+    return LittleEndian.getLong(array, offset + CARDINALITY_OFFSET);
   }
 
   void cardinality(long valid) {
-    LittleEndian.putLong(array, offset + CARDINALITY, valid);
+    LittleEndian.putLong(array, offset + CARDINALITY_OFFSET, valid);
   }
 
   void invalidateCardinality() {
@@ -120,7 +120,7 @@ final class Sketch {
 
   /** Estimates the cardinality from the registers. */
   long estimate() {
-    int[] histogram = new int[Estimate.VALUES];
+    int[] histogram = new int[Estimate.REGISTER_VALUES];
     if (isDense()) {
       for (int i = 0; i < Registers.COUNT; i++) {
         histogram[Registers.get(array, offset + HEADER_BYTES, i)]++;
@@ -236,7 +236,7 @@ final class Sketch {
       throw CORRUPTED;
     }
     System.arraycopy(array, 0, dense, 0, HEADER_BYTES);
-    dense[ENCODING] = 0;
+    dense[ENCODING_OFFSET] = 0;
     buffer = dense;
     array = dense;
     length = DENSE_BYTES;

@@ -32,7 +32,7 @@ final class CopyCommand implements Handler {
         throw CommandErrors.SYNTAX;
       }
     }
-    if (target == call.keys() && RenameCommands.sameKey(call.arguments(), 1, 2)) {
+    if (target == call.keys() && RenameCommands.isSameKey(call.arguments(), 1, 2)) {
       throw RenameCommands.SAME_KEY;
     }
     call.reply().integer(copy(call, target, replace) ? 1 : 0);
@@ -72,8 +72,8 @@ final class CopyCommand implements Handler {
     int length = source.length(handle);
     byte[] bytes = Arrays.copyOfRange(source.array(handle), offset, offset + length);
     StringValue value =
-        source.edited(handle)
-            ? new StringValue().edited(bytes, 0, length)
+        source.isEdited(handle)
+            ? new StringValue().ofEdited(bytes, 0, length)
             : new StringValue().of(bytes, 0, length);
     target.set(args.array(), args.offset(key), args.length(key), value, expiryTime);
   }

@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.scan.ScanRequest;
 final class Iteration {
 
   /** The number of entries that one step of {@code KEYS} visits. */
-  private static final int STEP = 1024;
+  private static final int SCAN_BATCH_SIZE = 1024;
 
   private final ScanRequest request = new ScanRequest();
   private final Reply matches = new Reply();
@@ -30,7 +30,7 @@ final class Iteration {
       cursor =
           keys.scan(
               cursor,
-              STEP,
+              SCAN_BATCH_SIZE,
               handle -> {
                 key.of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
                 if (matchesAll || Pattern.matches(pattern, key)) {

@@ -23,26 +23,26 @@ final class MemoryCommand {
     return CommandSpec.named("memory")
         .arity(-2)
         .group(Group.SERVER, "4.0.0")
-        .does("Reports memory usage.", "")
+        .docs("Reports memory usage.", "")
         .with(
             CommandSpec.named("memory|usage")
                 .arity(-3)
                 .flags(READONLY)
                 .keys(KeySpec.at(2, KeyUse.METADATA))
                 .group(Group.SERVER, "4.0.0")
-                .does(
+                .docs(
                     "Returns the memory used by a key and its value, in bytes.",
                     "key [SAMPLES count]")
-                .runs(MemoryCommand::usage))
-        .with(sub("stats", "Returns a breakdown of memory usage.").runs(MemoryReport::stats))
-        .with(sub("doctor", "Reports problems with memory.").runs(MemoryReport::doctor))
+                .build(MemoryCommand::usage))
+        .with(sub("stats", "Returns a breakdown of memory usage.").build(MemoryReport::stats))
+        .with(sub("doctor", "Reports problems with memory.").build(MemoryReport::doctor))
         .with(
             sub("malloc-stats", "Describes the allocator.")
-                .runs(
+                .build(
                     call -> call.reply().verbatim("Stats not supported for the current allocator")))
         .with(
             sub("purge", "Has no effect. Unused memory is freed automatically.")
-                .runs(call -> call.reply().ok()))
+                .build(call -> call.reply().ok()))
         .container();
   }
 
@@ -50,7 +50,7 @@ final class MemoryCommand {
     return CommandSpec.named("memory|" + name)
         .arity(2)
         .group(Group.SERVER, "4.0.0")
-        .does(summary, "");
+        .docs(summary, "");
   }
 
   /**

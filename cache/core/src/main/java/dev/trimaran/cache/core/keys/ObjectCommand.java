@@ -28,7 +28,7 @@ public final class ObjectCommand {
     return CommandSpec.named("object")
         .arity(-2)
         .group(Group.GENERIC, "2.2.3")
-        .does("Inspects how a value is stored.", "")
+        .docs("Inspects how a value is stored.", "")
         .with(
             subcommand("encoding", "2.2.3", "Returns a value's encoding.", ObjectCommand::encoding))
         .with(
@@ -59,8 +59,8 @@ public final class ObjectCommand {
         .flags(READONLY)
         .keys(KeySpec.at(2, KeyUse.METADATA))
         .group(Group.GENERIC, since)
-        .does(summary, "key")
-        .runs(call -> {
+        .docs(summary, "key")
+        .build(call -> {
           if (call.find(2, Access.PEEK) == Keyspace.ABSENT) {
             call.reply().nil();
           } else {
@@ -78,7 +78,7 @@ public final class ObjectCommand {
     if (keys.type(handle) != ValueType.STRING) {
       return keys.collection(handle).encoding();
     }
-    if (keys.edited(handle)) {
+    if (keys.isEdited(handle)) {
       return "raw";
     }
     int length = keys.length(handle);

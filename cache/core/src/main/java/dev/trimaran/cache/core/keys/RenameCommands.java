@@ -28,7 +28,7 @@ final class RenameCommands {
     if (source == Keyspace.ABSENT) {
       throw CommandErrors.NO_SUCH_KEY;
     }
-    if (sameKey(call.arguments(), 1, 2)) {
+    if (isSameKey(call.arguments(), 1, 2)) {
       writeReply(call, onlyIfAbsent, false);
       return;
     }
@@ -89,7 +89,7 @@ final class RenameCommands {
     return call.database(call.intArgument(argument));
   }
 
-  static boolean sameKey(Arguments args, int one, int other) {
+  static boolean isSameKey(Arguments args, int one, int other) {
     int oneEnd = args.offset(one) + args.length(one);
     int otherEnd = args.offset(other) + args.length(other);
     return Arrays.equals(

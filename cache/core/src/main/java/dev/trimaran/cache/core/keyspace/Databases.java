@@ -56,7 +56,7 @@ public interface Databases {
 
   /**
    * Evicts entries as {@link #makeRoom()} does, and continues until {@code extraBytes} additional
-   * bytes would also fit within the limit on Java heap usage ({@link #memory()}).
+   * bytes would also fit within the limit on Java heap usage ({@link #heapBudget()}).
    *
    * @param extraBytes the number of bytes that a large request needs, or 0 for other requests
    */
@@ -69,18 +69,18 @@ public interface Databases {
    * @param unit the granularity, in bytes, to which the JVM rounds up the size of large arrays, or
    *     0 if it does not round
    */
-  default void memory(long bytes, long unit) {}
+  default void heapBudget(long bytes, long unit) {}
 
   /**
    * Returns the heap budget for all databases in bytes, or {@link Long#MAX_VALUE} if it is unknown.
    */
-  default long memory() {
+  default long heapBudget() {
     return Long.MAX_VALUE;
   }
 
-  /** Returns the lower of {@link #maxBytes} and {@link #memory}, or 0 if there is no limit. */
+  /** Returns the lower of {@link #maxBytes} and {@link #heapBudget}, or 0 if there is no limit. */
   default long effectiveMaxBytes() {
-    long limit = Math.min(maxBytes() == 0 ? Long.MAX_VALUE : maxBytes(), memory());
+    long limit = Math.min(maxBytes() == 0 ? Long.MAX_VALUE : maxBytes(), heapBudget());
     return limit == Long.MAX_VALUE ? 0 : limit;
   }
 

@@ -102,7 +102,7 @@ public interface Keyspace {
    * Returns whether the string has been edited in place, for example by {@code APPEND}. {@code
    * OBJECT ENCODING} reports an edited string as {@code raw}.
    */
-  boolean edited(long handle);
+  boolean isEdited(long handle);
 
   /** Marks the string as edited in place. See also {@link #touch}. */
   void markEdited(long handle);

@@ -25,7 +25,7 @@ public final class StringValue {
    * Points this view at a string produced by editing, as by {@code APPEND} or {@code SETBIT}.
    * {@code OBJECT ENCODING} reports such a string as {@code raw}.
    */
-  public StringValue edited(byte[] array, int offset, int length) {
+  public StringValue ofEdited(byte[] array, int offset, int length) {
     of(array, offset, length);
     raw = true;
     return this;

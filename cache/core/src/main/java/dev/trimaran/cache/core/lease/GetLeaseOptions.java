@@ -59,7 +59,7 @@ record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
    * (Vattani, Chierichetti and Lowenstein, "Optimal probabilistic cache stampede prevention", VLDB
    * 2015).
    */
-  boolean refreshesEarly(Call call, long endMs) {
+  boolean shouldRefreshEarly(Call call, long endMs) {
     if (earlyMs == 0) {
       return false;
     }

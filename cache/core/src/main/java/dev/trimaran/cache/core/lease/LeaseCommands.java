@@ -26,43 +26,43 @@ public final class LeaseCommands {
     LeaseRequests loads = new LeaseRequests(leases);
     table.add(
         spec("getlease", -3, WRITE, FAST, BLOCKING)
-            .does(
+            .docs(
                 "Returns a value, or grants one client a lease to load it.",
                 "key lease-milliseconds [WAIT milliseconds] [EARLY milliseconds]")
-            .runs(loads::get));
+            .build(loads::get));
     table.add(
         spec("setlease", -4, WRITE, DENYOOM, FAST)
             .key(KeyUse.OVERWRITE)
-            .does(
+            .docs(
                 "Stores a loaded value, unless the key was changed or deleted since the lease was"
                     + " granted.",
                 "key token value [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
                     + "PXAT unix-time-milliseconds] [SOFT milliseconds]")
-            .runs(loads::set));
+            .build(loads::set));
     table.add(
         spec("dellease", 3, WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does(
+            .docs(
                 "Releases a lease, so that the next waiting client can load the key.", "key token")
-            .runs(loads::release));
+            .build(loads::release));
     table.add(
         spec("softexpire", 3, WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does(
+            .docs(
                 "Sets the soft TTL, after which a value is stale, in milliseconds.",
                 "key milliseconds")
-            .runs(call -> SoftExpireCommands.set(call, true)));
+            .build(call -> SoftExpireCommands.set(call, true)));
     table.add(
         spec("softexpireat", 3, WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does(
+            .docs(
                 "Sets the Unix time in milliseconds at which a value becomes stale.",
                 "key unix-time-milliseconds")
-            .runs(call -> SoftExpireCommands.set(call, false)));
+            .build(call -> SoftExpireCommands.set(call, false)));
     table.add(
         spec("softttl", 2, READONLY, FAST)
-            .does("Returns the milliseconds until a value is stale.", "key")
-            .runs(SoftExpireCommands::reply));
+            .docs("Returns the milliseconds until a value is stale.", "key")
+            .build(SoftExpireCommands::reply));
     table.add(leases);
   }
 

@@ -73,7 +73,7 @@ final class LeaseRequests {
     long soft = call.keys().softTtls().get(handle);
     boolean stale = soft != Keyspace.NO_EXPIRY && soft <= call.now();
     long end = soft == Keyspace.NO_EXPIRY ? call.keys().expiryTime(handle) : soft;
-    boolean refresh = stale || end != Keyspace.NO_EXPIRY && options.refreshesEarly(call, end);
+    boolean refresh = stale || end != Keyspace.NO_EXPIRY && options.shouldRefreshEarly(call, end);
     Lease granted =
         refresh && lease(call) == null && !leases.isFull() ? grant(call, durationMs) : null;
     reply(call, stale ? "stale" : "hit", handle, granted);

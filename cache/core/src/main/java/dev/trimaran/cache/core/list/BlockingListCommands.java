@@ -34,7 +34,7 @@ final class BlockingListCommands {
         call.reply().array(2);
         call.reply().bulk(name);
         Lists.reply(call, list.pop(left, element));
-        Lists.changed(call, key, Lists.popEvent(left), list);
+        Lists.reportChange(call, key, Lists.popEvent(left), list);
         call.journal(Arguments.of((left ? "LPOP" : "RPOP").getBytes(US_ASCII), name));
         return;
       }

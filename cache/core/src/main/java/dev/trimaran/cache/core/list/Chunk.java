@@ -18,7 +18,7 @@ final class Chunk {
    */
   static final int MAX_BYTES = 8192;
 
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 16 + Bytes.ARRAY_HEADER;
   private static final int INITIAL_BYTES = 48;
 
   private byte[] data;

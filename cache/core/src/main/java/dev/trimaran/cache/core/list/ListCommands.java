@@ -39,20 +39,20 @@ public final class ListCommands {
       table.add(
           spec(side + "push", -3, "1.0.0", WRITE, DENYOOM, FAST)
               .key(KeyUse.INSERT)
-              .does("Adds elements on the " + direction + ".", "key element [element ...]")
-              .runs(call -> ends.push(call, left)));
+              .docs("Adds elements on the " + direction + ".", "key element [element ...]")
+              .build(call -> ends.push(call, left)));
       table.add(
           spec(side + "pushx", -3, "2.2.0", WRITE, DENYOOM, FAST)
               .key(KeyUse.INSERT)
-              .does(
+              .docs(
                   "Adds elements on the " + direction + " of a list that exists.",
                   "key element [element ...]")
-              .runs(call -> ends.pushIfExists(call, left)));
+              .build(call -> ends.pushIfExists(call, left)));
       table.add(
           spec(side + "pop", -2, "1.0.0", WRITE, FAST)
               .key(KeyUse.READ_AND_DELETE)
-              .does("Removes and returns elements from the " + direction + ".", "key [count]")
-              .runs(call -> ends.pop(call, left)));
+              .docs("Removes and returns elements from the " + direction + ".", "key [count]")
+              .build(call -> ends.pop(call, left)));
     }
   }
 
@@ -60,105 +60,105 @@ public final class ListCommands {
     table.add(
         spec("llen", 2, "1.0.0", READONLY, FAST)
             .key(KeyUse.METADATA)
-            .does("Returns the length of a list.", "key")
-            .runs(elements::length));
+            .docs("Returns the length of a list.", "key")
+            .build(elements::length));
     table.add(
         spec("lrange", 4, "1.0.0", READONLY)
-            .does("Returns the elements in a range of indexes.", "key start stop")
-            .runs(elements::range));
+            .docs("Returns the elements in a range of indexes.", "key start stop")
+            .build(elements::range));
     table.add(
         spec("lindex", 3, "1.0.0", READONLY)
-            .does("Returns the element at an index.", "key index")
-            .runs(elements::index));
+            .docs("Returns the element at an index.", "key index")
+            .build(elements::index));
     table.add(
         spec("lset", 4, "1.0.0", WRITE, DENYOOM)
             .key(KeyUse.UPDATE)
-            .does("Sets the element at an index.", "key index element")
-            .runs(elements::set));
+            .docs("Sets the element at an index.", "key index element")
+            .build(elements::set));
     table.add(
         spec("lrem", 4, "1.0.0", WRITE)
             .key(KeyUse.DELETE)
-            .does("Removes elements that equal a value.", "key count element")
-            .runs(elements::remove));
+            .docs("Removes elements that equal a value.", "key count element")
+            .build(elements::remove));
     table.add(
         spec("ltrim", 4, "1.0.0", WRITE)
             .key(KeyUse.DELETE)
-            .does("Trims a list to a range of indexes.", "key start stop")
-            .runs(elements::trim));
+            .docs("Trims a list to a range of indexes.", "key start stop")
+            .build(elements::trim));
     table.add(
         spec("linsert", 5, "2.2.0", WRITE, DENYOOM)
             .key(KeyUse.INSERT)
-            .does(
+            .docs(
                 "Inserts an element before or after another element.",
                 "key BEFORE|AFTER pivot element")
-            .runs(elements::insert));
+            .build(elements::insert));
     table.add(
         spec("lpos", -3, "6.0.6", READONLY)
-            .does(
+            .docs(
                 "Returns the indexes of matching elements.",
                 "key element [RANK rank] [COUNT num-matches] [MAXLEN len]")
-            .runs(elements::positions));
+            .build(elements::positions));
   }
 
   private static void moves(CommandTable table, ListEnds ends, BlockingListCommands blocking) {
     table.add(
         spec("lmove", 5, "6.2.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
-            .does(
+            .docs(
                 "Pops an element from one list and pushes it onto another.",
                 "source destination LEFT|RIGHT LEFT|RIGHT")
-            .runs(call -> ends.move(call, Lists.left(call, 3), Lists.left(call, 4))));
+            .build(call -> ends.move(call, Lists.left(call, 3), Lists.left(call, 4))));
     table.add(
         spec("rpoplpush", 3, "1.2.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
-            .does(
+            .docs(
                 "Pops the last element of one list and prepends it to another.",
                 "source destination")
-            .runs(call -> ends.move(call, false, true)));
+            .build(call -> ends.move(call, false, true)));
     table.add(
         spec("blmove", 6, "6.2.0", WRITE, DENYOOM, NOSCRIPT, BLOCKING)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
-            .does(
+            .docs(
                 "Like LMOVE, but blocks until an element is available.",
                 "source destination LEFT|RIGHT LEFT|RIGHT timeout")
-            .runs(call -> blocking.move(call, Lists.left(call, 3), Lists.left(call, 4))));
+            .build(call -> blocking.move(call, Lists.left(call, 3), Lists.left(call, 4))));
     table.add(
         spec("brpoplpush", 4, "2.2.0", WRITE, DENYOOM, NOSCRIPT, BLOCKING)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
-            .does(
+            .docs(
                 "Like RPOPLPUSH, but blocks until an element is available.",
                 "source destination timeout")
-            .runs(call -> blocking.move(call, false, true)));
+            .build(call -> blocking.move(call, false, true)));
   }
 
   private static void blocking(CommandTable table, BlockingListCommands blocking) {
     table.add(
         spec("blpop", -3, "2.0.0", WRITE, NOSCRIPT, BLOCKING)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
-            .does(
+            .docs(
                 "Pops from the left of the first non-empty list, blocking if all are empty.",
                 "key [key ...] timeout")
-            .runs(call -> blocking.pop(call, true)));
+            .build(call -> blocking.pop(call, true)));
     table.add(
         spec("brpop", -3, "2.0.0", WRITE, NOSCRIPT, BLOCKING)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
-            .does(
+            .docs(
                 "Pops from the right of the first non-empty list, blocking if all are empty.",
                 "key [key ...] timeout")
-            .runs(call -> blocking.pop(call, false)));
+            .build(call -> blocking.pop(call, false)));
     table.add(
         spec("lmpop", -4, "7.0.0", WRITE, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ_AND_DELETE))
-            .does(
+            .docs(
                 "Pops elements from the first non-empty list.",
                 "numkeys key [key ...] LEFT|RIGHT [COUNT count]")
-            .runs(call -> blocking.popMany(call, 1, false)));
+            .build(call -> blocking.popMany(call, 1, false)));
     table.add(
         spec("blmpop", -5, "7.0.0", WRITE, BLOCKING, MOVABLEKEYS)
             .keys(KeySpec.counted(2, KeyUse.READ_AND_DELETE))
-            .does(
+            .docs(
                 "Like LMPOP, but blocks until an element is available.",
                 "timeout numkeys key [key ...] LEFT|RIGHT [COUNT count]")
-            .runs(call -> blocking.popMany(call, 2, true)));
+            .build(call -> blocking.popMany(call, 2, true)));
   }
 }

@@ -83,7 +83,7 @@ final class ListElements {
       throw CommandErrors.INDEX_OUT_OF_RANGE;
     }
     cursor.replace(wanted.of(call.arguments(), 3));
-    Lists.changed(call, 1, "lset", list);
+    Lists.reportChange(call, 1, "lset", list);
     call.reply().ok();
   }
 
@@ -109,7 +109,7 @@ final class ListElements {
     }
     if (removed > 0) {
       call.dirty(removed - 1L);
-      Lists.changed(call, 1, "lrem", list);
+      Lists.reportChange(call, 1, "lrem", list);
     }
     call.reply().integer(removed);
   }
@@ -127,7 +127,7 @@ final class ListElements {
       } else {
         list.trim((int) first, (int) last);
       }
-      Lists.changed(call, 1, "ltrim", list);
+      Lists.reportChange(call, 1, "ltrim", list);
     }
     call.reply().ok();
   }
@@ -152,7 +152,7 @@ final class ListElements {
       return;
     }
     cursor.insert(before, wanted.of(call.arguments(), 4));
-    Lists.changed(call, 1, "linsert", list);
+    Lists.reportChange(call, 1, "linsert", list);
     call.reply().integer(list.size());
   }
 

@@ -60,7 +60,7 @@ final class ListEnds {
       popInto(call, 1, list, left, count);
     } else {
       Lists.reply(call, list.pop(left, element));
-      Lists.changed(call, 1, Lists.popEvent(left), list);
+      Lists.reportChange(call, 1, Lists.popEvent(left), list);
     }
   }
 
@@ -73,7 +73,7 @@ final class ListEnds {
     }
     if (taken > 0) {
       call.dirty(taken - 1L);
-      Lists.changed(call, key, Lists.popEvent(left), list);
+      Lists.reportChange(call, key, Lists.popEvent(left), list);
     }
   }
 
@@ -93,7 +93,7 @@ final class ListEnds {
       target = Lists.findOrCreate(call, 2);
     }
     target.push(toLeft, moved);
-    Lists.changed(call, 2, Lists.pushEvent(toLeft), target);
+    Lists.reportChange(call, 2, Lists.pushEvent(toLeft), target);
     Lists.reply(call, moved);
     call.changed(KeyEvent.LIST, Lists.popEvent(fromLeft), 1);
     call.dirty(-1);

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListValue implements CollectionValue {
 
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 32 + Bytes.ARRAY;
-  private static final int REFERENCE = 4;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 32 + Bytes.ARRAY_HEADER;
+  private static final int REFERENCE_BYTES = 4;
 
   private @Nullable Chunk[] ring = new Chunk[2];
   private int first;
@@ -32,7 +32,7 @@ public final class ListValue implements CollectionValue {
 
   @Override
   public long bytes() {
-    return SHALLOW_BYTES + (long) REFERENCE * ring.length + chunkBytes;
+    return SHALLOW_BYTES + (long) REFERENCE_BYTES * ring.length + chunkBytes;
   }
 
   @Override

@@ -51,7 +51,7 @@ final class Lists {
   }
 
   /** Reports a change, and deletes the key if the list is empty. */
-  static void changed(Call call, int key, String event, ListValue list) {
+  static void reportChange(Call call, int key, String event, ListValue list) {
     call.changed(KeyEvent.LIST, event, key);
     call.finishUpdate(key, call.find(key, Access.PEEK), list);
   }

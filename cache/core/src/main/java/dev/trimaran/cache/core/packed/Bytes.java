@@ -7,10 +7,10 @@ import java.util.Arrays;
 public final class Bytes {
 
   /** The approximate overhead of an object in bytes: header, references and padding. */
-  public static final int OBJECT = 16;
+  public static final int OBJECT_HEADER = 16;
 
   /** The overhead of an array in bytes, excluding its elements. */
-  public static final int ARRAY = 16;
+  public static final int ARRAY_HEADER = 16;
 
   private Bytes() {}
 

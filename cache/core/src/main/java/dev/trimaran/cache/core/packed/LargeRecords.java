@@ -12,7 +12,7 @@ final class LargeRecords {
 
   private static final byte[] FREE = new byte[0];
   private static final byte[][] EMPTY = new byte[0][];
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 16;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 16;
 
   private byte[][] records = EMPTY;
   private long recordBytes;
@@ -34,7 +34,7 @@ final class LargeRecords {
 
   /** Stores the array without copying it and returns its index. */
   int add(byte[] bytes) {
-    recordBytes += Bytes.ARRAY + bytes.length;
+    recordBytes += Bytes.ARRAY_HEADER + bytes.length;
     int free = firstFreeHint;
     while (free < records.length && records[free] != FREE) {
       free++;
@@ -49,13 +49,13 @@ final class LargeRecords {
   }
 
   void remove(int index) {
-    recordBytes -= Bytes.ARRAY + records[index].length;
+    recordBytes -= Bytes.ARRAY_HEADER + records[index].length;
     records[index] = FREE;
     firstFreeHint = Math.min(firstFreeHint, index);
   }
 
   long bytes() {
     return SHALLOW_BYTES
-        + (records.length == 0 ? 0 : Bytes.ARRAY + 4L * records.length + recordBytes);
+        + (records.length == 0 ? 0 : Bytes.ARRAY_HEADER + 4L * records.length + recordBytes);
   }
 }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 public final class PackedList {
 
   private static final byte[] NONE = new byte[0];
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 16 + Bytes.ARRAY_HEADER;
 
   private byte[] data = NONE;
   private int end;

@@ -24,7 +24,7 @@ public final class PackedTable {
     void visit(View key, View value);
   }
 
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 48 + 2 * Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 48 + 2 * Bytes.ARRAY_HEADER;
   private static final int MAX_DEPTH = 22;
   private static final int MERGE_THRESHOLD = 64;
 

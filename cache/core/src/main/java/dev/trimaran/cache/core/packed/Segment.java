@@ -32,10 +32,10 @@ final class Segment {
   private static final int CACHE_LINE_BYTES = 64;
 
   private static final int OFFSET_MASK = 0xFFFFFF;
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 32 + 2 * Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 32 + 2 * Bytes.ARRAY_HEADER;
 
   /** A record whose key and value together exceed this size is stored as a large record. */
-  private static final int BIG_BYTES = 512;
+  private static final int LARGE_RECORD_BYTES = 512;
 
   private static final byte[] NONE = new byte[0];
 
@@ -405,18 +405,18 @@ final class Segment {
 
   /** Returns the size in {@code data} of a record with this key and value. */
   private static int size(View key, View value) {
-    boolean big = isBig(key, value);
+    boolean big = isLarge(key, value);
     return Bytes.lengthSize(key.length() * 2 + (big ? 1 : 0))
         + Bytes.lengthSize(value.length())
         + (big ? Integer.BYTES : key.length() + value.length());
   }
 
-  private static boolean isBig(View key, View value) {
-    return (long) key.length() + value.length() > BIG_BYTES;
+  private static boolean isLarge(View key, View value) {
+    return (long) key.length() + value.length() > LARGE_RECORD_BYTES;
   }
 
   private void write(int at, View key, View value) {
-    boolean big = isBig(key, value);
+    boolean big = isLarge(key, value);
     int from = Bytes.writeLength(data, at, key.length() * 2 + (big ? 1 : 0));
     int body = Bytes.writeLength(data, from, value.length());
     if (big) {

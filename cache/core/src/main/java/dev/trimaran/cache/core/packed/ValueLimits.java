@@ -21,11 +21,11 @@ public final class ValueLimits {
   private long clientLimitBytes = Long.MAX_VALUE;
   private LongPredicate hasRoom = _ -> true;
   private long sparseHyperLogLogBytes = 3000;
-  private long hashEntries = 512;
-  private long hashValue = 64;
-  private long setIntegers = 512;
-  private long sortedSetEntries = 128;
-  private long sortedSetValue = 64;
+  private long maxHashEntries = 512;
+  private long maxHashValue = 64;
+  private long maxIntsetEntries = 512;
+  private long maxSortedSetEntries = 128;
+  private long maxSortedSetValue = 64;
   private long streamChunkEntries = 100;
   private long streamChunkBytes = 4096;
 
@@ -92,48 +92,48 @@ public final class ValueLimits {
   }
 
   /** Returns {@code hash-max-listpack-entries}. */
-  public long hashEntries() {
-    return hashEntries;
+  public long maxHashEntries() {
+    return maxHashEntries;
   }
 
-  public void hashEntries(long fields) {
-    hashEntries = fields;
+  public void maxHashEntries(long fields) {
+    maxHashEntries = fields;
   }
 
   /** Returns {@code hash-max-listpack-value}, in bytes. */
-  public long hashValue() {
-    return hashValue;
+  public long maxHashValue() {
+    return maxHashValue;
   }
 
-  public void hashValue(long bytes) {
-    hashValue = bytes;
+  public void maxHashValue(long bytes) {
+    maxHashValue = bytes;
   }
 
   /** Returns {@code set-max-intset-entries}. */
-  public long setIntegers() {
-    return setIntegers;
+  public long maxIntsetEntries() {
+    return maxIntsetEntries;
   }
 
-  public void setIntegers(long members) {
-    setIntegers = members;
+  public void maxIntsetEntries(long members) {
+    maxIntsetEntries = members;
   }
 
   /** Returns {@code zset-max-listpack-entries}. */
-  public long sortedSetEntries() {
-    return sortedSetEntries;
+  public long maxSortedSetEntries() {
+    return maxSortedSetEntries;
   }
 
-  public void sortedSetEntries(long members) {
-    sortedSetEntries = members;
+  public void maxSortedSetEntries(long members) {
+    maxSortedSetEntries = members;
   }
 
   /** Returns {@code zset-max-listpack-value}, in bytes. */
-  public long sortedSetValue() {
-    return sortedSetValue;
+  public long maxSortedSetValue() {
+    return maxSortedSetValue;
   }
 
-  public void sortedSetValue(long bytes) {
-    sortedSetValue = bytes;
+  public void maxSortedSetValue(long bytes) {
+    maxSortedSetValue = bytes;
   }
 
   /** Returns {@code stream-node-max-entries}; 0 means no limit. */

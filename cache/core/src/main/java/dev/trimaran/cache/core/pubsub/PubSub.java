@@ -65,7 +65,8 @@ public final class PubSub {
    * a message.
    */
   public boolean hasNoSubscribers() {
-    return of(SubscriptionKind.CHANNEL).isEmpty() && of(SubscriptionKind.PATTERN).isEmpty();
+    return subscribers(SubscriptionKind.CHANNEL).isEmpty()
+        && subscribers(SubscriptionKind.PATTERN).isEmpty();
   }
 
   public void relay(Relay newRelay) {
@@ -79,26 +80,26 @@ public final class PubSub {
 
   /** Returns the number of channels with subscribers. */
   public int channels() {
-    return of(SubscriptionKind.CHANNEL).size();
+    return subscribers(SubscriptionKind.CHANNEL).size();
   }
 
   /** Returns the number of patterns with subscribers. */
   public int patterns() {
-    return of(SubscriptionKind.PATTERN).size();
+    return subscribers(SubscriptionKind.PATTERN).size();
   }
 
   /** Returns the number of shard channels with subscribers. */
   public int shards() {
-    return of(SubscriptionKind.SHARD).size();
+    return subscribers(SubscriptionKind.SHARD).size();
   }
 
-  Map<Name, Set<Subscriber>> of(SubscriptionKind kind) {
+  Map<Name, Set<Subscriber>> subscribers(SubscriptionKind kind) {
     return listeners.getOrDefault(kind, Map.of());
   }
 
   void subscribe(SubscriptionKind kind, Subscriber listener, Name name) {
-    if (kind.of(listener.subscriptions()).add(name)) {
-      of(kind).computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(listener);
+    if (kind.namesIn(listener.subscriptions()).add(name)) {
+      subscribers(kind).computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(listener);
     }
     confirm(kind, kind.subscribed, listener, name.bytes());
   }
@@ -113,7 +114,7 @@ public final class PubSub {
    * single reply if there were none.
    */
   void unsubscribeAll(SubscriptionKind kind, Subscriber listener) {
-    List<Name> names = new ArrayList<>(kind.of(listener.subscriptions()));
+    List<Name> names = new ArrayList<>(kind.namesIn(listener.subscriptions()));
     names.forEach(name -> unsubscribe(kind, listener, name));
     if (names.isEmpty()) {
       Reply reply = listener.reply();
@@ -130,16 +131,16 @@ public final class PubSub {
    */
   public void removeSubscriber(Subscriber listener) {
     for (SubscriptionKind kind : SubscriptionKind.values()) {
-      List<Name> names = new ArrayList<>(kind.of(listener.subscriptions()));
+      List<Name> names = new ArrayList<>(kind.namesIn(listener.subscriptions()));
       names.forEach(name -> remove(kind, listener, name));
     }
   }
 
   private void remove(SubscriptionKind kind, Subscriber listener, Name name) {
-    kind.of(listener.subscriptions()).remove(name);
-    Set<Subscriber> subscribers = of(kind).get(name);
+    kind.namesIn(listener.subscriptions()).remove(name);
+    Set<Subscriber> subscribers = subscribers(kind).get(name);
     if (subscribers != null && subscribers.remove(listener) && subscribers.isEmpty()) {
-      of(kind).remove(name);
+      subscribers(kind).remove(name);
     }
   }
 
@@ -161,29 +162,30 @@ public final class PubSub {
       relay.published(audience, channel, message);
     }
     return audience == Audience.SHARD
-        ? toShard(channel, message)
-        : toChannel(channel, message, _ -> true);
+        ? deliverToShard(channel, message)
+        : deliverToChannel(channel, message, _ -> true);
   }
 
   /** Delivers a message that was published on another node. */
   public void deliver(Audience audience, byte[] channel, byte[] message) {
     switch (audience) {
-      case CHANNEL -> toChannel(channel, message, _ -> true);
-      case EVENT -> toChannel(channel, message, Subscriber::receivesRemoteEvents);
-      case SHARD -> toShard(channel, message);
+      case CHANNEL -> deliverToChannel(channel, message, _ -> true);
+      case EVENT -> deliverToChannel(channel, message, Subscriber::receivesRemoteEvents);
+      case SHARD -> deliverToShard(channel, message);
     }
   }
 
-  private int toChannel(byte[] channel, byte[] message, Predicate<Subscriber> filter) {
+  private int deliverToChannel(byte[] channel, byte[] message, Predicate<Subscriber> filter) {
     int delivered = 0;
     for (Subscriber listener :
-        of(SubscriptionKind.CHANNEL).getOrDefault(new Name(channel), Set.of())) {
+        subscribers(SubscriptionKind.CHANNEL).getOrDefault(new Name(channel), Set.of())) {
       if (filter.test(listener)) {
         send(listener, MESSAGE, channel, message);
         delivered++;
       }
     }
-    for (Map.Entry<Name, Set<Subscriber>> entry : of(SubscriptionKind.PATTERN).entrySet()) {
+    for (Map.Entry<Name, Set<Subscriber>> entry :
+        subscribers(SubscriptionKind.PATTERN).entrySet()) {
       byte[] pattern = entry.getKey().bytes();
       if (Pattern.matches(new View().of(pattern), new View().of(channel))) {
         for (Subscriber listener : entry.getValue()) {
@@ -204,9 +206,9 @@ public final class PubSub {
     return delivered;
   }
 
-  private int toShard(byte[] channel, byte[] message) {
+  private int deliverToShard(byte[] channel, byte[] message) {
     Set<Subscriber> delivered =
-        of(SubscriptionKind.SHARD).getOrDefault(new Name(channel), Set.of());
+        subscribers(SubscriptionKind.SHARD).getOrDefault(new Name(channel), Set.of());
     delivered.forEach(listener -> send(listener, SHARD_MESSAGE, channel, message));
     return delivered.size();
   }
@@ -226,7 +228,7 @@ public final class PubSub {
    * channel matches.
    */
   List<Name> names(SubscriptionKind kind, Arguments args, int patternIndex) {
-    List<Name> names = new ArrayList<>(of(kind).keySet());
+    List<Name> names = new ArrayList<>(subscribers(kind).keySet());
     if (patternIndex < args.count()) {
       View pattern = new View().of(args, patternIndex);
       names.removeIf(name -> !Pattern.matches(pattern, new View().of(name.bytes())));

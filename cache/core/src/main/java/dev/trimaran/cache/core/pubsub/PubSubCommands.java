@@ -45,8 +45,8 @@ public final class PubSubCommands {
     commands.subscriptions(table, "s", SubscriptionKind.SHARD, "shardchannel", "7.0.0");
     table.add(
         spec("publish", 3, "2.0.0", PUBSUB, LOADING, STALE, FAST)
-            .does("Publishes a message to a channel.", "channel message")
-            .runs(call ->
+            .docs("Publishes a message to a channel.", "channel message")
+            .build(call ->
                 call.reply()
                     .integer(
                         pubSub.publish(
@@ -56,8 +56,8 @@ public final class PubSubCommands {
     table.add(
         spec("spublish", 3, "7.0.0", PUBSUB, LOADING, STALE, FAST)
             .key(KeyUse.CHANNEL)
-            .does("Publishes a message to a shard channel.", "shardchannel message")
-            .runs(call ->
+            .docs("Publishes a message to a shard channel.", "shardchannel message")
+            .build(call ->
                 call.reply()
                     .integer(
                         pubSub.publish(
@@ -77,8 +77,8 @@ public final class PubSubCommands {
     table.add(
         spec(prefix + "subscribe", -2, since, flags)
             .keys(keys)
-            .does("Subscribes to " + noun + "s.", noun + " [" + noun + " ...]")
-            .runs(call -> {
+            .docs("Subscribes to " + noun + "s.", noun + " [" + noun + " ...]")
+            .build(call -> {
               for (int i = 1; i < call.count(); i++) {
                 pubSub.subscribe(kind, current.get(), Name.of(call.arguments(), i));
               }
@@ -86,10 +86,10 @@ public final class PubSubCommands {
     table.add(
         spec(prefix + "unsubscribe", -1, since, flags)
             .keys(keys)
-            .does(
+            .docs(
                 "Unsubscribes from the given " + noun + "s, or from all if none is given.",
                 "[" + noun + " ...]")
-            .runs(call -> {
+            .build(call -> {
               for (int i = 1; i < call.count(); i++) {
                 pubSub.unsubscribe(kind, current.get(), Name.of(call.arguments(), i));
               }
@@ -101,7 +101,7 @@ public final class PubSubCommands {
 
   private CommandSpec container() {
     return spec("pubsub", -2, "2.8.0")
-        .does("Shows channels and their subscribers.", "")
+        .docs("Shows channels and their subscribers.", "")
         .with(
             subcommand(
                 "channels", -2, "[pattern]", call -> channels(call, SubscriptionKind.CHANNEL)))
@@ -110,7 +110,7 @@ public final class PubSubCommands {
                 "numpat",
                 2,
                 "",
-                call -> call.reply().integer(pubSub.of(SubscriptionKind.PATTERN).size())))
+                call -> call.reply().integer(pubSub.subscribers(SubscriptionKind.PATTERN).size())))
         .with(
             subcommand(
                 "numsub", -2, "[channel ...]", call -> counts(call, SubscriptionKind.CHANNEL)))
@@ -128,8 +128,8 @@ public final class PubSubCommands {
 
   private static CommandSpec subcommand(String name, int arity, String syntax, Handler handler) {
     return spec("pubsub|" + name, arity, "2.8.0", PUBSUB, LOADING, STALE)
-        .does("Shows channels and their subscribers.", syntax)
-        .runs(handler);
+        .docs("Shows channels and their subscribers.", syntax)
+        .build(handler);
   }
 
   private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
@@ -153,7 +153,7 @@ public final class PubSubCommands {
     for (int i = 2; i < call.count(); i++) {
       Name name = Name.of(call.arguments(), i);
       reply.bulk(name.bytes());
-      reply.integer(pubSub.of(kind).getOrDefault(name, Set.of()).size());
+      reply.integer(pubSub.subscribers(kind).getOrDefault(name, Set.of()).size());
     }
   }
 }

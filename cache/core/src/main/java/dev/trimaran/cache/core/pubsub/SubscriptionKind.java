@@ -33,7 +33,7 @@ enum SubscriptionKind {
     this.count = count;
   }
 
-  Set<Name> of(Subscriptions subscriptions) {
+  Set<Name> namesIn(Subscriptions subscriptions) {
     return names.apply(subscriptions);
   }
 

@@ -17,7 +17,7 @@ final class Inner extends Node {
   private static final int MERGE_THRESHOLD = 32;
   private static final int CAPACITY = MAX_CHILDREN + 1;
   private static final int SHALLOW_BYTES =
-      Bytes.OBJECT + 24 + 4 * Bytes.ARRAY + CAPACITY * (4 + 8 + 4 + 4);
+      Bytes.OBJECT_HEADER + 24 + 4 * Bytes.ARRAY_HEADER + CAPACITY * (4 + 8 + 4 + 4);
   private static final byte[] NONE = new byte[0];
 
   private final Node[] children = new Node[CAPACITY];
@@ -57,7 +57,7 @@ final class Inner extends Node {
   long bytes() {
     long bytes = SHALLOW_BYTES;
     for (int i = 0; i < count; i++) {
-      bytes += Bytes.ARRAY + lowMembers[i].length + children[i].bytes();
+      bytes += Bytes.ARRAY_HEADER + lowMembers[i].length + children[i].bytes();
     }
     return bytes;
   }
@@ -241,7 +241,7 @@ final class Inner extends Node {
     System.arraycopy(sizes, index, sizes, index + 1, moved);
     children[index] = child;
     lowMembers[index] = NONE;
-    treeBytes.bytes += Bytes.ARRAY;
+    treeBytes.bytes += Bytes.ARRAY_HEADER;
     setLow(index);
     sizes[index] = child.size();
     size += child.size();
@@ -266,7 +266,7 @@ final class Inner extends Node {
   }
 
   private void drop(int index) {
-    treeBytes.bytes -= Bytes.ARRAY + lowMembers[index].length;
+    treeBytes.bytes -= Bytes.ARRAY_HEADER + lowMembers[index].length;
     int moved = count - index - 1;
     System.arraycopy(children, index + 1, children, index, moved);
     System.arraycopy(lowScores, index + 1, lowScores, index, moved);

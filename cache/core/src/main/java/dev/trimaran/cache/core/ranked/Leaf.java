@@ -15,7 +15,7 @@ final class Leaf extends Node {
   static final int MAX_ELEMENTS = 128;
   private static final int MAX_BYTES = 4096;
   private static final int MERGE_THRESHOLD = 64;
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 24 + Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 24 + Bytes.ARRAY_HEADER;
   private static final double[] NONE = new double[0];
 
   private double[] scores = NONE;

@@ -26,7 +26,7 @@ public final class RankedMembers {
     void visit(View member, double score);
   }
 
-  private static final int SHALLOW_BYTES = 6 * Bytes.OBJECT + 64;
+  private static final int SHALLOW_BYTES = 6 * Bytes.OBJECT_HEADER + 64;
 
   private final long seed;
   private final TreeBytes treeBytes = new TreeBytes();

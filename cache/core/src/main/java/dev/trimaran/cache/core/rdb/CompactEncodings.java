@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 public final class CompactEncodings {
 
   private static final int END = 0xFF;
-  private static final int ZIPLIST_HEAD = 10;
-  private static final int BIG_PREVIOUS = 254;
+  private static final int ZIPLIST_HEADER_BYTES = 10;
+  private static final int LONG_PREV_LENGTH_MARKER = 254;
 
   private final byte[] pack;
   private int at;
@@ -33,10 +33,11 @@ public final class CompactEncodings {
   /** Passes the elements of a ziplist to the consumer, in order. */
   public static void ziplist(byte[] pack, Consumer<byte[]> element) {
     check(
-        pack.length > ZIPLIST_HEAD && RdbInput.littleEndian(pack, 0, 4) == pack.length, "ziplist");
-    CompactEncodings in = new CompactEncodings(pack, ZIPLIST_HEAD);
+        pack.length > ZIPLIST_HEADER_BYTES && RdbInput.littleEndian(pack, 0, 4) == pack.length,
+        "ziplist");
+    CompactEncodings in = new CompactEncodings(pack, ZIPLIST_HEADER_BYTES);
     while (in.peek() != END) {
-      in.number(in.peek() == BIG_PREVIOUS ? 5 : 1);
+      in.number(in.peek() == LONG_PREV_LENGTH_MARKER ? 5 : 1);
       element.accept(in.ziplistElement());
     }
   }

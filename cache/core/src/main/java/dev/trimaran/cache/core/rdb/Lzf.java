@@ -9,7 +9,7 @@ package dev.trimaran.cache.core.rdb;
  */
 public final class Lzf {
 
-  private static final int LITERALS = 1 << 5;
+  private static final int MAX_LITERALS = 1 << 5;
   private static final int LONG_LENGTH = 7;
 
   private Lzf() {}
@@ -21,7 +21,7 @@ public final class Lzf {
     int to = 0;
     while (from < end) {
       int head = array[from++] & 0xFF;
-      if (head < LITERALS) {
+      if (head < MAX_LITERALS) {
         int literals = head + 1;
         check(from + literals <= end && to + literals <= size);
         System.arraycopy(array, from, out, to, literals);
@@ -35,7 +35,7 @@ public final class Lzf {
         run += array[from++] & 0xFF;
         check(from < end);
       }
-      int back = to - ((head & (LITERALS - 1)) << 8) - (array[from++] & 0xFF) - 1;
+      int back = to - ((head & (MAX_LITERALS - 1)) << 8) - (array[from++] & 0xFF) - 1;
       run += 2;
       check(back >= 0 && to + run <= size);
       for (int i = 0; i < run; i++) { // Copy byte by byte, because the ranges may overlap.

@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 public final class RdbInput {
 
-  private static final int FOOTER = 10;
+  private static final int FOOTER_BYTES = 10;
   private static final int ENCODED_8_BITS = 0;
   private static final int ENCODED_16_BITS = 1;
   private static final int ENCODED_32_BITS = 2;
@@ -26,15 +26,15 @@ public final class RdbInput {
   public RdbInput(byte[] array, int offset, int length) {
     this.array = array;
     at = offset;
-    end = offset + length - FOOTER;
+    end = offset + length - FOOTER_BYTES;
   }
 
   /** Returns whether the footer has a supported version and the correct checksum. */
   public static boolean hasValidFooter(byte[] array, int offset, int length) {
-    if (length < FOOTER) {
+    if (length < FOOTER_BYTES) {
       return false;
     }
-    int footer = offset + length - FOOTER;
+    int footer = offset + length - FOOTER_BYTES;
     int version = array[footer] & 0xFF | (array[footer + 1] & 0xFF) << 8;
     return version <= RdbOutput.VERSION
         && Crc64.of(array, offset, length - 8) == littleEndian(array, footer + 2, 8);
@@ -76,17 +76,17 @@ public final class RdbInput {
       return length();
     }
     at++;
-    return first == 0x80 ? Long.reverseBytes(fixed(4)) >>> Integer.SIZE : bigEndian();
+    return first == 0x80 ? Long.reverseBytes(readFixed(4)) >>> Integer.SIZE : bigEndian();
   }
 
   /** Reads an eight-byte big-endian number. */
   public long bigEndian() {
-    return Long.reverseBytes(fixed(8));
+    return Long.reverseBytes(readFixed(8));
   }
 
   /** Reads an eight-byte timestamp. */
   public long time() {
-    return fixed(8);
+    return readFixed(8);
   }
 
   /** Reads a string in any of its encodings. */
@@ -99,9 +99,9 @@ public final class RdbInput {
       case ENCODED_8_BITS:
         return digits((byte) readByte());
       case ENCODED_16_BITS:
-        return digits((short) fixed(2));
+        return digits((short) readFixed(2));
       case ENCODED_32_BITS:
-        return digits((int) fixed(4));
+        return digits((int) readFixed(4));
       case ENCODED_LZF:
         int compressed = length();
         int size = length();
@@ -116,7 +116,7 @@ public final class RdbInput {
 
   /** Reads an eight-byte double. */
   public double number() {
-    return Double.longBitsToDouble(fixed(8));
+    return Double.longBitsToDouble(readFixed(8));
   }
 
   /**
@@ -148,7 +148,7 @@ public final class RdbInput {
     return taken;
   }
 
-  private long fixed(int bytes) {
+  private long readFixed(int bytes) {
     check(bytes <= end - at, "number");
     long value = littleEndian(array, at, bytes);
     at += bytes;

@@ -13,7 +13,7 @@ public final class RdbOutput {
   public static final int LIBRARY = 0xF5;
 
   static final int VERSION = 10;
-  private static final int FOOTER = 10;
+  private static final int FOOTER_BYTES = 10;
   private static final int SIX_BITS = 1 << 6;
   private static final int FOURTEEN_BITS = 1 << 14;
 
@@ -116,7 +116,7 @@ public final class RdbOutput {
 
   private void reserve(int extraBytes) {
     if (array.length - length < extraBytes) {
-      array = Arrays.copyOf(array, Math.max(2 * array.length, length + extraBytes + FOOTER));
+      array = Arrays.copyOf(array, Math.max(2 * array.length, length + extraBytes + FOOTER_BYTES));
     }
   }
 }

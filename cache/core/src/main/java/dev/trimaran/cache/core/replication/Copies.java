@@ -240,7 +240,7 @@ public final class Copies implements Link.Listener {
     if (toAcknowledge.isEmpty()) {
       return;
     }
-    long excess = store.excess();
+    long excess = store.excessBytes();
     long keys = excess == 0 ? 1 : Math.max(1, store.count());
     toAcknowledge.forEach((peer, vnodes) -> {
       // Each primary gives up its share of what is too much here.

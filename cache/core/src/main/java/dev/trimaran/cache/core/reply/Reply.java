@@ -21,7 +21,7 @@ public final class Reply {
 
   private static final int INITIAL_BYTES = 1024;
   private static final int MAX_RETAINED_BYTES = 256 * 1024;
-  private static final int LARGEST_ARRAY = Integer.MAX_VALUE - 8;
+  private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
   private static final double MAX_PLAIN_INTEGER = 1e17;
   private static final byte[] OK = ascii("+OK\r\n");
   private static final byte[] QUEUED = ascii("+QUEUED\r\n");
@@ -41,7 +41,7 @@ public final class Reply {
 
   /** Creates a buffer limited only by the maximum array size. */
   public Reply() {
-    this(LARGEST_ARRAY);
+    this(MAX_ARRAY_BYTES);
   }
 
   /** Creates a buffer that overflows beyond the given size. */
@@ -57,7 +57,7 @@ public final class Reply {
    *     for large arrays
    */
   public Reply(long maxBytes, LongPredicate hasRoom) {
-    this.maxBytes = (int) Math.min(maxBytes, LARGEST_ARRAY);
+    this.maxBytes = (int) Math.min(maxBytes, MAX_ARRAY_BYTES);
     this.hasRoom = hasRoom;
   }
 

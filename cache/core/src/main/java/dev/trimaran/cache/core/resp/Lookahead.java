@@ -17,8 +17,8 @@ public final class Lookahead {
   private static final int MAX_REQUESTS = 32;
   private static final int MAX_DIGITS = 6;
   private static final int MAX_KEY_BYTES = 256;
-  private static final int LOWER = 0x20;
-  private static final char SORTED_SET = 'z';
+  private static final int LOWERCASE_BIT = 0x20;
+  private static final char SORTED_SET_INITIAL = 'z';
 
   private final Arguments keys = new Arguments();
   private final Arguments members = new Arguments();
@@ -74,7 +74,7 @@ public final class Lookahead {
    * guess is based on the first letter of the command name.
    */
   private boolean isCollectionCommand() {
-    return kind == 'h' || kind == 's' || kind == SORTED_SET;
+    return kind == 'h' || kind == 's' || kind == SORTED_SET_INITIAL;
   }
 
   /** Keeps only the first key. */
@@ -95,7 +95,7 @@ public final class Lookahead {
     if (count < 2 || name < 1 || end - at < name) {
       return false;
     }
-    kind = array[at] | LOWER;
+    kind = array[at] | LOWERCASE_BIT;
     if (!skip(name)) {
       return false;
     }
@@ -104,7 +104,7 @@ public final class Lookahead {
     if (length > MAX_KEY_BYTES || !skip(length)) {
       return false;
     }
-    int member = kind == SORTED_SET ? count - 1 : 2;
+    int member = kind == SORTED_SET_INITIAL ? count - 1 : 2;
     for (int i = 2; i < count; i++) {
       int size = number('$');
       int from = at;

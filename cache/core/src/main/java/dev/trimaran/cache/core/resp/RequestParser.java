@@ -32,7 +32,7 @@ public final class RequestParser {
   private static final int MANY_ARGUMENTS = 1024;
 
   /** The length of a line such as {@code $1234\r\n}. */
-  private static final int SHORT_LINE = 7;
+  private static final int SHORT_LINE_BYTES = 7;
 
   private final RequestLimits limits;
   private Arguments arguments = new Arguments();
@@ -75,7 +75,7 @@ public final class RequestParser {
    * so that the caller can size the input buffer exactly. Returns {@link Integer#MAX_VALUE} unless
    * that argument is longer than everything that precedes it in the request.
    */
-  public int expected() {
+  public int expectedBytes() {
     boolean isLong = remainingArgs > 0 && bulk != UNKNOWN && bulk > position;
     return isLong
         ? (int) Math.min(Integer.MAX_VALUE, (long) position + bulk + 2)
@@ -222,14 +222,14 @@ public final class RequestParser {
    * Returns {@code UNKNOWN} for any other line, which the caller then parses on the slow path.
    */
   private static int shortNumber(byte[] array, int at, int end, char kind) {
-    if (end - at < SHORT_LINE || array[at] != kind) {
+    if (end - at < SHORT_LINE_BYTES || array[at] != kind) {
       return UNKNOWN;
     }
     int number = array[at + 1] - '0';
     if (number < 0 || number > 9) {
       return UNKNOWN;
     }
-    for (int i = 2; i < SHORT_LINE - 1; i++) {
+    for (int i = 2; i < SHORT_LINE_BYTES - 1; i++) {
       int letter = array[at + i];
       if (letter == '\r') {
         return number;

@@ -128,7 +128,7 @@ public final class ConnectedClient extends RoutedClient {
       return false;
     }
     Route route = Route.of(spec, request);
-    if (client.queued() >= 0) {
+    if (client.queuedCount() >= 0) {
       return route == Route.EXEC ? exec(spec, request) : enqueue(spec, request, route);
     }
     boolean isSpread = router.slots.isSpread();
@@ -150,7 +150,7 @@ public final class ConnectedClient extends RoutedClient {
     if (spec != null && spec.is(Flag.ADMIN) && !queue.isEmpty()) {
       return false; // SAVE and its like answer past the queue.
     }
-    boolean wasQueueing = client.queued() >= 0;
+    boolean wasQueueing = client.queuedCount() >= 0;
     long refusals = spec == null ? 0 : spec.stats().rejected() + spec.stats().failed();
     runLocal(request, route);
     boolean hasRun =
@@ -160,7 +160,7 @@ public final class ConnectedClient extends RoutedClient {
     }
     boolean unwatches =
         spec != null && hasRun && (spec.name().equals("unwatch") || spec.name().equals("reset"));
-    if (unwatches || (wasQueueing && client.queued() < 0)) {
+    if (unwatches || (wasQueueing && client.queuedCount() < 0)) {
       transaction.end();
     }
     forwarding.sessionChanged();
@@ -169,9 +169,9 @@ public final class ConnectedClient extends RoutedClient {
   }
 
   private boolean refuse(Arguments request, CommandException error) {
-    boolean wasQueueing = client.queued() >= 0;
+    boolean wasQueueing = client.queuedCount() >= 0;
     router.routed.reject(client, request, staged, error, peers.wallMs());
-    if (wasQueueing && client.queued() < 0) {
+    if (wasQueueing && client.queuedCount() < 0) {
       endTransaction();
     }
     answerStaged();
@@ -312,7 +312,7 @@ public final class ConnectedClient extends RoutedClient {
     if (redirects && !owner.isSelf()) {
       return refuse(request, ClusterErrors.moved(slot, owner.facts()));
     }
-    boolean isExec = client.queued() >= 0;
+    boolean isExec = client.queuedCount() >= 0;
     boolean writes = isExec ? transaction.writes : Route.mayWrite(spec);
     if (!forwarding.isInOrder()) {
       return false;
@@ -356,7 +356,7 @@ public final class ConnectedClient extends RoutedClient {
       runLocal(request, Route.LOCAL);
       return;
     }
-    List<Arguments> ofExec = client.queued() >= 0 ? wholeTransaction(request) : null;
+    List<Arguments> ofExec = client.queuedCount() >= 0 ? wholeTransaction(request) : null;
     byte[] context = forwarding.context();
     PendingRequest pending = runAt(primary, spec, request, writes);
     if (pending != null && (pending.blocks || !writes)) {
@@ -368,7 +368,7 @@ public final class ConnectedClient extends RoutedClient {
   }
 
   private void elsewhere(int vnode, CommandSpec spec, Arguments request, boolean writes) {
-    boolean isExec = client.queued() >= 0;
+    boolean isExec = client.queuedCount() >= 0;
     List<Arguments> requests = isExec ? wholeTransaction(request) : List.of(request.detached());
     boolean silent = router.routed.dropsReply(client);
     if (!admit(request)) {

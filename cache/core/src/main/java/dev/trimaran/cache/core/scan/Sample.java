@@ -71,7 +71,7 @@ public final class Sample {
       Sampleable from, long wanted, Randomness randomness, PackedTable.Visitor visitor) {
     int size = from.size();
     if (wanted > size / 3) {
-      inOrder(from, wanted, randomness, visitor);
+      selectInOnePass(from, wanted, randomness, visitor);
       return;
     }
     PackedTable seen = new PackedTable(randomness.nextLong());
@@ -89,7 +89,7 @@ public final class Sample {
    * Selects distinct random elements in one pass, using selection sampling (Knuth, The Art of
    * Computer Programming, volume 2, section 3.4.2, algorithm S).
    */
-  private static void inOrder(
+  private static void selectInOnePass(
       Sampleable from, long wanted, Randomness randomness, PackedTable.Visitor visitor) {
     long[] remaining = {Math.min(wanted, from.size()), from.size()};
     from.forEach((element, value) -> {

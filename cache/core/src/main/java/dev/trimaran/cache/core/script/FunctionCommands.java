@@ -41,39 +41,39 @@ final class FunctionCommands {
 
   CommandSpec container() {
     return ScriptCommands.spec("function", -2, "7.0.0")
-        .does("Manages function libraries.", "")
+        .docs("Manages function libraries.", "")
         .with(
             spec("load", -3, WRITE, DENYOOM)
-                .does("Loads a library.", "[REPLACE] function-code")
-                .runs(this::load))
+                .docs("Loads a library.", "[REPLACE] function-code")
+                .build(this::load))
         .with(
-            spec("delete", 3, WRITE).does("Removes a library.", "library-name").runs(this::delete))
+            spec("delete", 3, WRITE).docs("Removes a library.", "library-name").build(this::delete))
         .with(
             spec("flush", -2, WRITE)
-                .does("Removes all libraries.", "[ASYNC|SYNC]")
-                .runs(this::flush))
+                .docs("Removes all libraries.", "[ASYNC|SYNC]")
+                .build(this::flush))
         .with(
             spec("list", -2)
-                .does("Describes the libraries.", "[LIBRARYNAME library-name-pattern] [WITHCODE]")
-                .runs(this::list))
+                .docs("Describes the libraries.", "[LIBRARYNAME library-name-pattern] [WITHCODE]")
+                .build(this::list))
         .with(
             spec("dump", 2)
-                .does("Returns all libraries as a serialized payload.", "")
-                .runs(this::dump))
+                .docs("Returns all libraries as a serialized payload.", "")
+                .build(this::dump))
         .with(
             spec("restore", -3, WRITE, DENYOOM)
-                .does(
+                .docs(
                     "Restores libraries from a FUNCTION DUMP payload.",
                     "serialized-value [FLUSH|APPEND|REPLACE]")
-                .runs(this::restore))
+                .build(this::restore))
         .with(
             spec("stats", 2, ALLOW_BUSY)
-                .does("Describes the running function, and counts the libraries and functions.", "")
-                .runs(this::stats))
+                .docs("Describes the running function, and counts the libraries and functions.", "")
+                .build(this::stats))
         .with(
             spec("kill", 2, ALLOW_BUSY)
-                .does("Stops the running function, unless it has already written.", "")
-                .runs(call -> {
+                .docs("Stops the running function, unless it has already written.", "")
+                .build(call -> {
                   runner.kill(true);
                   call.reply().ok();
                 }))

@@ -12,30 +12,30 @@ import java.util.function.BooleanSupplier;
  */
 public record Library(String name, byte[] code, List<Script> functions) {
 
-  private static final String NAME = "name=";
-  private static final String INVALID = "ERR Invalid library metadata";
+  private static final String NAME_PREFIX = "name=";
+  private static final String INVALID_METADATA = "ERR Invalid library metadata";
 
   /** Returns the library name declared in the code's shebang. */
   static String nameOf(byte[] code) {
     if (!Shebang.isPresent(code)) {
       throw new CommandException("ERR Missing library metadata");
     }
-    Shebang shebang = Shebang.of(code, INVALID, INVALID);
+    Shebang shebang = Shebang.of(code, INVALID_METADATA, INVALID_METADATA);
     String name = null;
     for (String option : shebang.options()) {
-      if (!option.regionMatches(true, 0, NAME, 0, NAME.length())) {
+      if (!option.regionMatches(true, 0, NAME_PREFIX, 0, NAME_PREFIX.length())) {
         throw new CommandException("ERR Invalid metadata value given: " + option);
       }
       if (name != null) {
         throw new CommandException(
             "ERR Invalid metadata value, name argument was given multiple times");
       }
-      name = option.substring(NAME.length());
+      name = option.substring(NAME_PREFIX.length());
     }
     if (name == null) {
       throw new CommandException("ERR Library name was not given");
     }
-    if (!Script.isName(name)) {
+    if (!Script.isValidName(name)) {
       throw new CommandException(
           "ERR Library names can only contain letters, numbers, or underscores(_) and must be at"
               + " least one character long");
@@ -50,7 +50,7 @@ public record Library(String name, byte[] code, List<Script> functions) {
   static Library load(byte[] code, Interpreter interpreter, BooleanSupplier mayContinue) {
     String name = nameOf(code);
     List<Script> functions =
-        interpreter.load(Shebang.of(code, INVALID, INVALID).rest(), mayContinue);
+        interpreter.load(Shebang.of(code, INVALID_METADATA, INVALID_METADATA).rest(), mayContinue);
     if (functions.isEmpty()) {
       throw new CommandException("ERR No functions registered");
     }

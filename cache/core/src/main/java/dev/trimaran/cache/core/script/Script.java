@@ -41,7 +41,7 @@ public record Script(
   }
 
   /** Returns whether the text is a valid function or library name. */
-  public static boolean isName(String text) {
+  public static boolean isValidName(String text) {
     return text.matches("[A-Za-z0-9_]+");
   }
 }

@@ -25,7 +25,7 @@ public final class ScriptCache {
   /** The maximum number of cached scripts that were not added by {@code SCRIPT LOAD}. */
   public static final int MAX_EVALUATED = 10_000;
 
-  private static final String FLAGS = "flags=";
+  private static final String FLAGS_PREFIX = "flags=";
 
   private final Interpreter interpreter;
   private final Sha1 sha1 = new Sha1();
@@ -47,7 +47,7 @@ public final class ScriptCache {
   }
 
   /** Returns the script whose source is the given argument, compiling it if necessary. */
-  Script evaluate(Arguments request, int index) {
+  Script getOrCompile(Arguments request, int index) {
     String name = sha1.hex(request.array(), request.offset(index), request.length(index));
     Script script = find(name);
     if (script == null) {
@@ -62,7 +62,7 @@ public final class ScriptCache {
 
   /** Compiles a script if necessary, and keeps it until {@link #flush}. */
   Script load(Arguments request, int index) {
-    Script script = evaluate(request, index);
+    Script script = getOrCompile(request, index);
     evaluated.remove(script.name());
     loaded.put(script.name(), script);
     return script;
@@ -115,14 +115,14 @@ public final class ScriptCache {
   }
 
   private static void addFlags(String option, Set<ScriptFlag> flags) {
-    if (!option.startsWith(FLAGS)) {
+    if (!option.startsWith(FLAGS_PREFIX)) {
       throw new CommandException("ERR Unknown lua shebang option: " + option);
     }
-    if (option.equals(FLAGS)) {
+    if (option.equals(FLAGS_PREFIX)) {
       return;
     }
-    for (String text : option.substring(FLAGS.length()).split(",", -1)) {
-      ScriptFlag flag = ScriptFlag.named(text);
+    for (String text : option.substring(FLAGS_PREFIX.length()).split(",", -1)) {
+      ScriptFlag flag = ScriptFlag.fromText(text);
       if (flag == null) {
         throw new CommandException("ERR Unexpected flag in script shebang: " + text);
       }

@@ -54,16 +54,16 @@ public final class ScriptCommands {
       String rest = " numkeys [key [key ...]] [arg [arg ...]]";
       table.add(
           runSpec("eval", "2.6.0", readOnly)
-              .does("Runs a script" + suffix, "script" + rest)
-              .runs(call -> commands.eval(call, readOnly)));
+              .docs("Runs a script" + suffix, "script" + rest)
+              .build(call -> commands.eval(call, readOnly)));
       table.add(
           runSpec("evalsha", "2.6.0", readOnly)
-              .does("Runs a cached script" + suffix, "sha1" + rest)
-              .runs(call -> commands.evalSha(call, readOnly)));
+              .docs("Runs a cached script" + suffix, "sha1" + rest)
+              .build(call -> commands.evalSha(call, readOnly)));
       table.add(
           runSpec("fcall", "7.0.0", readOnly)
-              .does("Runs a function" + suffix, "function" + rest)
-              .runs(call -> commands.callFunction(call, readOnly)));
+              .docs("Runs a function" + suffix, "function" + rest)
+              .build(call -> commands.callFunction(call, readOnly)));
     }
     table.add(commands.script());
     table.add(new FunctionCommands(libraries, runner).container());
@@ -99,38 +99,38 @@ public final class ScriptCommands {
 
   private CommandSpec script() {
     return spec("script", -2, "2.6.0")
-        .does("Manages cached and running scripts.", "")
+        .docs("Manages cached and running scripts.", "")
         .with(
             spec("script|load", 3, "2.6.0", NOSCRIPT, STALE)
-                .does("Adds a script to the script cache and returns its SHA-1 digest.", "script")
-                .runs(call -> call.reply().bulk(cache.load(call.arguments(), 2).name())))
+                .docs("Adds a script to the script cache and returns its SHA-1 digest.", "script")
+                .build(call -> call.reply().bulk(cache.load(call.arguments(), 2).name())))
         .with(
             spec("script|exists", -3, "2.6.0", NOSCRIPT)
-                .does("Returns whether each script is in the script cache.", "sha1 [sha1 ...]")
-                .runs(this::exists))
+                .docs("Returns whether each script is in the script cache.", "sha1 [sha1 ...]")
+                .build(this::exists))
         .with(
             spec("script|flush", -2, "2.6.0", NOSCRIPT)
-                .does("Removes all scripts from the script cache.", "[ASYNC|SYNC]")
-                .runs(this::flush))
+                .docs("Removes all scripts from the script cache.", "[ASYNC|SYNC]")
+                .build(this::flush))
         .with(
             spec("script|kill", 2, "2.6.0", NOSCRIPT, ALLOW_BUSY)
-                .does("Stops the running script, unless it has already written.", "")
-                .runs(call -> {
+                .docs("Stops the running script, unless it has already written.", "")
+                .build(call -> {
                   runner.kill(false);
                   call.reply().ok();
                 }))
         .with(
             spec("script|debug", 3, "3.2.0", NOSCRIPT)
-                .does(
+                .docs(
                     "Script debugging is not supported, so the only accepted argument is NO.",
                     "YES|SYNC|NO")
-                .runs(ScriptCommands::debug))
+                .build(ScriptCommands::debug))
         .container();
   }
 
   private void eval(Call call, boolean readOnly) {
     int keys = keys(call, CommandErrors.NOT_AN_INTEGER);
-    runner.run(call, cache.evaluate(call.arguments(), 1), keys, readOnly);
+    runner.run(call, cache.getOrCompile(call.arguments(), 1), keys, readOnly);
   }
 
   private void evalSha(Call call, boolean readOnly) {

@@ -20,7 +20,7 @@ public enum ScriptFlag {
   }
 
   /** Returns the flag with the given name, or null. */
-  public static @Nullable ScriptFlag named(String text) {
+  public static @Nullable ScriptFlag fromText(String text) {
     for (ScriptFlag flag : values()) {
       if (flag.text().equals(text)) {
         return flag;

@@ -36,38 +36,38 @@ final class CommandCommands {
     CommandCommands commands = new CommandCommands(server.table());
     table.add(
         ServerCommands.spec("command", -1, "2.8.13", LOADING, STALE)
-            .does("Describes all commands.", "")
+            .docs("Describes all commands.", "")
             .with(
                 sub("count", 2)
-                    .does("Counts the commands.", "")
-                    .runs(call -> call.reply().integer(table.all().size())))
+                    .docs("Counts the commands.", "")
+                    .build(call -> call.reply().integer(table.all().size())))
             .with(
                 sub("info", -2)
-                    .does("Describes commands.", "[command-name [command-name ...]]")
-                    .runs(commands::info))
+                    .docs("Describes commands.", "[command-name [command-name ...]]")
+                    .build(commands::info))
             .with(
                 sub("docs", -2)
-                    .does(
+                    .docs(
                         "Returns the documentation of commands.",
                         "[command-name [command-name ...]]")
-                    .runs(commands::docs))
+                    .build(commands::docs))
             .with(
                 sub("list", -2)
-                    .does(
+                    .docs(
                         "Returns the names of commands.",
                         "[FILTERBY MODULE module-name|ACLCAT category|PATTERN pattern]")
-                    .runs(commands::list))
+                    .build(commands::list))
             .with(
                 sub("getkeys", -4)
-                    .does("Returns the keys of a request.", "command [arg ...]")
-                    .runs(call -> commands.keys(call, false)))
+                    .docs("Returns the keys of a request.", "command [arg ...]")
+                    .build(call -> commands.keys(call, false)))
             .with(
                 sub("getkeysandflags", -4)
-                    .does(
+                    .docs(
                         "Returns the keys of a request and their access flags.",
                         "command [arg ...]")
-                    .runs(call -> commands.keys(call, true)))
-            .runs(call -> {
+                    .build(call -> commands.keys(call, true)))
+            .build(call -> {
               call.reply().array(table.all().size());
               table.all().forEach(spec -> CommandDocs.info(spec, call.reply()));
             }));
@@ -78,7 +78,7 @@ final class CommandCommands {
   }
 
   /** Returns the command or {@code container|subcommand} with the given name, or null. */
-  private @Nullable CommandSpec named(String name) {
+  private @Nullable CommandSpec findByName(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
     byte[] first = lower.split("\\|", 2)[0].getBytes(StandardCharsets.UTF_8);
     CommandSpec spec = table.find(first, 0, first.length);
@@ -99,7 +99,7 @@ final class CommandCommands {
     }
     call.reply().array(call.count() - 2);
     for (int i = 2; i < call.count(); i++) {
-      CommandSpec spec = named(call.arguments().text(i));
+      CommandSpec spec = findByName(call.arguments().text(i));
       if (spec == null) {
         call.reply().nilArray();
       } else {
@@ -114,7 +114,7 @@ final class CommandCommands {
       wanted.addAll(table.all());
     }
     for (int i = 2; i < call.count(); i++) {
-      CommandSpec spec = named(call.arguments().text(i));
+      CommandSpec spec = findByName(call.arguments().text(i));
       if (spec != null) {
         wanted.add(spec);
       }
@@ -162,9 +162,9 @@ final class CommandCommands {
       parts[i] = call.arguments().copy(i + 2);
     }
     Arguments request = Arguments.of(parts);
-    CommandSpec spec = named(request.text(0));
+    CommandSpec spec = findByName(request.text(0));
     if (spec != null && !spec.subcommands().isEmpty() && request.count() > 1) {
-      spec = named(request.text(0) + "|" + request.text(1));
+      spec = findByName(request.text(0) + "|" + request.text(1));
     }
     if (spec == null) {
       throw new CommandException("ERR Invalid command specified");

@@ -38,20 +38,21 @@ final class ConfigCommands {
         CommandSpec.named("config")
             .arity(-2)
             .group(Group.SERVER, "2.0.0")
-            .does("Reads and changes parameters.", "")
+            .docs("Reads and changes parameters.", "")
             .with(
                 spec("get", -3)
-                    .does("Returns parameters.", "parameter [parameter ...]")
-                    .runs(commands::get))
+                    .docs("Returns parameters.", "parameter [parameter ...]")
+                    .build(commands::get))
             .with(
                 spec("set", -4)
-                    .does("Changes parameters.", "parameter value [parameter value ...]")
-                    .runs(commands::set))
-            .with(spec("resetstat", 2).does("Resets the statistics.", "").runs(commands::resetStat))
+                    .docs("Changes parameters.", "parameter value [parameter value ...]")
+                    .build(commands::set))
+            .with(
+                spec("resetstat", 2).docs("Resets the statistics.", "").build(commands::resetStat))
             .with(
                 spec("rewrite", 2)
-                    .does("Saves the changed parameters so that they survive a restart.", "")
-                    .runs(commands::rewrite))
+                    .docs("Saves the changed parameters so that they survive a restart.", "")
+                    .build(commands::rewrite))
             .container());
   }
 

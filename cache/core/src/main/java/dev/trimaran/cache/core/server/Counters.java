@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /** Statistics of the engine since its start, or since {@code CONFIG RESETSTAT}. */
 public final class Counters {
 
-  private static final int MAX_ERRORS = 128;
+  private static final int MAX_ERROR_CODES = 128;
 
   private final Map<String, Long> errors = new TreeMap<>();
   private final ExpiryLagHistogram lags = new ExpiryLagHistogram();
@@ -26,17 +26,17 @@ public final class Counters {
   }
 
   /** Counts an error reply under its error code, which is the first word of the text. */
-  public void error(String text) {
+  public void countError(String text) {
     errorCount++;
     int end = text.indexOf(' ');
     String prefix = end < 0 ? text : text.substring(0, end);
-    if (errors.size() < MAX_ERRORS || errors.containsKey(prefix)) {
+    if (errors.size() < MAX_ERROR_CODES || errors.containsKey(prefix)) {
       errors.merge(prefix, 1L, Long::sum);
     }
   }
 
   /** Records that a key was removed {@code lateMs} milliseconds after its expiry time. */
-  public void expired(long lateMs) {
+  public void recordExpiryLag(long lateMs) {
     lags.add(lateMs);
   }
 
@@ -54,12 +54,12 @@ public final class Counters {
   }
 
   /** Adds a field from another component to the {@code trimaran} section of {@code INFO}. */
-  public void info(String field, LongSupplier source) {
+  public void addInfoField(String field, LongSupplier source) {
     extraFields.put(field, source);
   }
 
   /** Adds an {@code INFO} section whose fields and values another component supplies. */
-  public void section(String name, Supplier<Map<String, String>> lines) {
+  public void addInfoSection(String name, Supplier<Map<String, String>> lines) {
     sections.put(name, lines);
   }
 

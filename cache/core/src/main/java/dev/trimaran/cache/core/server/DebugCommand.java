@@ -26,16 +26,16 @@ import java.util.Locale;
 final class DebugCommand {
 
   /** The maximum duration of {@code DEBUG SLEEP}, which blocks the whole server. */
-  private static final double MAX_SECONDS = 60;
+  private static final double MAX_SLEEP_SECONDS = 60;
 
-  private static final long MAX_PACKED = 1L << 32;
+  private static final long MAX_PACKED_BYTES = 1L << 32;
   private static final CommandException FORBIDDEN =
       new CommandException(
           "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\","
               + " you can run it from a local connection, otherwise you need to set this option in"
               + " the configuration file, and then restart the server.");
   private static final CommandException NO_SUCH_KEY = new CommandException("ERR no such key");
-  private static final CommandException NOT_IN_TRANSACTION =
+  private static final CommandException FORBIDDEN_IN_TRANSACTION =
       new CommandException("ERR DEBUG LOADAOF is not allowed in transactions");
   private static final CommandException BAD_THRESHOLD =
       new CommandException(
@@ -76,10 +76,10 @@ final class DebugCommand {
   static void register(CommandTable table, ServerContext server) {
     table.add(
         ServerCommands.spec("debug", -2, "1.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
-            .does(
+            .docs(
                 "Runs debugging commands used to test clients and tools.",
                 "subcommand [argument [argument ...]]")
-            .runs(new DebugCommand(server)::run));
+            .build(new DebugCommand(server)::run));
   }
 
   private void run(Call call) {
@@ -125,7 +125,7 @@ final class DebugCommand {
    */
   private void load(Call call) {
     if (!call.mayBlock()) {
-      throw NOT_IN_TRANSACTION;
+      throw FORBIDDEN_IN_TRANSACTION;
     }
     Reload.from(server.process().loadLog(), call, server.table());
   }
@@ -147,7 +147,7 @@ final class DebugCommand {
     } catch (NumberFormatException e) {
       seconds = 0;
     }
-    double clamped = Math.min(MAX_SECONDS, Math.max(0, seconds));
+    double clamped = Math.min(MAX_SLEEP_SECONDS, Math.max(0, seconds));
     server.process().sleep((long) (clamped * 1e6));
     call.reply().ok();
   }
@@ -187,7 +187,7 @@ final class DebugCommand {
   private static void threshold(Call call) {
     try {
       long bytes = MemorySize.parse(call.arguments().text(2));
-      if (bytes < 1 || bytes >= MAX_PACKED) {
+      if (bytes < 1 || bytes >= MAX_PACKED_BYTES) {
         throw BAD_THRESHOLD;
       }
     } catch (IllegalArgumentException e) {

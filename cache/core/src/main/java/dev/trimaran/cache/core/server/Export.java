@@ -26,23 +26,23 @@ import dev.trimaran.cache.core.script.Libraries;
  */
 final class Export {
 
-  private static final Word FILE_ONLY = Word.of("RDB-ONLY");
+  private static final Word RDB_ONLY = Word.of("RDB-ONLY");
   private static final CommandException NO_REPLICAS =
       new CommandException(
           "ERR replicas are not supported by this server; use redis-cli --rdb to export the data");
   private static final CommandException TOO_LARGE =
       new CommandException(
           "ERR the data set is too large for one reply; run BGSAVE and copy the snapshot instead");
-  private static final byte[] HEAD = "REDIS0010".getBytes(US_ASCII);
-  private static final int DATABASE = 0xFE;
-  private static final int EXPIRY_TIME = 0xFC;
-  private static final int END = 0xFF;
+  private static final byte[] FILE_HEADER = "REDIS0010".getBytes(US_ASCII);
+  private static final int SELECT_DB_OPCODE = 0xFE;
+  private static final int EXPIRY_OPCODE = 0xFC;
+  private static final int EOF_OPCODE = 0xFF;
 
   /**
    * The size of the footer (version and checksum) of a serialized value. The footer is stripped
    * from each value, because an RDB file stores the version and checksum only once.
    */
-  private static final int FOOTER = 10;
+  private static final int FOOTER_BYTES = 10;
 
   private static final int SCAN_BATCH = 1024;
 
@@ -63,19 +63,19 @@ final class Export {
   static void register(CommandTable table, Libraries libraries) {
     table.add(
         ServerCommands.spec("replconf", -1, "3.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
-            .does(
+            .docs(
                 "With the arguments RDB-ONLY 1, makes SYNC export an RDB file. Replication is not"
                     + " supported.",
                 "")
-            .runs(Export::configure));
+            .build(Export::configure));
     table.add(
         ServerCommands.spec("sync", 1, "1.0.0", ADMIN, NOSCRIPT, NO_MULTI)
-            .does("Returns all keys as an RDB file. Requires REPLCONF RDB-ONLY 1 first.", "")
-            .runs(call -> sync(call, libraries)));
+            .docs("Returns all keys as an RDB file. Requires REPLCONF RDB-ONLY 1 first.", "")
+            .build(call -> sync(call, libraries)));
   }
 
   private static void configure(Call call) {
-    if (call.count() != 3 || !call.arguments().is(1, FILE_ONLY)) {
+    if (call.count() != 3 || !call.arguments().is(1, RDB_ONLY)) {
       throw NO_REPLICAS;
     }
     call.session().wantsExport(call.integer(2) == 1);
@@ -86,7 +86,7 @@ final class Export {
     if (!call.session().wantsExport()) {
       throw NO_REPLICAS;
     }
-    Reply file = new Reply(call.databases().memory() / MEMORY_DIVISOR);
+    Reply file = new Reply(call.databases().heapBudget() / MEMORY_DIVISOR);
     new Export(file).write(call.databases(), libraries);
     if (file.hasOverflowed()) {
       throw TOO_LARGE;
@@ -96,19 +96,19 @@ final class Export {
   }
 
   private void write(Databases databases, Libraries libraries) {
-    file.raw(HEAD);
+    file.raw(FILE_HEADER);
     libraries.all().forEach(library -> put(new RdbOutput().library(library.code())));
     for (int number = 0; number < databases.count(); number++) {
       Keyspace keys = databases.database(number);
       if (keys.size() > 0) {
-        put(out.type(DATABASE).length(number));
+        put(out.type(SELECT_DB_OPCODE).length(number));
         long cursor = 0;
         do {
           cursor = keys.scan(cursor, SCAN_BATCH, handle -> entry(keys, handle));
         } while (cursor != 0 && !file.hasOverflowed());
       }
     }
-    put(out.type(END));
+    put(out.type(EOF_OPCODE));
     long sum = Crc64.update(0, file.array(), 0, file.length());
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
       file.raw(new byte[] {(byte) (sum >>> shift)});
@@ -117,17 +117,17 @@ final class Export {
 
   private void entry(Keyspace keys, long handle) {
     if (keys.expiryTime(handle) != Keyspace.NO_EXPIRY) {
-      put(out.type(EXPIRY_TIME).time(keys.expiryTime(handle)));
+      put(out.type(EXPIRY_OPCODE).time(keys.expiryTime(handle)));
     }
     byte[] value = serializer.serialize(keys, handle);
     put(
         out.type(value[0])
             .string(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle)));
-    file.raw(value, 1, value.length - 1 - FOOTER);
+    file.raw(value, 1, value.length - 1 - FOOTER_BYTES);
   }
 
   private void put(RdbOutput output) {
     byte[] bytes = output.finish();
-    file.raw(bytes, 0, bytes.length - FOOTER);
+    file.raw(bytes, 0, bytes.length - FOOTER_BYTES);
   }
 }

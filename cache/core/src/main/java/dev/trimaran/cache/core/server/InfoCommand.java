@@ -13,7 +13,7 @@ import java.util.Set;
 /** Implements the {@code INFO} command. This class selects the sections to include in the reply. */
 final class InfoCommand {
 
-  private static final List<String> DEFAULT =
+  private static final List<String> DEFAULT_SECTIONS =
       List.of(
           "server",
           "clients",
@@ -28,7 +28,7 @@ final class InfoCommand {
           "keyspace",
           "trimaran",
           "ring");
-  private static final List<String> ALL =
+  private static final List<String> ALL_SECTIONS =
       List.of(
           "server",
           "clients",
@@ -54,8 +54,8 @@ final class InfoCommand {
     InfoCounts counts = new InfoCounts(server);
     table.add(
         ServerCommands.spec("info", -1, "1.0.0", LOADING, STALE)
-            .does("Returns information and statistics about the server.", "[section [section ...]]")
-            .runs(call -> {
+            .docs("Returns information and statistics about the server.", "[section [section ...]]")
+            .build(call -> {
               InfoText text = new InfoText(server.process());
               for (String section : selected(call)) {
                 if (!sections.write(section, text, call)) {
@@ -71,15 +71,15 @@ final class InfoCommand {
     for (int i = 1; i < call.count(); i++) {
       String name = call.arguments().text(i).toLowerCase(Locale.ROOT);
       switch (name) {
-        case "all", "everything" -> selected.addAll(ALL);
-        case "default" -> selected.addAll(DEFAULT);
+        case "all", "everything" -> selected.addAll(ALL_SECTIONS);
+        case "default" -> selected.addAll(DEFAULT_SECTIONS);
         default -> selected.add(name);
       }
     }
     if (call.count() == 1) {
-      selected.addAll(DEFAULT);
+      selected.addAll(DEFAULT_SECTIONS);
     }
-    Set<String> ordered = new LinkedHashSet<>(ALL);
+    Set<String> ordered = new LinkedHashSet<>(ALL_SECTIONS);
     ordered.retainAll(selected);
     return ordered;
   }

@@ -77,7 +77,7 @@ public final class Monitors {
       line.append(' ').append(Quoted.of(request.copy(i)));
     }
     for (Session session : sessions) {
-      if (session.closing()) {
+      if (session.isClosing()) {
         continue; // The connection is closing, so it must not receive more output.
       }
       if (session == from) {

@@ -18,7 +18,7 @@ import java.util.Locale;
 /** Implements {@code SLOWLOG}, {@code LATENCY} and {@code MONITOR}. */
 public final class ObservationCommands {
 
-  private static final CommandException NOT_IN_TRANSACTION =
+  private static final CommandException FORBIDDEN_IN_TRANSACTION =
       new CommandException("ERR MONITOR isn't allowed for DENY BLOCKING client");
   private static final CommandException BAD_COUNT =
       new CommandException("ERR count should be greater than or equal to -1");
@@ -39,10 +39,10 @@ public final class ObservationCommands {
     commands.latency();
     table.add(
         ServerCommands.spec("monitor", 1, "1.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
-            .does("Sends this client a copy of every request that the server processes.", "")
-            .runs(call -> {
+            .docs("Sends this client a copy of every request that the server processes.", "")
+            .build(call -> {
               if (!call.mayBlock()) {
-                throw NOT_IN_TRANSACTION;
+                throw FORBIDDEN_IN_TRANSACTION;
               }
               // Like Redis, do not reply to a repeated MONITOR.
               if (!call.session().isMonitoring()) {
@@ -60,19 +60,19 @@ public final class ObservationCommands {
   private void slowlog() {
     table.add(
         ServerCommands.spec("slowlog", -2, "2.2.12")
-            .does("Inspects the log of slow requests.", "")
+            .docs("Inspects the log of slow requests.", "")
             .with(
                 sub("slowlog|get", -2)
-                    .does("Returns the most recent slow log entries.", "[count]")
-                    .runs(this::slowlogGet))
+                    .docs("Returns the most recent slow log entries.", "[count]")
+                    .build(this::slowlogGet))
             .with(
                 sub("slowlog|len", 2)
-                    .does("Returns the number of slow log entries.", "")
-                    .runs(call -> call.reply().integer(slowlog.size())))
+                    .docs("Returns the number of slow log entries.", "")
+                    .build(call -> call.reply().integer(slowlog.size())))
             .with(
                 sub("slowlog|reset", 2)
-                    .does("Clears the slow log.", "")
-                    .runs(call -> {
+                    .docs("Clears the slow log.", "")
+                    .build(call -> {
                       slowlog.clear();
                       call.reply().ok();
                     }))
@@ -90,33 +90,33 @@ public final class ObservationCommands {
   private void latency() {
     table.add(
         ServerCommands.spec("latency", -2, "2.8.13")
-            .does("Inspects the latency monitor.", "")
+            .docs("Inspects the latency monitor.", "")
             .with(
                 sub("latency|latest", 2)
-                    .does("Returns the latest latency spike of each event.", "")
-                    .runs(this::latest))
+                    .docs("Returns the latest latency spike of each event.", "")
+                    .build(this::latest))
             .with(
                 sub("latency|history", 3)
-                    .does("Returns the latency spikes of an event.", "event")
-                    .runs(this::history))
+                    .docs("Returns the latency spikes of an event.", "event")
+                    .build(this::history))
             .with(
                 sub("latency|reset", -2)
-                    .does(
+                    .docs(
                         "Clears the latency spikes of the given events, or of all events.",
                         "[event [event ...]]")
-                    .runs(this::reset))
+                    .build(this::reset))
             .with(
                 sub("latency|histogram", -2)
-                    .does("Returns latency histograms for commands.", "[command [command ...]]")
-                    .runs(this::histogram))
+                    .docs("Returns latency histograms for commands.", "[command [command ...]]")
+                    .build(this::histogram))
             .with(
                 sub("latency|graph", 3)
-                    .does("Draws a graph of the latency spikes of an event.", "event")
-                    .runs(this::graph))
+                    .docs("Draws a graph of the latency spikes of an event.", "event")
+                    .build(this::graph))
             .with(
                 sub("latency|doctor", 2)
-                    .does("Summarizes the recorded latency spikes.", "")
-                    .runs(this::doctor))
+                    .docs("Summarizes the recorded latency spikes.", "")
+                    .build(this::doctor))
             .container());
   }
 

@@ -41,7 +41,7 @@ public final class Parameters {
   }
 
   private void live(String name, ParameterType kind, LongSupplier source, LongConsumer sink) {
-    settings.live(
+    settings.addLive(
         name, kind, () -> Long.toString(source.getAsLong()), v -> sink.accept(Long.parseLong(v)));
   }
 
@@ -56,7 +56,7 @@ public final class Parameters {
         ParameterType.integer(1, 64),
         databases::samples,
         samples -> databases.samples((int) samples));
-    settings.live(
+    settings.addLive(
         "maxmemory-policy",
         ParameterType.oneOf(
             Arrays.stream(Policy.values()).map(Policy::text).toArray(String[]::new)),
@@ -69,11 +69,15 @@ public final class Parameters {
   private void encodings(ValueLimits limits) {
     ParameterType count = ParameterType.integer(0, Long.MAX_VALUE);
     ParameterType size = ParameterType.memory(0);
-    live("hash-max-listpack-entries", count, limits::hashEntries, limits::hashEntries);
-    live("hash-max-listpack-value", size, limits::hashValue, limits::hashValue);
-    live("set-max-intset-entries", count, limits::setIntegers, limits::setIntegers);
-    live("zset-max-listpack-entries", count, limits::sortedSetEntries, limits::sortedSetEntries);
-    live("zset-max-listpack-value", size, limits::sortedSetValue, limits::sortedSetValue);
+    live("hash-max-listpack-entries", count, limits::maxHashEntries, limits::maxHashEntries);
+    live("hash-max-listpack-value", size, limits::maxHashValue, limits::maxHashValue);
+    live("set-max-intset-entries", count, limits::maxIntsetEntries, limits::maxIntsetEntries);
+    live(
+        "zset-max-listpack-entries",
+        count,
+        limits::maxSortedSetEntries,
+        limits::maxSortedSetEntries);
+    live("zset-max-listpack-value", size, limits::maxSortedSetValue, limits::maxSortedSetValue);
     live("stream-node-max-entries", count, limits::streamChunkEntries, limits::streamChunkEntries);
     live("stream-node-max-bytes", size, limits::streamChunkBytes, limits::streamChunkBytes);
     settings.alias("hash-max-ziplist-entries", "hash-max-listpack-entries");

@@ -42,7 +42,7 @@ final class Reload {
 
   private final Serializer serializer = new Serializer();
   private final Session session = new Session(0);
-  private final Reply ignored = new Reply();
+  private final Reply discardedReply = new Reply();
   private final Call call;
   private final Handler restore;
 
@@ -113,8 +113,8 @@ final class Reload {
     byte[] expiryTime = Long.toString(Math.max(0, source.expiryTime(handle))).getBytes(US_ASCII);
     byte[] payload = serializer.serialize(source, handle);
     Arguments request = Arguments.of(RESTORE, key, expiryTime, payload, REPLACE, ABSTTL);
-    restore.run(call.begin(session, request, ignored, false));
-    ignored.clear();
+    restore.run(call.begin(session, request, discardedReply, false));
+    discardedReply.clear();
     if (soft != Keyspace.NO_EXPIRY) {
       keys.softTtls().set(keys.find(key, 0, key.length, Access.PEEK), soft);
     }

@@ -18,7 +18,7 @@ public final class Secrets {
   private static final byte[] HIDDEN = "(redacted)".getBytes(US_ASCII);
   private static final Word AUTH = Word.of("AUTH");
   private static final Word SETNAME = Word.of("SETNAME");
-  private static final Set<String> PARAMETERS =
+  private static final Set<String> SECRET_PARAMETERS =
       Set.of(
           "requirepass",
           "masterauth",
@@ -51,7 +51,7 @@ public final class Secrets {
 
   private static void parameters(Arguments request, BitSet secret) {
     for (int i = 2; i < request.count(); i += 2) {
-      if (PARAMETERS.contains(request.text(i).toLowerCase(Locale.ROOT))) {
+      if (SECRET_PARAMETERS.contains(request.text(i).toLowerCase(Locale.ROOT))) {
         secret.set(i + 1);
       }
     }

@@ -68,12 +68,12 @@ public final class ServerCommands {
   private void databaseCommands(CommandTable table) {
     table.add(
         spec("dbsize", 1, "1.0.0", READONLY, FAST)
-            .does("Counts the keys of the database.", "")
-            .runs(call -> call.reply().integer(call.keys().size())));
+            .docs("Counts the keys of the database.", "")
+            .build(call -> call.reply().integer(call.keys().size())));
     table.add(
         spec("flushall", -1, "1.0.0", WRITE)
-            .does("Removes all keys of all databases.", "[ASYNC|SYNC]")
-            .runs(call -> {
+            .docs("Removes all keys of all databases.", "[ASYNC|SYNC]")
+            .build(call -> {
               checkMode(call);
               for (int i = 0; i < call.databases().count(); i++) {
                 flush(call, call.databases().database(i));
@@ -83,8 +83,8 @@ public final class ServerCommands {
             }));
     table.add(
         spec("flushdb", -1, "1.0.0", WRITE)
-            .does("Removes all keys of the database.", "[ASYNC|SYNC]")
-            .runs(call -> {
+            .docs("Removes all keys of the database.", "[ASYNC|SYNC]")
+            .build(call -> {
               checkMode(call);
               flush(call, call.keys());
               call.effects().flushed();
@@ -92,12 +92,12 @@ public final class ServerCommands {
             }));
     table.add(
         spec("swapdb", 3, "4.0.0", WRITE, FAST)
-            .does("Swaps two databases.", "index1 index2")
-            .runs(this::swap));
+            .docs("Swaps two databases.", "index1 index2")
+            .build(this::swap));
     table.add(
         spec("time", 1, "2.6.0", LOADING, STALE, FAST)
-            .does("Returns the server time as Unix seconds and microseconds.", "")
-            .runs(call -> {
+            .docs("Returns the server time as Unix seconds and microseconds.", "")
+            .build(call -> {
               long micros = server.process().micros(call.now());
               call.reply().array(2);
               call.reply().bulkInteger(micros / 1_000_000);
@@ -151,8 +151,8 @@ public final class ServerCommands {
   private void replication(CommandTable table) {
     table.add(
         spec("role", 1, "2.8.12", NOSCRIPT, LOADING, STALE, FAST)
-            .does("Returns the server's role in replication.", "")
-            .runs(call -> {
+            .docs("Returns the server's role in replication.", "")
+            .build(call -> {
               Reply reply = call.reply();
               reply.array(3);
               reply.bulk("master");
@@ -162,21 +162,21 @@ public final class ServerCommands {
     for (String name : new String[] {"replicaof", "slaveof"}) {
       table.add(
           spec(name, 3, "5.0.0", ADMIN, NOSCRIPT, STALE)
-              .does(
+              .docs(
                   "Redis replication is not supported, so the only accepted arguments are NO ONE.",
                   "host port")
-              .runs(ServerCommands::replicaOf));
+              .build(ServerCommands::replicaOf));
     }
     table.add(
         CommandSpec.named("wait")
             .arity(3)
             .flags(NOSCRIPT)
             .group(Group.GENERIC, "3.0.0")
-            .does(
+            .docs(
                 "Returns the number of replicas that have this client's writes. Always 0 outside a"
                     + " cluster.",
                 "numreplicas timeout")
-            .runs(call -> {
+            .build(call -> {
               call.integer(1);
               if (call.integer(
                       2, new CommandException("ERR timeout is not an integer or out of range"))
@@ -190,12 +190,12 @@ public final class ServerCommands {
   private void process(CommandTable table) {
     table.add(
         spec("shutdown", -1, "1.0.0", ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
-            .does("Shuts down the server.", "[NOSAVE|SAVE] [NOW] [FORCE] [ABORT]")
-            .runs(this::shutdown));
+            .docs("Shuts down the server.", "[NOSAVE|SAVE] [NOW] [FORCE] [ABORT]")
+            .build(this::shutdown));
     table.add(
         spec("lolwut", -1, "5.0.0", READONLY, FAST)
-            .does("Shows a drawing of a trimaran and the Redis version.", "[VERSION version]")
-            .runs(call ->
+            .docs("Shows a drawing of a trimaran and the Redis version.", "[VERSION version]")
+            .build(call ->
                 call.reply()
                     .verbatim(
                         "   |\\      |\\      |\\\n"
@@ -206,8 +206,8 @@ public final class ServerCommands {
       if (!table.has(name)) {
         table.add(
             spec(name, -1, "1.0.0", ADMIN, NOSCRIPT)
-                .does("Not available, because this cache has no data directory.", "")
-                .runs(_ -> {
+                .docs("Not available, because this cache has no data directory.", "")
+                .build(_ -> {
                   throw NO_DISK;
                 }));
       }

@@ -13,7 +13,7 @@ import java.util.Locale;
 public final class Slowlog {
 
   private static final int MAX_ARGUMENTS = 32;
-  private static final int MAX_BYTES = 128;
+  private static final int MAX_ARGUMENT_BYTES = 128;
 
   private record Entry(
       long id, long atSeconds, long micros, byte[][] arguments, String address, String name) {}
@@ -56,10 +56,11 @@ public final class Slowlog {
             utf8(
                 String.format(
                     Locale.ROOT, "... (%d more arguments)", request.count() - MAX_ARGUMENTS + 1));
-      } else if (length > MAX_BYTES) {
-        byte[] suffix = utf8(String.format(Locale.ROOT, "... (%d more bytes)", length - MAX_BYTES));
-        byte[] truncated = Arrays.copyOf(request.copy(i), MAX_BYTES + suffix.length);
-        System.arraycopy(suffix, 0, truncated, MAX_BYTES, suffix.length);
+      } else if (length > MAX_ARGUMENT_BYTES) {
+        byte[] suffix =
+            utf8(String.format(Locale.ROOT, "... (%d more bytes)", length - MAX_ARGUMENT_BYTES));
+        byte[] truncated = Arrays.copyOf(request.copy(i), MAX_ARGUMENT_BYTES + suffix.length);
+        System.arraycopy(suffix, 0, truncated, MAX_ARGUMENT_BYTES, suffix.length);
         arguments[i] = truncated;
       } else {
         arguments[i] = request.copy(i);

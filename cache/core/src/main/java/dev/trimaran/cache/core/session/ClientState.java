@@ -25,7 +25,7 @@ public interface ClientState {
   }
 
   /** Returns the number of requests queued in the transaction, or -1 outside a transaction. */
-  default int queued() {
+  default int queuedCount() {
     return -1;
   }
 

@@ -17,7 +17,7 @@ public interface Identity {
         }
 
         @Override
-        public boolean readsAllKeys(String command) {
+        public boolean mayReadAllKeys(String command) {
           return true;
         }
       };
@@ -32,5 +32,5 @@ public interface Identity {
    * Returns whether the user may read every key with the given command. This permission is required
    * when a command chooses the keys to read based on stored values, as {@code SORT ... BY} does.
    */
-  boolean readsAllKeys(String command);
+  boolean mayReadAllKeys(String command);
 }

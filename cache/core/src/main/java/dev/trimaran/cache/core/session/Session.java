@@ -39,7 +39,7 @@ public final class Session {
   private boolean noTouch;
   private boolean inScript;
   private boolean monitor;
-  private boolean closing;
+  private boolean isClosing;
   private long connectedAtMs;
   private long lastRequestMs;
   private String lastCommand = "NULL";
@@ -212,13 +212,13 @@ public final class Session {
   }
 
   /** Returns whether the connection will be closed after its pending replies have been sent. */
-  public boolean closing() {
-    return closing;
+  public boolean isClosing() {
+    return isClosing;
   }
 
   /** Closes the connection after its pending replies have been sent. */
   public void close() {
-    closing = true;
+    isClosing = true;
     outbox.close();
   }
 

@@ -30,7 +30,7 @@ public final class Sessions {
   }
 
   /** Returns the sessions of one user. */
-  public List<Session> of(String user) {
+  public List<Session> ofUser(String user) {
     return byId.values().stream()
         .filter(session -> session.identity().name().equals(user))
         .toList();

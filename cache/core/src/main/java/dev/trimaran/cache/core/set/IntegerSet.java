@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 final class IntegerSet {
 
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 16 + Bytes.ARRAY_HEADER;
   private static final int INITIAL_BYTES = 8;
 
   private byte[] data = new byte[INITIAL_BYTES];

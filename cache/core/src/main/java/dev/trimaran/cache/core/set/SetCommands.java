@@ -39,98 +39,98 @@ public final class SetCommands {
     table.add(
         spec("sadd", -3, "1.0.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.INSERT)
-            .does("Adds members.", "key member [member ...]")
-            .runs(members::add));
+            .docs("Adds members.", "key member [member ...]")
+            .build(members::add));
     table.add(
         spec("srem", -3, "1.0.0", WRITE, FAST)
             .key(KeyUse.DELETE)
-            .does(
+            .docs(
                 "Removes members. Deletes the set if no members remain.", "key member [member ...]")
-            .runs(members::remove));
+            .build(members::remove));
     table.add(
         spec("smove", 4, "1.0.0", WRITE, FAST)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
-            .does("Moves a member to another set.", "source destination member")
-            .runs(members::move));
+            .docs("Moves a member to another set.", "source destination member")
+            .build(members::move));
     table.add(
         spec("sismember", 3, "1.0.0", READONLY, FAST)
             .key(KeyUse.METADATA)
-            .does("Returns whether a value is a member of the set.", "key member")
-            .runs(members::has));
+            .docs("Returns whether a value is a member of the set.", "key member")
+            .build(members::has));
     table.add(
         spec("smismember", -3, "6.2.0", READONLY, FAST)
-            .does("Returns whether each value is a member of the set.", "key member [member ...]")
-            .runs(members::hasMany));
+            .docs("Returns whether each value is a member of the set.", "key member [member ...]")
+            .build(members::hasMany));
     table.add(
         spec("scard", 2, "1.0.0", READONLY, FAST)
             .key(KeyUse.METADATA)
-            .does("Returns the number of members.", "key")
-            .runs(members::size));
+            .docs("Returns the number of members.", "key")
+            .build(members::size));
     table.add(
         spec("smembers", 2, "1.0.0", READONLY)
-            .does("Returns all members.", "key")
-            .runs(members::all));
+            .docs("Returns all members.", "key")
+            .build(members::all));
   }
 
   private static void samples(CommandTable table, SetSamples samples) {
     table.add(
         spec("spop", -2, "1.0.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Removes and returns random members.", "key [count]")
-            .runs(samples::pop));
+            .docs("Removes and returns random members.", "key [count]")
+            .build(samples::pop));
     table.add(
         spec("srandmember", -2, "1.0.0", READONLY)
-            .does("Returns random members.", "key [count]")
-            .runs(samples::random));
+            .docs("Returns random members.", "key [count]")
+            .build(samples::random));
     table.add(
         spec("sscan", -3, "2.8.0", READONLY)
-            .does(
+            .docs(
                 "Iterates incrementally over the members.",
                 "key cursor [MATCH pattern] [COUNT count]")
-            .runs(samples::scan));
+            .build(samples::scan));
   }
 
   private static void algebra(CommandTable table, SetAlgebra algebra) {
     table.add(
         spec("sinter", -2, "1.0.0", READONLY)
             .keys(KeySpec.range(1, -1, 1, KeyUse.READ))
-            .does("Returns the intersection of sets.", "key [key ...]")
-            .runs(algebra::intersect));
+            .docs("Returns the intersection of sets.", "key [key ...]")
+            .build(algebra::intersect));
     table.add(
         spec("sunion", -2, "1.0.0", READONLY)
             .keys(KeySpec.range(1, -1, 1, KeyUse.READ))
-            .does("Returns the union of sets.", "key [key ...]")
-            .runs(algebra::unite));
+            .docs("Returns the union of sets.", "key [key ...]")
+            .build(algebra::unite));
     table.add(
         spec("sdiff", -2, "1.0.0", READONLY)
             .keys(KeySpec.range(1, -1, 1, KeyUse.READ))
-            .does(
+            .docs(
                 "Returns the members of the first set that are in none of the others.",
                 "key [key ...]")
-            .runs(algebra::subtract));
+            .build(algebra::subtract));
     table.add(
         spec("sinterstore", -3, "1.0.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.UPDATE), KeySpec.range(2, -1, 1, KeyUse.READ))
-            .does("Stores the intersection of sets.", "destination key [key ...]")
-            .runs(algebra::storeIntersection));
+            .docs("Stores the intersection of sets.", "destination key [key ...]")
+            .build(algebra::storeIntersection));
     table.add(
         spec("sunionstore", -3, "1.0.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.range(2, -1, 1, KeyUse.READ))
-            .does("Stores the union of sets.", "destination key [key ...]")
-            .runs(algebra::storeUnion));
+            .docs("Stores the union of sets.", "destination key [key ...]")
+            .build(algebra::storeUnion));
     table.add(
         spec("sdiffstore", -3, "1.0.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.range(2, -1, 1, KeyUse.READ))
-            .does(
+            .docs(
                 "Stores the members of the first set that are in none of the others.",
                 "destination key [key ...]")
-            .runs(algebra::storeDifference));
+            .build(algebra::storeDifference));
     table.add(
         spec("sintercard", -3, "7.0.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
-            .does(
+            .docs(
                 "Returns the size of the intersection of sets, up to a limit.",
                 "numkeys key [key ...] [LIMIT limit]")
-            .runs(algebra::countIntersection));
+            .build(algebra::countIntersection));
   }
 }

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SetValue implements CollectionValue, Sampleable {
 
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 24;
-  private static final int LIST_MEMBERS = 64;
-  private static final int LIST_BYTES = 2048;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 24;
+  private static final int MAX_LIST_MEMBERS = 64;
+  private static final int MAX_LIST_BYTES = 2048;
   private static final long MAX_INTEGERS = 1L << 27;
   private static final View EMPTY = new View();
 
@@ -110,7 +110,7 @@ public final class SetValue implements CollectionValue, Sampleable {
     if (numbers != null) {
       if (member.isInteger()) {
         boolean added = numbers.add(member.integer());
-        if (added && numbers.size() > Math.min(MAX_INTEGERS, limits.setIntegers())) {
+        if (added && numbers.size() > Math.min(MAX_INTEGERS, limits.maxIntsetEntries())) {
           convertToStrings(numbers);
         }
         return added;
@@ -124,7 +124,8 @@ public final class SetValue implements CollectionValue, Sampleable {
     if (small.find(member, 1) >= 0) {
       return false;
     }
-    if (small.count() < LIST_MEMBERS && (long) small.end() + member.length() <= LIST_BYTES) {
+    if (small.count() < MAX_LIST_MEMBERS
+        && (long) small.end() + member.length() <= MAX_LIST_BYTES) {
       small.add(member);
       return true;
     }
@@ -153,7 +154,7 @@ public final class SetValue implements CollectionValue, Sampleable {
   }
 
   private void convertToStrings(IntegerSet numbers) {
-    if (numbers.size() < LIST_MEMBERS) {
+    if (numbers.size() < MAX_LIST_MEMBERS) {
       PackedList small = new PackedList();
       forEach((member, unused) -> small.add(member));
       list = small;

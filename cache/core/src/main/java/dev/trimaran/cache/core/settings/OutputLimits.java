@@ -40,16 +40,16 @@ public final class OutputLimits {
           "Wrong number of arguments in buffer limit configuration.");
     }
     for (int i = 0; i < words.length; i += 4) {
-      String named = CLASSES.get(words[i].toLowerCase(Locale.ROOT));
-      if (named == null) {
+      String clientClass = CLASSES.get(words[i].toLowerCase(Locale.ROOT));
+      if (clientClass == null) {
         throw new IllegalArgumentException(
             "Invalid client class specified in buffer limit configuration.");
       }
-      limits.put(named, limit(words[i + 1], words[i + 2], words[i + 3]));
+      limits.put(clientClass, limit(words[i + 1], words[i + 2], words[i + 3]));
     }
     StringBuilder text = new StringBuilder();
-    limits.forEach((named, limit) ->
-        text.append(text.isEmpty() ? "" : " ").append(named).append(' ').append(limit));
+    limits.forEach((clientClass, limit) ->
+        text.append(text.isEmpty() ? "" : " ").append(clientClass).append(' ').append(limit));
     return text.toString();
   }
 

@@ -59,7 +59,7 @@ public final class Settings {
   }
 
   /** Adds a mutable parameter whose current value is read from {@code source}. */
-  public void live(
+  public void addLive(
       String name, ParameterType kind, Supplier<String> source, Consumer<String> onChange) {
     put(name, new Parameter(kind, "", onChange, source));
   }

@@ -29,18 +29,18 @@ public final class SortCommands {
                 KeySpec.anywhere(KeyUse.READ),
                 KeySpec.anywhere(KeyUse.OVERWRITE))
             .group(Group.GENERIC, "1.0.0")
-            .does(
+            .docs(
                 "Sorts the elements of a list, set or sorted set, and optionally stores the"
                     + " result.",
                 SYNTAX + " [STORE destination]")
-            .runs(call -> Sort.run(call, true)));
+            .build(call -> Sort.run(call, true)));
     table.add(
         CommandSpec.named("sort_ro")
             .arity(-2)
             .flags(READONLY, MOVABLEKEYS)
             .keys(KeySpec.at(1, KeyUse.READ), KeySpec.anywhere(KeyUse.READ))
             .group(Group.GENERIC, "7.0.0")
-            .does("Returns the sorted elements of a list, set or sorted set.", SYNTAX)
-            .runs(call -> Sort.run(call, false)));
+            .docs("Returns the sorted elements of a list, set or sorted set.", SYNTAX)
+            .build(call -> Sort.run(call, false)));
   }
 }

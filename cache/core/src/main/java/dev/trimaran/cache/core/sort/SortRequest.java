@@ -110,7 +110,7 @@ record SortRequest(
      * refer to any key.
      */
     private void checkPatternAllowed(boolean pattern, String option) {
-      if (pattern && !call.session().identity().readsAllKeys(mayStore ? "sort" : "sort_ro")) {
+      if (pattern && !call.session().identity().mayReadAllKeys(mayStore ? "sort" : "sort_ro")) {
         throw new CommandException(
             "ERR " + option + " option of SORT denied due to insufficient ACL permissions.");
       }

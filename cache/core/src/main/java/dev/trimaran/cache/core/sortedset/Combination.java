@@ -12,7 +12,7 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
   void union(Source[] sources) {
     for (Source source : Source.bySize(sources)) {
       source.forEach((member, score) -> {
-        double weighted = orZero(source.weight() * score);
+        double weighted = nanToZero(source.weight() * score);
         double before = result.score(member);
         double after = Double.isNaN(before) ? weighted : aggregate.of(before, weighted);
         result.put(member, before, after, limits);
@@ -24,7 +24,7 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
     Source[] sorted = Source.bySize(sources);
     Source smallest = sorted[0];
     smallest.forEach((member, score) -> {
-      double combined = orZero(smallest.weight() * score);
+      double combined = nanToZero(smallest.weight() * score);
       for (int i = 1; i < sorted.length; i++) {
         double other = sorted[i].score(member);
         if (Double.isNaN(other)) {
@@ -47,7 +47,7 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
     });
   }
 
-  private static double orZero(double score) {
+  private static double nanToZero(double score) {
     return Double.isNaN(score) ? 0 : score;
   }
 }

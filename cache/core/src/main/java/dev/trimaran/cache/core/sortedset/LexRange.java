@@ -49,7 +49,7 @@ record LexRange(Bound min, Bound max) implements Range {
   }
 
   @Override
-  public Span in(RankedMembers members, boolean reverse) {
+  public Span ranksIn(RankedMembers members, boolean reverse) {
     if (members.size() > MAX_SCANNED_SIZE) {
       return new Span(members.countBefore(min), members.countBefore(max));
     }

@@ -13,5 +13,5 @@ sealed interface Range permits RankRange, ScoreRange, LexRange {
    *
    * @param reverse whether the members are requested from highest to lowest
    */
-  Span in(RankedMembers members, boolean reverse);
+  Span ranksIn(RankedMembers members, boolean reverse);
 }

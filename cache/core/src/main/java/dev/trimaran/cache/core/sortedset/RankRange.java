@@ -15,7 +15,7 @@ record RankRange(long from, long to) implements Range {
   }
 
   @Override
-  public Span in(RankedMembers members, boolean reverse) {
+  public Span ranksIn(RankedMembers members, boolean reverse) {
     int size = members.size();
     long first = Math.max(0, from < 0 ? from + size : from);
     long last = Math.min(size - 1L, to < 0 ? to + size : to);

@@ -55,7 +55,7 @@ record ScoreRange(double min, boolean minOpen, double max, boolean maxOpen) impl
   }
 
   @Override
-  public Span in(RankedMembers members, boolean reverse) {
+  public Span ranksIn(RankedMembers members, boolean reverse) {
     Bound bound = new Bound();
     int first = members.countBefore(minOpen ? bound.afterScore(min) : bound.beforeScore(min));
     int end = members.countBefore(maxOpen ? bound.beforeScore(max) : bound.afterScore(max));

@@ -47,225 +47,225 @@ public final class SortedSetCommands {
     table.add(
         spec("zadd", -4, "1.2.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
-            .does(
+            .docs(
                 "Adds members, or changes their scores.",
                 "key [NX|XX] [GT|LT] [CH] [INCR] score member [score member ...]")
-            .runs(writes::add));
+            .build(writes::add));
     table.add(
         spec("zincrby", 4, "1.2.0", WRITE, DENYOOM, FAST)
-            .does("Increments the score of a member.", "key increment member")
-            .runs(writes::increment));
+            .docs("Increments the score of a member.", "key increment member")
+            .build(writes::increment));
     table.add(
         spec("zrem", -3, "1.2.0", WRITE, FAST)
             .key(KeyUse.DELETE)
-            .does(
+            .docs(
                 "Removes members. Deletes the sorted set if no members remain.",
                 "key member [member ...]")
-            .runs(writes::remove));
+            .build(writes::remove));
   }
 
   private static void reads(CommandTable table, SortedSetReads reads) {
     table.add(
         spec("zscore", 3, "1.2.0", READONLY, FAST)
-            .does("Returns the score of a member.", "key member")
-            .runs(reads::score));
+            .docs("Returns the score of a member.", "key member")
+            .build(reads::score));
     table.add(
         spec("zmscore", -3, "6.2.0", READONLY, FAST)
-            .does("Returns the scores of several members.", "key member [member ...]")
-            .runs(reads::scores));
+            .docs("Returns the scores of several members.", "key member [member ...]")
+            .build(reads::scores));
     table.add(
         spec("zcard", 2, "1.2.0", READONLY, FAST)
             .key(KeyUse.METADATA)
-            .does("Returns the number of members.", "key")
-            .runs(reads::size));
+            .docs("Returns the number of members.", "key")
+            .build(reads::size));
     table.add(
         spec("zcount", 4, "2.0.0", READONLY, FAST)
-            .does("Counts the members in a range of scores.", "key min max")
-            .runs(reads::countScores));
+            .docs("Counts the members in a range of scores.", "key min max")
+            .build(reads::countScores));
     table.add(
         spec("zlexcount", 4, "2.8.9", READONLY, FAST)
-            .does("Counts the members in a lexicographic range.", "key min max")
-            .runs(reads::countMembers));
+            .docs("Counts the members in a lexicographic range.", "key min max")
+            .build(reads::countMembers));
     table.add(
         spec("zrank", 3, "2.0.0", READONLY, FAST)
-            .does("Returns the rank of a member in ascending score order.", "key member")
-            .runs(reads::rank));
+            .docs("Returns the rank of a member in ascending score order.", "key member")
+            .build(reads::rank));
     table.add(
         spec("zrevrank", 3, "2.0.0", READONLY, FAST)
-            .does("Returns the rank of a member in descending score order.", "key member")
-            .runs(reads::reverseRank));
+            .docs("Returns the rank of a member in descending score order.", "key member")
+            .build(reads::reverseRank));
     table.add(
         spec("zscan", -3, "2.8.0", READONLY)
-            .does(
+            .docs(
                 "Iterates incrementally over members and scores.",
                 "key cursor [MATCH pattern] [COUNT count]")
-            .runs(reads::scan));
+            .build(reads::scan));
     table.add(
         spec("zrandmember", -2, "6.2.0", READONLY)
-            .does("Returns random members.", "key [count [WITHSCORES]]")
-            .runs(reads::random));
+            .docs("Returns random members.", "key [count [WITHSCORES]]")
+            .build(reads::random));
   }
 
   private static void ranges(CommandTable table, SortedSetRanges ranges) {
     table.add(
         spec("zrange", -4, "1.2.0", READONLY)
-            .does(
+            .docs(
                 "Returns the members in a range by rank, by score or lexicographically.",
                 "key start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]")
-            .runs(ranges::range));
+            .build(ranges::range));
     table.add(
         spec("zrangestore", -5, "6.2.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.at(2, KeyUse.READ))
-            .does(
+            .docs(
                 "Stores the members in a range.",
                 "dst src min max [BYSCORE|BYLEX] [REV] [LIMIT offset count]")
-            .runs(ranges::store));
+            .build(ranges::store));
     table.add(
         spec("zrevrange", -4, "1.2.0", READONLY)
-            .does(
+            .docs(
                 "Returns the members in a range of ranks, in descending order.",
                 "key start stop [WITHSCORES]")
-            .runs(ranges::reverse));
+            .build(ranges::reverse));
     table.add(
         spec("zrangebyscore", -4, "1.0.5", READONLY)
-            .does(
+            .docs(
                 "Returns the members in a range of scores.",
                 "key min max [WITHSCORES] [LIMIT offset count]")
-            .runs(ranges::byScore));
+            .build(ranges::byScore));
     table.add(
         spec("zrevrangebyscore", -4, "2.2.0", READONLY)
-            .does(
+            .docs(
                 "Returns the members in a range of scores, in descending order.",
                 "key max min [WITHSCORES] [LIMIT offset count]")
-            .runs(ranges::reverseByScore));
+            .build(ranges::reverseByScore));
     table.add(
         spec("zrangebylex", -4, "2.8.9", READONLY)
-            .does(
+            .docs(
                 "Returns the members in a lexicographic range.", "key min max [LIMIT offset count]")
-            .runs(ranges::byLex));
+            .build(ranges::byLex));
     table.add(
         spec("zrevrangebylex", -4, "2.8.9", READONLY)
-            .does(
+            .docs(
                 "Returns the members in a lexicographic range, in descending order.",
                 "key max min [LIMIT offset count]")
-            .runs(ranges::reverseByLex));
+            .build(ranges::reverseByLex));
   }
 
   private static void removals(CommandTable table, SortedSetRanges ranges) {
     table.add(
         spec("zremrangebyrank", 4, "2.0.0", WRITE)
             .key(KeyUse.DELETE)
-            .does("Removes the members in a range of ranks.", "key start stop")
-            .runs(ranges::removeByRank));
+            .docs("Removes the members in a range of ranks.", "key start stop")
+            .build(ranges::removeByRank));
     table.add(
         spec("zremrangebyscore", 4, "1.2.0", WRITE)
             .key(KeyUse.DELETE)
-            .does("Removes the members in a range of scores.", "key min max")
-            .runs(ranges::removeByScore));
+            .docs("Removes the members in a range of scores.", "key min max")
+            .build(ranges::removeByScore));
     table.add(
         spec("zremrangebylex", 4, "2.8.9", WRITE)
             .key(KeyUse.DELETE)
-            .does("Removes the members in a lexicographic range.", "key min max")
-            .runs(ranges::removeByLex));
+            .docs("Removes the members in a lexicographic range.", "key min max")
+            .build(ranges::removeByLex));
   }
 
   private static void pops(CommandTable table, SortedSetPops pops) {
     table.add(
         spec("zpopmin", -2, "5.0.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Removes and returns the members with the lowest scores.", "key [count]")
-            .runs(pops::popMin));
+            .docs("Removes and returns the members with the lowest scores.", "key [count]")
+            .build(pops::popMin));
     table.add(
         spec("zpopmax", -2, "5.0.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Removes and returns the members with the highest scores.", "key [count]")
-            .runs(pops::popMax));
+            .docs("Removes and returns the members with the highest scores.", "key [count]")
+            .build(pops::popMax));
     table.add(
         spec("bzpopmin", -3, "5.0.0", WRITE, NOSCRIPT, BLOCKING, FAST)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
-            .does(
+            .docs(
                 "Pops the member with the lowest score, blocking until one is available.",
                 "key [key ...] timeout")
-            .runs(pops::awaitMin));
+            .build(pops::awaitMin));
     table.add(
         spec("bzpopmax", -3, "5.0.0", WRITE, NOSCRIPT, BLOCKING, FAST)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
-            .does(
+            .docs(
                 "Pops the member with the highest score, blocking until one is available.",
                 "key [key ...] timeout")
-            .runs(pops::awaitMax));
+            .build(pops::awaitMax));
     table.add(
         spec("zmpop", -4, "7.0.0", WRITE, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ_AND_DELETE))
-            .does(
+            .docs(
                 "Pops members from the first non-empty sorted set.",
                 "numkeys key [key ...] MIN|MAX [COUNT count]")
-            .runs(pops::popMany));
+            .build(pops::popMany));
     table.add(
         spec("bzmpop", -5, "7.0.0", WRITE, BLOCKING, MOVABLEKEYS)
             .keys(KeySpec.counted(2, KeyUse.READ_AND_DELETE))
-            .does(
+            .docs(
                 "Like ZMPOP, but blocks until a member is available.",
                 "timeout numkeys key [key ...] MIN|MAX [COUNT count]")
-            .runs(pops::awaitMany));
+            .build(pops::awaitMany));
   }
 
   private static void algebra(CommandTable table, SortedSetAlgebra algebra) {
     table.add(
         spec("zunion", -3, "6.2.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
-            .does(
+            .docs(
                 "Returns the union of sorted sets.",
                 "numkeys key [key ...] [WEIGHTS weight [weight ...]]"
                     + " [AGGREGATE SUM|MIN|MAX] [WITHSCORES]")
-            .runs(algebra::unite));
+            .build(algebra::unite));
     table.add(
         spec("zinter", -3, "6.2.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
-            .does(
+            .docs(
                 "Returns the intersection of sorted sets.",
                 "numkeys key [key ...] [WEIGHTS weight [weight ...]]"
                     + " [AGGREGATE SUM|MIN|MAX] [WITHSCORES]")
-            .runs(algebra::intersect));
+            .build(algebra::intersect));
     table.add(
         spec("zdiff", -3, "6.2.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
-            .does(
+            .docs(
                 "Returns the members of the first sorted set that are in none of the others.",
                 "numkeys key [key ...] [WITHSCORES]")
-            .runs(algebra::subtract));
+            .build(algebra::subtract));
     table.add(
         spec("zintercard", -3, "7.0.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
-            .does(
+            .docs(
                 "Returns the size of the intersection of sorted sets, up to a limit.",
                 "numkeys key [key ...] [LIMIT limit]")
-            .runs(algebra::countIntersection));
+            .build(algebra::countIntersection));
   }
 
   private static void algebraStores(CommandTable table, SortedSetAlgebra algebra) {
     table.add(
         spec("zunionstore", -4, "2.0.0", WRITE, DENYOOM, MOVABLEKEYS)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.counted(2, KeyUse.READ))
-            .does(
+            .docs(
                 "Stores the union of sorted sets.",
                 "destination numkeys key [key ...] [WEIGHTS weight [weight ...]]"
                     + " [AGGREGATE SUM|MIN|MAX]")
-            .runs(algebra::storeUnion));
+            .build(algebra::storeUnion));
     table.add(
         spec("zinterstore", -4, "2.0.0", WRITE, DENYOOM, MOVABLEKEYS)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.counted(2, KeyUse.READ))
-            .does(
+            .docs(
                 "Stores the intersection of sorted sets.",
                 "destination numkeys key [key ...] [WEIGHTS weight [weight ...]]"
                     + " [AGGREGATE SUM|MIN|MAX]")
-            .runs(algebra::storeIntersection));
+            .build(algebra::storeIntersection));
     table.add(
         spec("zdiffstore", -4, "6.2.0", WRITE, DENYOOM, MOVABLEKEYS)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.counted(2, KeyUse.READ))
-            .does(
+            .docs(
                 "Stores the members of the first sorted set that are in none of the others.",
                 "destination numkeys key [key ...]")
-            .runs(algebra::storeDifference));
+            .build(algebra::storeDifference));
   }
 }

@@ -26,16 +26,16 @@ final class SortedSetRanges {
    * The kind of range. For {@code ZRANGE} and {@code ZRANGESTORE}, the options {@code BYSCORE} and
    * {@code BYLEX} select the kind.
    */
-  private enum By {
+  private enum RangeKind {
     RANK,
     SCORE,
     LEX
   }
 
-  private static final CommandException RANK_LIMIT =
+  private static final CommandException LIMIT_WITH_RANK =
       new CommandException(
           "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
-  private static final CommandException LEX_SCORES =
+  private static final CommandException SCORES_WITH_LEX =
       new CommandException("ERR syntax error, WITHSCORES not supported in combination with BYLEX");
   private static final Word WITHSCORES = Word.of("WITHSCORES");
   private static final Word LIMIT = Word.of("LIMIT");
@@ -45,7 +45,7 @@ final class SortedSetRanges {
 
   private final ValueLimits limits;
   private final View member = new View();
-  private By by = By.RANK;
+  private RangeKind by = RangeKind.RANK;
   private boolean allowsBy;
   private boolean reverse;
   private boolean allowsRev;
@@ -58,36 +58,36 @@ final class SortedSetRanges {
   }
 
   void range(Call call) {
-    begin(By.RANK, true, false, true);
+    begin(RangeKind.RANK, true, false, true);
     reply(call);
   }
 
   void reverse(Call call) {
-    begin(By.RANK, false, true, false);
+    begin(RangeKind.RANK, false, true, false);
     reply(call);
   }
 
   void byScore(Call call) {
-    begin(By.SCORE, false, false, false);
+    begin(RangeKind.SCORE, false, false, false);
     reply(call);
   }
 
   void reverseByScore(Call call) {
-    begin(By.SCORE, false, true, false);
+    begin(RangeKind.SCORE, false, true, false);
     reply(call);
   }
 
   void byLex(Call call) {
-    begin(By.LEX, false, false, false);
+    begin(RangeKind.LEX, false, false, false);
     reply(call);
   }
 
   void reverseByLex(Call call) {
-    begin(By.LEX, false, true, false);
+    begin(RangeKind.LEX, false, true, false);
     reply(call);
   }
 
-  private void begin(By by, boolean allowsBy, boolean reverse, boolean allowsRev) {
+  private void begin(RangeKind by, boolean allowsBy, boolean reverse, boolean allowsRev) {
     this.by = by;
     this.allowsBy = allowsBy;
     this.reverse = reverse;
@@ -106,7 +106,7 @@ final class SortedSetRanges {
       reply.array(0);
       return;
     }
-    Span span = range.in(set.members(), reverse).limited(offset, limit, reverse);
+    Span span = range.ranksIn(set.members(), reverse).limited(offset, limit, reverse);
     SortedSets.writeHeader(reply, span.size(), withScores);
     RankedMembers.Cursor cursor = cursor(set, span);
     for (int i = 0; i < span.size() && cursor.next(member); i++) {
@@ -122,13 +122,13 @@ final class SortedSetRanges {
 
   /** Runs {@code ZRANGESTORE}. */
   void store(Call call) {
-    begin(By.RANK, true, false, true);
+    begin(RangeKind.RANK, true, false, true);
     options(call, 5, true);
     Range range = range(call, 3);
     SortedSetValue set = SortedSets.find(call, 2, Access.READ);
     SortedSetValue result = SortedSets.empty(call);
     if (set != null) {
-      Span span = range.in(set.members(), reverse).limited(offset, limit, reverse);
+      Span span = range.ranksIn(set.members(), reverse).limited(offset, limit, reverse);
       RankedMembers.Cursor cursor = cursor(set, span);
       for (int i = 0; i < span.size() && cursor.next(member); i++) {
         result.put(member, cursor.score(), limits);
@@ -151,23 +151,23 @@ final class SortedSetRanges {
         reverse = true;
         allowsRev = false;
       } else if (allowsBy && arguments.is(i, BYLEX)) {
-        by = By.LEX;
+        by = RangeKind.LEX;
         allowsBy = false;
       } else if (allowsBy && arguments.is(i, BYSCORE)) {
-        by = By.SCORE;
+        by = RangeKind.SCORE;
         allowsBy = false;
       } else {
         throw CommandErrors.SYNTAX;
       }
     }
-    if (by == By.RANK) {
+    if (by == RangeKind.RANK) {
       if (limit != -1) {
-        throw RANK_LIMIT;
+        throw LIMIT_WITH_RANK;
       }
       offset = 0;
     }
-    if (withScores && by == By.LEX) {
-      throw LEX_SCORES;
+    if (withScores && by == RangeKind.LEX) {
+      throw SCORES_WITH_LEX;
     }
   }
 
@@ -204,7 +204,7 @@ final class SortedSetRanges {
       return;
     }
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
-    Span span = range.in(set.members(), false);
+    Span span = range.ranksIn(set.members(), false);
     if (span.size() > 0) {
       List<byte[]> removed = new ArrayList<>(span.size());
       RankedMembers.Cursor cursor = set.members().ascending(span.first());

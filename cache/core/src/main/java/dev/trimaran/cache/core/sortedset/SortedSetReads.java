@@ -56,7 +56,7 @@ final class SortedSetReads {
 
   private static void count(Call call, Range range) {
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
-    call.reply().integer(set == null ? 0 : range.in(set.members(), false).size());
+    call.reply().integer(set == null ? 0 : range.ranksIn(set.members(), false).size());
   }
 
   void rank(Call call) {

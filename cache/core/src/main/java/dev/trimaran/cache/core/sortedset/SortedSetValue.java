@@ -15,12 +15,12 @@ import java.util.List;
 
 /**
  * The value of a sorted set. The members are always stored in a {@link RankedMembers}. For
- * compatibility, {@code OBJECT ENCODING} reports {@code listpack} or {@code skiplist} according to
- * the size limits that Redis uses.
+ * compatibility, {@code OBJECT_HEADER ENCODING} reports {@code listpack} or {@code skiplist}
+ * according to the size limits that Redis uses.
  */
 public final class SortedSetValue implements CollectionValue, Sampleable {
 
-  private static final int SHALLOW_BYTES = Bytes.OBJECT + 24;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 24;
 
   private final long seed;
   private final RankedMembers members;
@@ -96,8 +96,8 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
   boolean put(View member, double before, double score, ValueLimits limits) {
     if (reportsListpack
         && Double.isNaN(before)
-        && (member.length() > limits.sortedSetValue()
-            || members.size() >= limits.sortedSetEntries())) {
+        && (member.length() > limits.maxSortedSetValue()
+            || members.size() >= limits.maxSortedSetEntries())) {
       reportsListpack = false;
     }
     return members.put(member, before, reportsListpack && score == 0 ? 0.0 : score);
@@ -122,13 +122,13 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
 
   /** Sets the reported encoding back to {@code listpack} if the set is within the size limits. */
   void markListpackIfSmall(ValueLimits limits) {
-    if (members.size() > limits.sortedSetEntries()) {
+    if (members.size() > limits.maxSortedSetEntries()) {
       return;
     }
     boolean[] fits = {true};
     List<byte[]> zeros = new ArrayList<>();
     members.forEach((member, score) -> {
-      fits[0] &= member.length() <= limits.sortedSetValue();
+      fits[0] &= member.length() <= limits.maxSortedSetValue();
       if (score == 0 && 1 / score < 0) {
         zeros.add(member.copy());
       }

@@ -19,7 +19,7 @@ final class SortedSetWrites {
       new CommandException("ERR XX and NX options at the same time are not compatible");
   private static final CommandException GT_LT_NX =
       new CommandException("ERR GT, LT, and/or NX options at the same time are not compatible");
-  private static final CommandException INCR_ONE =
+  private static final CommandException INCR_WITH_MANY_PAIRS =
       new CommandException("ERR INCR option supports a single increment-element pair");
   private static final CommandException NOT_A_NUMBER =
       new CommandException("ERR resulting score is not a number (NaN)");
@@ -127,7 +127,7 @@ final class SortedSetWrites {
       throw GT_LT_NX;
     }
     if (incr && pairs > 1) {
-      throw INCR_ONE;
+      throw INCR_WITH_MANY_PAIRS;
     }
     added = 0;
     updated = 0;

@@ -17,15 +17,15 @@ final class Cleaner {
    * The fixed overhead of processing one batch, expressed as an equivalent number of bytes. Each
    * batch counts this much toward the work limit, in addition to the size of its records.
    */
-  private static final int BATCH_COST = 16;
+  private static final int BATCH_COST_BYTES = 16;
 
-  private static final int BATCH = 16;
+  private static final int BATCH_SIZE = 16;
 
   private final StoreState state;
   private final Log log;
   private final Entries entries;
-  private final long[] handles = new long[BATCH];
-  private final long[] hashes = new long[BATCH];
+  private final long[] handles = new long[BATCH_SIZE];
+  private final long[] hashes = new long[BATCH_SIZE];
   private @Nullable Slab victim;
   private int at;
   private long prefetchSink;
@@ -57,7 +57,7 @@ final class Cleaner {
       }
       int before = at;
       moveAll(collectBatch(slab));
-      remaining -= at - before + BATCH_COST;
+      remaining -= at - before + BATCH_COST_BYTES;
       if (at >= slab.end) {
         victim = null;
         slab.scanning = false;
@@ -71,7 +71,7 @@ final class Cleaner {
   private int collectBatch(Slab slab) {
     Records records = entries.records;
     int count = 0;
-    while (at < slab.end && count < BATCH) {
+    while (at < slab.end && count < BATCH_SIZE) {
       long handle = Records.handle(slab, at);
       if (Records.kind(records.meta(handle)) != 0) {
         long hash = records.hash(handle, state.hasher);

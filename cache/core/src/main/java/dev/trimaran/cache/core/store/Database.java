@@ -192,7 +192,7 @@ final class Database implements Keyspace {
     long old = locate(key, offset, length, hash);
     long meta = records.meta(handle);
     int flags = (int) meta & ~Records.KEY_OVERFLOW & 0xFF | RecordAllocator.keyFlag(length);
-    allocator.replacing(hash, handle);
+    allocator.prepare(hash, handle);
     long created;
     if (records.isInline(handle) && length <= Records.MAX_INLINE_KEY) {
       int value = length(handle);
@@ -202,7 +202,7 @@ final class Database implements Keyspace {
     } else {
       OverflowValue overflow = toOverflowValue(handle);
       if (overflow.collection == null) {
-        flags = flags & ~Records.KIND | Records.STRING_OVERFLOW;
+        flags = flags & ~Records.KIND_MASK | Records.STRING_OVERFLOW;
       }
       created = allocator.overflow(key, offset, length, overflow);
     }
@@ -243,7 +243,7 @@ final class Database implements Keyspace {
       entries.use(old);
       return old;
     }
-    allocator.replacing(hash, old);
+    allocator.prepare(hash, old);
     long created = strings.create(key, offset, length, value, expiryMs);
     entries.install(hash, old, created);
     return bigKeys.check(created);
@@ -265,7 +265,7 @@ final class Database implements Keyspace {
   }
 
   @Override
-  public boolean edited(long handle) {
+  public boolean isEdited(long handle) {
     return Records.has(records.meta(handle), Records.EDITED);
   }
 
@@ -296,7 +296,7 @@ final class Database implements Keyspace {
     long old = locate(key, offset, length, hash);
     OverflowValue overflow = new OverflowValue();
     overflow.collection = collection;
-    long created = allocator.replacing(hash, old).overflow(key, offset, length, overflow);
+    long created = allocator.prepare(hash, old).overflow(key, offset, length, overflow);
     entries.markLive(created, expiryMs, Records.COLLECTION | RecordAllocator.keyFlag(length));
     entries.install(hash, old, created);
     return bigKeys.check(created);

@@ -57,9 +57,9 @@ final class DatabaseSoftTtls implements SoftTtls {
     byte[] key = records.keyArray(handle);
     long created =
         allocator
-            .replacing(hash, handle)
+            .prepare(hash, handle)
             .overflow(key, records.keyOffset(handle), records.keyLength(handle), overflow);
-    int flags = (int) meta & 0xFF & ~Records.KIND | Records.STRING_OVERFLOW;
+    int flags = (int) meta & 0xFF & ~Records.KIND_MASK | Records.STRING_OVERFLOW;
     entries.markLive(created, Records.expiryTime(meta), flags);
     entries.install(hash, handle, created);
     return created;

@@ -24,7 +24,7 @@ final class Evictor {
    * The fixed overhead of examining one record, expressed as an equivalent number of bytes. Each
    * record counts this much toward the work limit, in addition to the bytes freed.
    */
-  private static final int RECORD_COST = 16;
+  private static final int RECORD_COST_BYTES = 16;
 
   private static final int MAX_BYTES_PER_CALL = 64 << 10;
   private static final int RECLAIM_BYTES = 64 << 10;
@@ -84,13 +84,13 @@ final class Evictor {
   }
 
   boolean makeRoom(long extraBytes) {
-    if (extraBytes > state.memory) {
+    if (extraBytes > state.heapBudget) {
       return false; // The request would not fit even in an empty store.
     }
     // The next write may exceed the limit, so enable eviction in the background. Background
     // eviction is not enabled in a cluster, where the primaries decide what to evict.
     mayShrink |= !state.isClustered && state.policy.ranking() != Policy.Ranking.NONE;
-    long max = Math.min(limit(), state.memory - extraBytes);
+    long max = Math.min(limit(), state.heapBudget - extraBytes);
     if (state.usedBytes() <= max - 3L * Slab.MAX_LENGTH) {
       state.written = 0;
       return true;
@@ -102,8 +102,8 @@ final class Evictor {
    * Frees as much memory as possible without evicting entries, stopping once the store is within
    * its limit. Returns the number of bytes by which the store still exceeds the limit.
    */
-  long excess() {
-    long max = Math.min(limit(), state.memory);
+  long excessBytes() {
+    long max = Math.min(limit(), state.heapBudget);
     while (state.usedBytes() > max && (state.slabs.releaseSpare() || reclaim())) {}
     return Math.max(0, state.usedBytes() - max);
   }
@@ -142,7 +142,7 @@ final class Evictor {
     long goal = Math.min(state.written + state.written / 4, MAX_BYTES_PER_CALL);
     state.written = 0;
     while (goal > 0 && state.usedBytes() > softLimit && evict()) {
-      goal -= released + RECORD_COST;
+      goal -= released + RECORD_COST_BYTES;
     }
     while (state.usedBytes() > max) {
       if (!freeSome()) {

@@ -19,7 +19,7 @@ final class Expirer {
    * the scan of its page also removes the entries that expired up to 1/{@value} of that delay after
    * the timer's due time.
    */
-  private static final int CATCH_UP = 16;
+  private static final int CATCH_UP_DIVISOR = 16;
 
   private static final int MAX_EMPTY_SCANS = 64;
 
@@ -51,17 +51,17 @@ final class Expirer {
 
   private int expirePage(int timer, int max) {
     long time = state.wheel.time();
-    long horizon = time + (state.now - time) / CATCH_UP;
-    Slab slab = state.slabs.at(timer / Slab.PAGES);
+    long horizon = time + (state.now - time) / CATCH_UP_DIVISOR;
+    Slab slab = state.slabs.at(timer / Slab.MAX_PAGES);
     Database owner = slab.log.owner;
     Records records = owner.entries().records;
     boolean wasScanning = slab.scanning;
     slab.scanning = true;
-    int end = Math.min(slab.end, (timer % Slab.PAGES + 1) * Slab.PAGE);
+    int end = Math.min(slab.end, (timer % Slab.MAX_PAGES + 1) * Slab.PAGE_BYTES);
     int removed = 0;
     long earliest = Long.MAX_VALUE;
     long earliestHandle = Keyspace.ABSENT;
-    for (int at = slab.first(timer % Slab.PAGES); at < end; ) {
+    for (int at = slab.first(timer % Slab.MAX_PAGES); at < end; ) {
       long handle = Records.handle(slab, at);
       long meta = records.meta(handle);
       at += Records.size(records.shape(handle));

@@ -27,7 +27,7 @@ final class IndexSegment {
   static final int DOUBLING_LIMIT = 512;
 
   static final int MAX_CAPACITY = 960;
-  private static final int STEP = 64;
+  private static final int CAPACITY_STEP = 64;
   private static final int EXTRA_SLOTS = 16;
 
   long[] slots;
@@ -67,14 +67,14 @@ final class IndexSegment {
     int wanted = entries + entries / 6;
     int capacity = MIN_CAPACITY;
     while (capacity < wanted && capacity < MAX_CAPACITY) {
-      capacity = capacity < DOUBLING_LIMIT ? 2 * capacity : capacity + STEP;
+      capacity = capacity < DOUBLING_LIMIT ? 2 * capacity : capacity + CAPACITY_STEP;
     }
     return capacity;
   }
 
   /** Returns the next larger capacity. */
   int nextCapacity() {
-    return capacity < DOUBLING_LIMIT ? 2 * capacity : capacity + STEP;
+    return capacity < DOUBLING_LIMIT ? 2 * capacity : capacity + CAPACITY_STEP;
   }
 
   /**

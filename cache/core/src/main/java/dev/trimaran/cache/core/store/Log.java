@@ -39,7 +39,7 @@ final class Log {
   /** The bytes that the cleaner must still process, from 0 to {@link #MAX_DEBT}. */
   private long debt;
 
-  private @Nullable Slab mostWasteful;
+  private @Nullable Slab maxWasteful;
 
   Log(StoreState state, Database owner) {
     this.state = state;
@@ -98,9 +98,9 @@ final class Log {
       releaseIfEmpty(slab);
       return;
     }
-    Slab other = mostWasteful;
+    Slab other = maxWasteful;
     if (slab != open && (other == null || waste(slab) > waste(other))) {
-      mostWasteful = slab;
+      maxWasteful = slab;
     }
     addDebt(DEBT_FACTOR / 2 * size);
   }
@@ -122,8 +122,8 @@ final class Log {
     } else {
       after.older = before;
     }
-    if (mostWasteful == slab) {
-      mostWasteful = null;
+    if (maxWasteful == slab) {
+      maxWasteful = null;
     }
     bytes -= slab.bytes.length;
     filled -= slab.end;
@@ -173,8 +173,8 @@ final class Log {
    * compacting it would free too little.
    */
   @Nullable Slab chooseVictim() {
-    Slab best = mostWasteful;
-    mostWasteful = null;
+    Slab best = maxWasteful;
+    maxWasteful = null;
     if (best != null && best.scanning) {
       best = null;
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class OverflowTable {
 
   private static final int CHUNK_BITS = 10;
-  private static final int CHUNK = 1 << CHUNK_BITS;
-  private static final long CHUNK_BYTES = 2 * (16 + 4L * CHUNK);
+  private static final int CHUNK_SIZE = 1 << CHUNK_BITS;
+  private static final long CHUNK_BYTES = 2 * (16 + 4L * CHUNK_SIZE);
 
   private final MemoryTracker memory;
   private @Nullable OverflowValue[][] chunks = new OverflowValue[4][];
@@ -28,7 +28,7 @@ final class OverflowTable {
   }
 
   OverflowValue get(int id) {
-    OverflowValue overflow = chunks[id >> CHUNK_BITS][id & (CHUNK - 1)];
+    OverflowValue overflow = chunks[id >> CHUNK_BITS][id & (CHUNK_SIZE - 1)];
     if (overflow == null) {
       throw new InvariantViolation("a record's overflow ID does not refer to a value");
     }
@@ -38,14 +38,14 @@ final class OverflowTable {
   int add(OverflowValue overflow) {
     int id = firstFree;
     if (id >= 0) {
-      firstFree = nextFree[id >> CHUNK_BITS][id & (CHUNK - 1)];
+      firstFree = nextFree[id >> CHUNK_BITS][id & (CHUNK_SIZE - 1)];
     } else {
       id = used++;
       if (id >> CHUNK_BITS == chunkCount) {
         addChunk();
       }
     }
-    chunks[id >> CHUNK_BITS][id & (CHUNK - 1)] = overflow;
+    chunks[id >> CHUNK_BITS][id & (CHUNK_SIZE - 1)] = overflow;
     account(overflow);
     return id;
   }
@@ -54,8 +54,8 @@ final class OverflowTable {
     OverflowValue overflow = get(id);
     memory.add(-overflow.accountedBytes);
     valueBytes -= overflow.accountedBytes;
-    chunks[id >> CHUNK_BITS][id & (CHUNK - 1)] = null;
-    nextFree[id >> CHUNK_BITS][id & (CHUNK - 1)] = firstFree;
+    chunks[id >> CHUNK_BITS][id & (CHUNK_SIZE - 1)] = null;
+    nextFree[id >> CHUNK_BITS][id & (CHUNK_SIZE - 1)] = firstFree;
     firstFree = id;
   }
 
@@ -93,8 +93,8 @@ final class OverflowTable {
       chunks = Arrays.copyOf(chunks, 2 * chunkCount);
       nextFree = Arrays.copyOf(nextFree, 2 * chunkCount);
     }
-    chunks[chunkCount] = new OverflowValue[CHUNK];
-    nextFree[chunkCount] = new int[CHUNK];
+    chunks[chunkCount] = new OverflowValue[CHUNK_SIZE];
+    nextFree[chunkCount] = new int[CHUNK_SIZE];
     chunkCount++;
     memory.add(CHUNK_BYTES);
   }

@@ -12,7 +12,7 @@ import dev.trimaran.cache.core.model.Arguments;
  */
 final class Prefetch {
 
-  private static final int BATCH = 32;
+  private static final int BATCH_SIZE = 32;
 
   /** The size of a CPU cache line. */
   private static final int CACHE_LINE_BYTES = 64;
@@ -20,7 +20,7 @@ final class Prefetch {
   private final Entries entries;
   private final Records records;
   private final Hasher hasher;
-  private final long[] hashes = new long[BATCH];
+  private final long[] hashes = new long[BATCH_SIZE];
 
   /** Accumulates the values read, so that the compiler cannot eliminate the reads. */
   private long sink;
@@ -32,7 +32,7 @@ final class Prefetch {
   }
 
   void read(Arguments keys, int first, int step) {
-    for (int next = first; next < keys.count(); next += step * BATCH) {
+    for (int next = first; next < keys.count(); next += step * BATCH_SIZE) {
       readBatch(keys, next, step);
     }
   }
@@ -53,7 +53,7 @@ final class Prefetch {
   private void readBatch(Arguments keys, int first, int step) {
     long sum = 0;
     int count = 0;
-    for (int i = first; i < keys.count() && count < BATCH; i += step) {
+    for (int i = first; i < keys.count() && count < BATCH_SIZE; i += step) {
       long hash = hasher.hash(keys.array(), keys.offset(i), keys.length(i));
       hashes[count++] = hash;
       sum += entries.index(hash).prefetch(hash);

@@ -33,7 +33,7 @@ final class RecordAllocator {
    * or into the main log if it was evicted recently. A new key that this node stores only as a
    * replica goes into a third log, which is reserved for such entries.
    */
-  RecordAllocator replacing(long hash, long old) {
+  RecordAllocator prepare(long hash, long old) {
     if (old == Keyspace.ABSENT) {
       log =
           !state.owns(hash) ? entries.replicas : state.isGhost(hash) ? entries.main : entries.small;
@@ -57,7 +57,7 @@ final class RecordAllocator {
   long inline(byte[] key, int offset, int length, int value, int slack) {
     long handle = entries.allocate(log, length, value, slack, stats);
     System.arraycopy(
-        key, offset, records.array(handle), Records.offset(handle) + Records.HEADER, length);
+        key, offset, records.array(handle), Records.offset(handle) + Records.HEADER_BYTES, length);
     return handle;
   }
 

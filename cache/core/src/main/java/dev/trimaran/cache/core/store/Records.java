@@ -23,7 +23,7 @@ import java.util.Arrays;
  */
 final class Records {
 
-  static final int HEADER = 24;
+  static final int HEADER_BYTES = 24;
 
   /** The maximum length of a key that is stored in the record itself. */
   static final int MAX_INLINE_KEY = 1024;
@@ -43,7 +43,7 @@ final class Records {
   static final int COLLECTION = 3;
 
   /** The mask that selects the kind from the flags. */
-  static final int KIND = 3;
+  static final int KIND_MASK = 3;
 
   /** The flag for a string that has been edited in place. */
   static final int EDITED = 4;
@@ -107,7 +107,7 @@ final class Records {
   }
 
   static int kind(long meta) {
-    return (int) meta & KIND;
+    return (int) meta & KIND_MASK;
   }
 
   /** Returns the word with the access statistics and the lengths. */
@@ -148,12 +148,12 @@ final class Records {
 
   /** Returns the size in bytes of a record with this shape. */
   static int size(long shape) {
-    return HEADER + keyBytes(shape) + valueBytes(shape) + slack(shape);
+    return HEADER_BYTES + keyBytes(shape) + valueBytes(shape) + slack(shape);
   }
 
   /** Returns the offset of the value in the record's array. */
   int valueOffset(long handle) {
-    return offset(handle) + HEADER + keyBytes(shape(handle));
+    return offset(handle) + HEADER_BYTES + keyBytes(shape(handle));
   }
 
   /** Returns whether the value is stored in the record itself. */
@@ -178,7 +178,7 @@ final class Records {
   }
 
   int keyOffset(long handle) {
-    return has(meta(handle), KEY_OVERFLOW) ? 0 : offset(handle) + HEADER;
+    return has(meta(handle), KEY_OVERFLOW) ? 0 : offset(handle) + HEADER_BYTES;
   }
 
   int keyLength(long handle) {
@@ -192,7 +192,7 @@ final class Records {
     if (length > MAX_INLINE_KEY || length == 0) {
       return hasLongOrEmptyKey(handle, key, offset, length);
     }
-    int begin = at + HEADER;
+    int begin = at + HEADER_BYTES;
     return keyBytes(shape) == length && LittleEndian.rangeEquals(array, begin, key, offset, length);
   }
 

@@ -18,9 +18,9 @@ final class Sampler {
    * Determines how entries with a TTL are found. If fewer than one in {@value} entries has a TTL,
    * random sampling would rarely hit such an entry, so the expiry timers are searched instead.
    */
-  private static final int RARE = 16;
+  private static final int RARE_TTL_RATIO = 16;
 
-  private static final int TRIES = 8 * RARE;
+  private static final int MAX_TRIES = 8 * RARE_TTL_RATIO;
 
   private final StoreState state;
   private final @Nullable Database[] databases;
@@ -117,7 +117,7 @@ final class Sampler {
     if (evictable == 0) {
       return Keyspace.ABSENT;
     }
-    for (int i = 0; i < TRIES && evictable > total / RARE; i++) {
+    for (int i = 0; i < MAX_TRIES && evictable > total / RARE_TTL_RATIO; i++) {
       Database database = choose(Math.floorMod(state.randomness.nextLong(), total));
       long handle = database.entries().random(false);
       if (isEligible(database, handle)) {

@@ -4,19 +4,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A large byte array that stores cache entries as records, in the order in which they were
- * appended. A slab is divided into pages of {@value #PAGE} bytes, and a record belongs to the page
- * in which it starts. Each page has one expiry timer for all of its records.
+ * appended. A slab is divided into pages of {@value #PAGE_BYTES} bytes, and a record belongs to the
+ * page in which it starts. Each page has one expiry timer for all of its records.
  */
 final class Slab {
 
-  static final int PAGE = 2048;
-  static final int PAGES = 128;
+  static final int PAGE_BYTES = 2048;
+  static final int MAX_PAGES = 128;
 
   /**
    * The maximum slab length. It is chosen so that the array, including its 16-byte header, has a
    * size that is a power of two.
    */
-  static final int MAX_LENGTH = PAGE * PAGES - 16;
+  static final int MAX_LENGTH = PAGE_BYTES * MAX_PAGES - 16;
 
   final int number;
   final byte[] bytes;
@@ -46,12 +46,12 @@ final class Slab {
     this.number = number;
     this.bytes = bytes;
     this.log = log;
-    firstOffsets = new int[bytes.length / PAGE + 1];
+    firstOffsets = new int[bytes.length / PAGE_BYTES + 1];
   }
 
   /** Returns the memory used by a slab of this length, including its fields and table entries. */
   static long footprint(int length) {
-    return 16 + length + 64 + 16 + 4L * (length / PAGE + 1) + 12;
+    return 16 + length + 64 + 16 + 4L * (length / PAGE_BYTES + 1) + 12;
   }
 
   boolean fits(int size) {
@@ -61,7 +61,7 @@ final class Slab {
   /** Reserves space for a record, and returns its offset. */
   int allocate(int size) {
     int at = end;
-    int page = at / PAGE;
+    int page = at / PAGE_BYTES;
     if (page > 0 && firstOffsets[page] == 0) {
       firstOffsets[page] = at;
     }
@@ -79,6 +79,6 @@ final class Slab {
 
   /** Returns the timer number of the page that contains the offset. */
   int timer(int offset) {
-    return number * PAGES + offset / PAGE;
+    return number * MAX_PAGES + offset / PAGE_BYTES;
   }
 }

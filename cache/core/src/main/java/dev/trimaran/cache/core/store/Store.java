@@ -182,15 +182,15 @@ public final class Store implements MaintainedDatabases {
   }
 
   @Override
-  public void memory(long bytes, long unit) {
+  public void heapBudget(long bytes, long unit) {
     Checks.argument(bytes > 0, "memory must be positive, but is " + bytes);
-    state.memory = bytes;
+    state.heapBudget = bytes;
     state.memoryTracker.unit(unit);
   }
 
   @Override
-  public long memory() {
-    return state.memory;
+  public long heapBudget() {
+    return state.heapBudget;
   }
 
   @Override

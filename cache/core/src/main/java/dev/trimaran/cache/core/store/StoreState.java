@@ -51,7 +51,7 @@ final class StoreState {
   long maxBytes;
 
   /** The heap budget: the number of bytes of Java heap that all databases together may use. */
-  long memory = Long.MAX_VALUE;
+  long heapBudget = Long.MAX_VALUE;
 
   Policy policy;
   int samples;
@@ -103,7 +103,7 @@ final class StoreState {
 
   /** Returns the effective limit: the smaller of {@code maxmemory} and the heap budget. */
   long capacity() {
-    return maxBytes == 0 ? memory : Math.min(maxBytes, memory);
+    return maxBytes == 0 ? heapBudget : Math.min(maxBytes, heapBudget);
   }
 
   boolean owns(long hash) {

@@ -12,7 +12,7 @@ import java.util.Arrays;
  */
 final class Strings {
 
-  private static final int LARGE_STEP = 1 << 20;
+  private static final int MAX_GROWTH_BYTES = 1 << 20;
   private static final int NARROW_SLACK = 8;
 
   private final StoreState state;
@@ -29,7 +29,7 @@ final class Strings {
 
   /**
    * Allocates and fills the record for a string. The caller must first call {@link
-   * RecordAllocator#replacing}, and must add the returned record to the index.
+   * RecordAllocator#prepare}, and must add the returned record to the index.
    */
   long create(byte[] key, int offset, int length, StringValue value, long expiryMs) {
     int flags = value.raw() ? Records.EDITED : 0;
@@ -150,7 +150,7 @@ final class Strings {
     int kept = Math.min(length, Records.valueBytes(records.shape(handle)));
     long meta = records.meta(handle);
     int flags = (int) meta & 0xFF | Records.EDITED;
-    allocator.replacing(hash, handle);
+    allocator.prepare(hash, handle);
     long created;
     if (length <= Records.MAX_INLINE_VALUE) {
       int slack = Math.min(Records.MAX_SLACK, length / 2);
@@ -165,7 +165,7 @@ final class Strings {
       overflow.length = length;
       System.arraycopy(records.array(handle), from, overflow.bytes, 0, kept);
       created = allocator.overflow(key, at, keyLength, overflow);
-      flags = flags & ~Records.KIND | Records.STRING_OVERFLOW;
+      flags = flags & ~Records.KIND_MASK | Records.STRING_OVERFLOW;
     }
     entries.markLive(created, Records.expiryTime(meta), flags);
     entries.install(hash, handle, created);
@@ -191,6 +191,7 @@ final class Strings {
    * twice the length. For a string longer than 1 MiB, it is the length plus 1 MiB.
    */
   private static int capacityFor(int length) {
-    return (int) Math.min(Integer.MAX_VALUE - 16L, length + Math.min((long) length, LARGE_STEP));
+    return (int)
+        Math.min(Integer.MAX_VALUE - 16L, length + Math.min((long) length, MAX_GROWTH_BYTES));
   }
 }

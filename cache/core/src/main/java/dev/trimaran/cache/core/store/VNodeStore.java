@@ -33,7 +33,7 @@ public final class VNodeStore {
   static final int DROPPED_BITS = 4;
 
   private static final int HASH_BITS = 48 - DROPPED_BITS;
-  private static final long MIN_RESERVE = 4 << 20;
+  private static final long MIN_RESERVE_BYTES = 4 << 20;
 
   /** Receives entries. It must not modify the store. */
   public interface EntryVisitor {
@@ -222,8 +222,8 @@ public final class VNodeStore {
   }
 
   /** Returns the number of bytes by which the store exceeds its limit. */
-  public long excess() {
-    return evictor.excess();
+  public long excessBytes() {
+    return evictor.excessBytes();
   }
 
   /**
@@ -233,8 +233,8 @@ public final class VNodeStore {
    */
   public boolean isFarOverLimit() {
     long used = state.usedBytes();
-    return used - evictor.limit() > Math.max(MIN_RESERVE, evictor.limit() / 4)
-        || used - state.memory > state.memory / 8;
+    return used - evictor.limit() > Math.max(MIN_RESERVE_BYTES, evictor.limit() / 4)
+        || used - state.heapBudget > state.heapBudget / 8;
   }
 
   /**

@@ -73,12 +73,12 @@ final class VolatileEntries {
   }
 
   private long earliest(int timer) {
-    Slab slab = state.slabs.at(timer / Slab.PAGES);
+    Slab slab = state.slabs.at(timer / Slab.MAX_PAGES);
     Records records = slab.log.owner.entries().records;
-    int end = Math.min(slab.end, (timer % Slab.PAGES + 1) * Slab.PAGE);
+    int end = Math.min(slab.end, (timer % Slab.MAX_PAGES + 1) * Slab.PAGE_BYTES);
     long earliest = Long.MAX_VALUE;
     long found = Keyspace.ABSENT;
-    for (int at = slab.first(timer % Slab.PAGES); at < end; ) {
+    for (int at = slab.first(timer % Slab.MAX_PAGES); at < end; ) {
       long handle = Records.handle(slab, at);
       long meta = records.meta(handle);
       long expiryTime = Records.expiryTime(meta);

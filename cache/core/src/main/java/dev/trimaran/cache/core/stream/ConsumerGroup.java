@@ -23,8 +23,8 @@ final class ConsumerGroup {
   /** Marks an entry count that cannot be determined. */
   static final long UNKNOWN = -1;
 
-  private static final int SHALLOW_BYTES = 208 + Bytes.ARRAY + Footprint.TREE_NODE;
-  private static final int CONSUMER_BYTES = 48 + Bytes.ARRAY + Footprint.TREE_NODE;
+  private static final int SHALLOW_BYTES = 208 + Bytes.ARRAY_HEADER + Footprint.TREE_NODE_BYTES;
+  private static final int CONSUMER_BYTES = 48 + Bytes.ARRAY_HEADER + Footprint.TREE_NODE_BYTES;
 
   /**
    * The size in bytes of a slot in {@link #byNumber}. The slot remains allocated after its consumer
@@ -173,7 +173,7 @@ final class ConsumerGroup {
   }
 
   private PendingEntry entry(long[] rows, int at) {
-    int values = at + IdTable.ID;
+    int values = at + IdTable.ID_LONGS;
     GroupConsumer consumer = Objects.requireNonNull(byNumber.get((int) rows[values]));
     return new PendingEntry(IdTable.id(rows, at), consumer, rows[values + 1], rows[values + 2]);
   }

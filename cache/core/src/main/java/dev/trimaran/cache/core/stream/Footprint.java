@@ -7,7 +7,7 @@ package dev.trimaran.cache.core.stream;
 final class Footprint {
 
   /** The size of a {@code TreeMap} node, including the ID or name that is its key. */
-  static final int TREE_NODE = 72;
+  static final int TREE_NODE_BYTES = 72;
 
   private long bytes;
 

@@ -10,10 +10,10 @@ import dev.trimaran.cache.core.model.Word;
 /** The subcommands of {@code XGROUP}. Each takes a key followed by a group name. */
 final class GroupCommands {
 
-  private static final int KEY = 2;
-  private static final int GROUP = 3;
-  private static final int ID = 4;
-  private static final int CONSUMER = 4;
+  private static final int KEY_ARG = 2;
+  private static final int GROUP_ARG = 3;
+  private static final int ID_ARG = 4;
+  private static final int CONSUMER_ARG = 4;
   private static final int FIRST_OPTION = 5;
 
   private static final Word MKSTREAM = Word.of("MKSTREAM");
@@ -37,26 +37,27 @@ final class GroupCommands {
   void create(Call call) {
     GroupOptions options = GroupOptions.read(call, true);
     StreamValue stream =
-        options.createStream() ? Streams.find(call, KEY, Access.WRITE) : stream(call);
+        options.createStream() ? Streams.find(call, KEY_ARG, Access.WRITE) : stream(call);
     if (call.count() > FIRST_OPTION + 3) {
       throw Streams.badSubcommand(call, "XGROUP");
     }
     StreamId last = stream == null ? StreamId.MIN : stream.lastId();
-    StreamId id = IdArguments.isSymbol(call, ID, '$') ? last : IdArguments.id(call, ID);
-    Name name = Name.of(call.arguments(), GROUP);
+    StreamId id = IdArguments.isSymbol(call, ID_ARG, '$') ? last : IdArguments.id(call, ID_ARG);
+    Name name = Name.of(call.arguments(), GROUP_ARG);
     if (stream == null) {
-      stream = Streams.create(call, KEY);
+      stream = Streams.create(call, KEY_ARG);
       Arguments args = call.arguments();
-      call.effects().modified(call.keys(), args.array(), args.offset(KEY), args.length(KEY));
+      call.effects()
+          .modified(call.keys(), args.array(), args.offset(KEY_ARG), args.length(KEY_ARG));
     } else if (stream.group(name) != null) {
       throw GROUP_EXISTS;
     }
     ConsumerGroup group = stream.addGroup(name);
     group.moveTo(id, options.entriesRead());
     stream.limitEntriesRead(group);
-    journal.position("CREATE", call, KEY, group).word("MKSTREAM").end(call);
+    journal.position("CREATE", call, KEY_ARG, group).word("MKSTREAM").end(call);
     call.reply().ok();
-    Streams.metadataChanged(call, KEY, "xgroup-create");
+    Streams.metadataChanged(call, KEY_ARG, "xgroup-create");
   }
 
   void setId(Call call) {
@@ -66,50 +67,50 @@ final class GroupCommands {
     if (call.count() > FIRST_OPTION + 2) {
       throw Streams.badSubcommand(call, "XGROUP");
     }
-    boolean toEnd = IdArguments.isSymbol(call, ID, '$');
+    boolean toEnd = IdArguments.isSymbol(call, ID_ARG, '$');
     group.moveTo(
-        toEnd ? stream.lastId() : IdArguments.idOrEdge(call, ID, 0), options.entriesRead());
+        toEnd ? stream.lastId() : IdArguments.idOrEdge(call, ID_ARG, 0), options.entriesRead());
     stream.limitEntriesRead(group);
-    journal.position("SETID", call, KEY, group).end(call);
+    journal.position("SETID", call, KEY_ARG, group).end(call);
     call.reply().ok();
-    Streams.metadataChanged(call, KEY, "xgroup-setid");
+    Streams.metadataChanged(call, KEY_ARG, "xgroup-setid");
   }
 
   void destroy(Call call) {
     StreamValue stream = stream(call);
-    ConsumerGroup group = stream.group(Name.of(call.arguments(), GROUP));
+    ConsumerGroup group = stream.group(Name.of(call.arguments(), GROUP_ARG));
     call.reply().integer(group == null ? 0 : 1);
     if (group != null) {
       stream.removeGroup(group);
-      Streams.metadataChanged(call, KEY, "xgroup-destroy");
+      Streams.metadataChanged(call, KEY_ARG, "xgroup-destroy");
       Arguments args = call.arguments();
-      call.effects().wake(call.keys(), args.array(), args.offset(KEY), args.length(KEY));
+      call.effects().wake(call.keys(), args.array(), args.offset(KEY_ARG), args.length(KEY_ARG));
     }
   }
 
   void createConsumer(Call call) {
     ConsumerGroup group = group(call, stream(call));
-    Name name = Name.of(call.arguments(), CONSUMER);
+    Name name = Name.of(call.arguments(), CONSUMER_ARG);
     boolean isNew = group.consumer(name) == null;
     call.reply().integer(isNew ? 1 : 0);
     if (isNew) {
       group.addConsumer(name, call.now());
-      Streams.metadataChanged(call, KEY, "xgroup-createconsumer");
+      Streams.metadataChanged(call, KEY_ARG, "xgroup-createconsumer");
     }
   }
 
   void deleteConsumer(Call call) {
     ConsumerGroup group = group(call, stream(call));
-    GroupConsumer consumer = group.consumer(Name.of(call.arguments(), CONSUMER));
+    GroupConsumer consumer = group.consumer(Name.of(call.arguments(), CONSUMER_ARG));
     call.reply().integer(consumer == null ? 0 : consumer.pending().size());
     if (consumer != null) {
       group.removeConsumer(consumer);
-      Streams.metadataChanged(call, KEY, "xgroup-delconsumer");
+      Streams.metadataChanged(call, KEY_ARG, "xgroup-delconsumer");
     }
   }
 
   private static StreamValue stream(Call call) {
-    StreamValue stream = Streams.find(call, KEY, Access.WRITE);
+    StreamValue stream = Streams.find(call, KEY_ARG, Access.WRITE);
     if (stream == null) {
       throw NO_STREAM;
     }
@@ -117,9 +118,9 @@ final class GroupCommands {
   }
 
   private static ConsumerGroup group(Call call, StreamValue stream) {
-    ConsumerGroup group = stream.group(Name.of(call.arguments(), GROUP));
+    ConsumerGroup group = stream.group(Name.of(call.arguments(), GROUP_ARG));
     if (group == null) {
-      throw Streams.noSuchGroup(call, KEY, GROUP);
+      throw Streams.noSuchGroup(call, KEY_ARG, GROUP_ARG);
     }
     return group;
   }

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class IdTable {
 
   /** The number of array elements that the ID occupies at the start of a row. */
-  static final int ID = 2;
+  static final int ID_LONGS = 2;
 
   private static final int BLOCK_ROWS = 64;
   private static final int SHALLOW_BYTES = 80;
-  private static final int BLOCK_BYTES = 24 + Bytes.ARRAY + Footprint.TREE_NODE;
+  private static final int BLOCK_BYTES = 24 + Bytes.ARRAY_HEADER + Footprint.TREE_NODE_BYTES;
 
   /**
    * The blocks of rows. The map key of a block is a lower bound for its IDs: it is at most the
@@ -33,7 +33,7 @@ final class IdTable {
 
   IdTable(int values, Footprint footprint) {
     this.footprint = footprint;
-    width = ID + values;
+    width = ID_LONGS + values;
     footprint.add(SHALLOW_BYTES);
   }
 
@@ -101,7 +101,7 @@ final class IdTable {
       block.count++;
       size++;
     }
-    System.arraycopy(values, 0, block.rows, row * width + ID, width - ID);
+    System.arraycopy(values, 0, block.rows, row * width + ID_LONGS, width - ID_LONGS);
   }
 
   private RowBlock blockFor(StreamId id) {

@@ -31,7 +31,7 @@ final class StreamChunk {
   /** The number of elements in an entry's header: the flags and the two parts of the ID. */
   private static final int HEAD_ELEMENTS = 3;
 
-  private static final int SHALLOW_BYTES = 112 + Bytes.ARRAY + Footprint.TREE_NODE;
+  private static final int SHALLOW_BYTES = 112 + Bytes.ARRAY_HEADER + Footprint.TREE_NODE_BYTES;
 
   private final StreamId base;
   private final ListpackWriter elements;

@@ -47,119 +47,119 @@ public final class StreamCommands {
   private static void writes(CommandTable table, StreamWrites writes) {
     table.add(
         spec("xadd", -5, KeyUse.UPDATE, WRITE, DENYOOM, FAST)
-            .does(
+            .docs(
                 "Appends an entry, and optionally trims the stream.",
                 "key [NOMKSTREAM] [MAXLEN "
                     + TRIM
                     + "|MINID "
                     + TRIM
                     + "] id field value [field value ...]")
-            .runs(writes::add));
+            .build(writes::add));
     table.add(
         spec("xtrim", -4, KeyUse.DELETE, WRITE)
-            .does("Removes the oldest entries.", "key MAXLEN|MINID " + TRIM)
-            .runs(writes::trim));
+            .docs("Removes the oldest entries.", "key MAXLEN|MINID " + TRIM)
+            .build(writes::trim));
     table.add(
         spec("xdel", -3, KeyUse.DELETE, WRITE, FAST)
-            .does("Removes entries by ID.", "key id [id ...]")
-            .runs(writes::delete));
+            .docs("Removes entries by ID.", "key id [id ...]")
+            .build(writes::delete));
     table.add(
         spec("xsetid", -3, KeyUse.UPDATE, WRITE, DENYOOM, FAST)
-            .does(
+            .docs(
                 "Sets the stream's last ID. New entries must have a higher ID.",
                 "key last-id [ENTRIESADDED entries-added] [MAXDELETEDID max-deleted-id]")
-            .runs(writes::setId));
+            .build(writes::setId));
   }
 
   private static void reads(CommandTable table, StreamJournal journal) {
     table.add(
         spec("xlen", 2, KeyUse.METADATA, READONLY, FAST)
-            .does("Returns the number of entries.", "key")
-            .runs(StreamRanges::length));
+            .docs("Returns the number of entries.", "key")
+            .build(StreamRanges::length));
     table.add(
         spec("xrange", -4, KeyUse.READ, READONLY)
-            .does("Returns the entries in a range of IDs.", "key first last [COUNT count]")
-            .runs(call -> StreamRanges.range(call, false)));
+            .docs("Returns the entries in a range of IDs.", "key first last [COUNT count]")
+            .build(call -> StreamRanges.range(call, false)));
     table.add(
         spec("xrevrange", -4, KeyUse.READ, READONLY)
-            .does(
+            .docs(
                 "Returns the entries in a range of IDs, in descending order.",
                 "key last first [COUNT count]")
-            .runs(call -> StreamRanges.range(call, true)));
+            .build(call -> StreamRanges.range(call, true)));
     table.add(
         spec("xread", -4, KeyUse.READ, READONLY, BLOCKING, MOVABLEKEYS)
             .keys(KeySpec.after("STREAMS", 1, KeyUse.READ))
-            .does(
+            .docs(
                 "Returns the entries after an ID, optionally blocking until one is available.",
                 READ + " " + STREAMS)
-            .runs(call -> StreamRead.run(call, journal, false)));
+            .build(call -> StreamRead.run(call, journal, false)));
     table.add(
         spec("xreadgroup", -7, KeyUse.READ, WRITE, BLOCKING, MOVABLEKEYS)
             .keys(KeySpec.after("STREAMS", 4, KeyUse.READ))
-            .does(
+            .docs(
                 "Delivers new entries to a consumer of a group, or redelivers its pending entries.",
                 "GROUP group consumer " + READ + " [NOACK] " + STREAMS)
-            .runs(call -> StreamRead.run(call, journal, true)));
+            .build(call -> StreamRead.run(call, journal, true)));
   }
 
   private static void pending(CommandTable table, Claims claims) {
     table.add(
         spec("xack", -4, KeyUse.UPDATE, WRITE, FAST)
-            .does("Acknowledges pending entries.", "key group id [id ...]")
-            .runs(PendingCommands::acknowledge));
+            .docs("Acknowledges pending entries.", "key group id [id ...]")
+            .build(PendingCommands::acknowledge));
     table.add(
         spec("xpending", -3, KeyUse.READ, READONLY)
-            .does(
+            .docs(
                 "Returns the entries that were delivered and not acknowledged.",
                 "key group [[IDLE milliseconds] first last count [consumer]]")
-            .runs(PendingCommands::pending));
+            .build(PendingCommands::pending));
     table.add(
         spec("xclaim", -6, KeyUse.UPDATE, WRITE, FAST)
-            .does(
+            .docs(
                 "Transfers pending entries to another consumer.",
                 "key group consumer min-idle-time id [id ...] [IDLE milliseconds]"
                     + " [TIME unix-time-milliseconds] [RETRYCOUNT count] [FORCE] [JUSTID]"
                     + " [LASTID last-id]")
-            .runs(claims::claim));
+            .build(claims::claim));
     table.add(
         spec("xautoclaim", -6, KeyUse.DELETE, WRITE, FAST)
             .group(Group.STREAM, "6.2.0")
-            .does(
+            .docs(
                 "Finds idle pending entries and transfers them to a consumer.",
                 "key group consumer min-idle-time first [COUNT count] [JUSTID]")
-            .runs(claims::claimIdle));
+            .build(claims::claimIdle));
   }
 
   private static CommandSpec groups(GroupCommands groups) {
     return CommandSpec.named("xgroup")
         .arity(-2)
         .group(Group.STREAM, "5.0.0")
-        .does("Manages consumer groups and their consumers.", "")
+        .docs("Manages consumer groups and their consumers.", "")
         .with(
             spec("xgroup|create", -5, KeyUse.INSERT, WRITE, DENYOOM)
-                .does(
+                .docs(
                     "Creates a consumer group that reads the entries after an ID.",
                     "key group id [MKSTREAM] [ENTRIESREAD entries-read]")
-                .runs(groups::create))
+                .build(groups::create))
         .with(
             spec("xgroup|setid", -5, KeyUse.UPDATE, WRITE)
-                .does(
+                .docs(
                     "Sets the last delivered ID of a group.",
                     "key group id [ENTRIESREAD entries-read]")
-                .runs(groups::setId))
+                .build(groups::setId))
         .with(
             spec("xgroup|destroy", 4, KeyUse.DELETE, WRITE)
-                .does("Removes a group.", "key group")
-                .runs(groups::destroy))
+                .docs("Removes a group.", "key group")
+                .build(groups::destroy))
         .with(
             spec("xgroup|createconsumer", 5, KeyUse.INSERT, WRITE, DENYOOM)
                 .group(Group.STREAM, "6.2.0")
-                .does("Adds a consumer to a group.", "key group consumer")
-                .runs(groups::createConsumer))
+                .docs("Adds a consumer to a group.", "key group consumer")
+                .build(groups::createConsumer))
         .with(
             spec("xgroup|delconsumer", 5, KeyUse.DELETE, WRITE)
-                .does("Removes a consumer with its pending entries.", "key group consumer")
-                .runs(groups::deleteConsumer))
+                .docs("Removes a consumer with its pending entries.", "key group consumer")
+                .build(groups::deleteConsumer))
         .container();
   }
 
@@ -167,19 +167,19 @@ public final class StreamCommands {
     return CommandSpec.named("xinfo")
         .arity(-2)
         .group(Group.STREAM, "5.0.0")
-        .does("Describes streams, groups and consumers.", "")
+        .docs("Describes streams, groups and consumers.", "")
         .with(
             spec("xinfo|stream", -3, KeyUse.READ, READONLY)
-                .does("Describes a stream.", "key [FULL [COUNT count]]")
-                .runs(call -> new StreamInfo(call).stream()))
+                .docs("Describes a stream.", "key [FULL [COUNT count]]")
+                .build(call -> new StreamInfo(call).stream()))
         .with(
             spec("xinfo|groups", 3, KeyUse.READ, READONLY)
-                .does("Describes the groups of a stream.", "key")
-                .runs(call -> new StreamInfo(call).groups()))
+                .docs("Describes the groups of a stream.", "key")
+                .build(call -> new StreamInfo(call).groups()))
         .with(
             spec("xinfo|consumers", 4, KeyUse.READ, READONLY)
-                .does("Describes the consumers of a group.", "key group")
-                .runs(call -> new StreamInfo(call).consumers()))
+                .docs("Describes the consumers of a group.", "key group")
+                .build(call -> new StreamInfo(call).consumers()))
         .container();
   }
 }

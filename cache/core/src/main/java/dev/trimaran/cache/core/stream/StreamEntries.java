@@ -52,7 +52,7 @@ final class StreamEntries {
   }
 
   /** Returns the ID of the last entry, or {@link StreamId#MIN} if the stream is empty. */
-  StreamId topId() {
+  StreamId lastEntryId() {
     return length == 0 ? StreamId.MIN : edge(true);
   }
 

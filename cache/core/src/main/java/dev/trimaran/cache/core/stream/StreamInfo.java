@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The subcommands of {@code XINFO}. */
 final class StreamInfo {
 
-  private static final int KEY = 2;
+  private static final int KEY_ARG = 2;
   private static final Word FULL = Word.of("FULL");
   private static final Word COUNT = Word.of("COUNT");
 
@@ -29,13 +29,13 @@ final class StreamInfo {
   StreamInfo(Call call) {
     this.call = call;
     reply = call.reply();
-    stream = Streams.require(call, KEY, Access.READ);
+    stream = Streams.require(call, KEY_ARG, Access.READ);
   }
 
   void consumers() {
     ConsumerGroup group = stream.group(Name.of(call.arguments(), 3));
     if (group == null) {
-      throw Streams.noSuchGroup(call, KEY, 3);
+      throw Streams.noSuchGroup(call, KEY_ARG, 3);
     }
     reply.array(group.consumers().size());
     for (GroupConsumer consumer : group.consumers()) {

@@ -97,7 +97,7 @@ public final class StreamPayload {
     }
     check(in.longLength() == entries.length(), "wrong stream length");
     StreamId lastId = readId(in);
-    check(!entries.topId().isAfter(lastId), "last ID below the last entry");
+    check(!entries.lastEntryId().isAfter(lastId), "last ID below the last entry");
     if (type == RdbType.STREAM) {
       stream.setMetadata(lastId, StreamId.MIN, entries.length());
     } else {
@@ -145,7 +145,8 @@ public final class StreamPayload {
           throw new BadPayloadException("a consumer has an entry that is not pending in its group");
         }
         unowned.remove(id);
-        group.assign(new PendingEntry(id, consumer, row[IdTable.ID], row[IdTable.ID + 1]));
+        group.assign(
+            new PendingEntry(id, consumer, row[IdTable.ID_LONGS], row[IdTable.ID_LONGS + 1]));
       }
     }
     check(unowned.size() == 0, "a pending entry without a consumer");

@@ -27,7 +27,7 @@ final class StreamRead {
   /** The maximum number of entries returned after blocking, unless the request gives a count. */
   private static final long COUNT_AFTER_WAIT = 1000;
 
-  private static final CommandException LAST_IN_GROUP =
+  private static final CommandException DOLLAR_ID_IN_GROUP =
       new CommandException(
           "ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history"
               + " of this consumer by specifying a proper ID, or use the > ID to get new messages."
@@ -71,7 +71,7 @@ final class StreamRead {
     if (options.inGroup()) {
       GroupAtKey.require(call, key, options.groupAt(), " in XREADGROUP with GROUP option");
       if (IdArguments.isSymbol(call, id, '$')) {
-        throw LAST_IN_GROUP;
+        throw DOLLAR_ID_IN_GROUP;
       }
       return IdArguments.isSymbol(call, id, '>') ? NEW_ENTRIES : IdArguments.id(call, id);
     }

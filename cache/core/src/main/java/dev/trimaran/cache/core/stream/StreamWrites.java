@@ -63,7 +63,7 @@ final class StreamWrites {
     long removed = trim(stream.entries(), options.trim());
     journal.id(id).arguments(call, first).end(call);
     Streams.reply(call.reply(), id);
-    Streams.changed(call, 1, "xadd");
+    Streams.reportChange(call, 1, "xadd");
     if (removed > 0) {
       call.event(call.keys(), KeyEvent.STREAM, "xtrim", 1);
     }
@@ -114,7 +114,7 @@ final class StreamWrites {
     }
     journal.end(call);
     if (removed > 0) {
-      Streams.changed(call, 1, "xtrim");
+      Streams.reportChange(call, 1, "xtrim");
       call.dirty(removed - 1);
     } else {
       Streams.touch(call, 1);
@@ -132,7 +132,7 @@ final class StreamWrites {
     }
     call.reply().integer(deleted);
     if (deleted > 0) {
-      Streams.changed(call, 1, "xdel");
+      Streams.reportChange(call, 1, "xdel");
       call.dirty(deleted - 1);
     }
   }
@@ -156,7 +156,7 @@ final class StreamWrites {
       }
     }
     StreamValue stream = Streams.require(call, 1, Access.WRITE);
-    requireAtLeast(id, stream.entries().topId(), "the target stream top item");
+    requireAtLeast(id, stream.entries().lastEntryId(), "the target stream top item");
     if (added >= 0 && added < stream.entries().length()) {
       throw FEWER_ADDED;
     }

@@ -42,7 +42,7 @@ final class Streams {
   }
 
   /** Reports a change to the stream's entries. */
-  static void changed(Call call, int key, String event) {
+  static void reportChange(Call call, int key, String event) {
     call.changed(KeyEvent.STREAM, event, key);
     touch(call, key);
   }

@@ -39,7 +39,7 @@ record TrimOptions(
           "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
   private static final CommandException NO_TRIM =
       new CommandException("ERR syntax error, XTRIM must be called with a trimming strategy");
-  private static final CommandException LIMIT_OF_EXACT =
+  private static final CommandException LIMIT_WITH_EXACT_TRIM =
       new CommandException("ERR syntax error, LIMIT cannot be used without the special ~ option");
 
   private static final long NO_LIMIT_GIVEN = -1;
@@ -50,7 +50,7 @@ record TrimOptions(
    */
   private static final long DEFAULT_CHUNKS = 100;
 
-  private static final long LIMIT_FOR_ANY_CHUNKS = 10_000;
+  private static final long FALLBACK_LIMIT = 10_000;
   private static final long MAX_DEFAULT_LIMIT = 1_000_000;
 
   /** Parses the options, starting at argument 2. {@code isXadd} is true for {@code XADD}. */
@@ -93,7 +93,7 @@ record TrimOptions(
     if (trim != null && approximate) {
       trim = trim.byWholeChunks(limit == NO_LIMIT_GIVEN ? defaultLimit(limits) : limit);
     } else if (limit != NO_LIMIT_GIVEN) {
-      throw LIMIT_OF_EXACT;
+      throw LIMIT_WITH_EXACT_TRIM;
     }
     return new TrimOptions(trim, creates, i, id, open != null);
   }
@@ -108,6 +108,6 @@ record TrimOptions(
 
   private static long defaultLimit(ValueLimits limits) {
     long entries = Math.min(limits.streamChunkEntries(), MAX_DEFAULT_LIMIT / DEFAULT_CHUNKS);
-    return entries == 0 ? LIMIT_FOR_ANY_CHUNKS : DEFAULT_CHUNKS * entries;
+    return entries == 0 ? FALLBACK_LIMIT : DEFAULT_CHUNKS * entries;
   }
 }

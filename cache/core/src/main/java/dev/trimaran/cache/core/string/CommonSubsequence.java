@@ -27,9 +27,9 @@ final class CommonSubsequence {
   private static final Word LEN = Word.of("LEN");
   private static final Word WITHMATCHLEN = Word.of("WITHMATCHLEN");
   private static final Word MINMATCHLEN = Word.of("MINMATCHLEN");
-  private static final CommandException NO_STRINGS =
+  private static final CommandException NOT_STRINGS =
       new CommandException("ERR The specified keys must contain string values");
-  private static final CommandException BOTH =
+  private static final CommandException LEN_WITH_IDX =
       new CommandException("ERR If you want both the length and indexes, please just use IDX.");
   private static final CommandException TOO_LARGE =
       new CommandException(
@@ -54,7 +54,7 @@ final class CommonSubsequence {
     byte[] other = string(call, 2);
     Options options = options(call);
     if (options.ranges() && options.length()) {
-      throw BOTH;
+      throw LEN_WITH_IDX;
     }
     if ((one.length + 1L) * (other.length + 1L) > MAX_CELLS) {
       throw TOO_LARGE;
@@ -101,7 +101,7 @@ final class CommonSubsequence {
       return new byte[0];
     }
     if (keys.type(handle) != ValueType.STRING) {
-      throw NO_STRINGS;
+      throw NOT_STRINGS;
     }
     int offset = keys.offset(handle);
     return Arrays.copyOfRange(keys.array(handle), offset, offset + keys.length(handle));

@@ -60,7 +60,7 @@ final class IntegerCounter {
       throw CommandErrors.OVERFLOW;
     }
     int length = Numbers.write(after, digits, 0);
-    if (handle != Keyspace.ABSENT && keys.length(handle) == length && !keys.edited(handle)) {
+    if (handle != Keyspace.ABSENT && keys.length(handle) == length && !keys.isEdited(handle)) {
       System.arraycopy(digits, 0, keys.array(handle), keys.offset(handle), length);
       keys.touch(handle);
     } else {

@@ -16,8 +16,8 @@ import dev.trimaran.cache.core.packed.ValueLimits;
 /** Registers the string commands. */
 public final class StringCommands {
 
-  private static final Flag[] STORES = {WRITE, DENYOOM};
-  private static final Flag[] STORES_FAST = {WRITE, DENYOOM, FAST};
+  private static final Flag[] WRITE_FLAGS = {WRITE, DENYOOM};
+  private static final Flag[] FAST_WRITE_FLAGS = {WRITE, DENYOOM, FAST};
 
   private StringCommands() {}
 
@@ -38,138 +38,138 @@ public final class StringCommands {
     table.add(
         spec("delex", -2, "8.4.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does(
+            .docs(
                 "Removes a key if its value satisfies a condition.",
                 "key [IFEQ value|IFNE value|IFDEQ digest|IFDNE digest]")
-            .runs(values::removeIf));
+            .build(values::removeIf));
     table.add(
         spec("delifeq", 3, "9.0.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Removes a key if its value equals the given value.", "key value")
-            .runs(values::removeIfEqual));
+            .docs("Removes a key if its value equals the given value.", "key value")
+            .build(values::removeIfEqual));
     table.add(
         spec("digest", 2, "8.4.0", READONLY, FAST)
-            .does("Returns the XXH3 hash of a value.", "key")
-            .runs(values::digest));
+            .docs("Returns the XXH3 hash of a value.", "key")
+            .build(values::digest));
   }
 
   private static void single(CommandTable table, GetSetCommands values) {
     table.add(
-        spec("get", 2, "1.0.0", READONLY, FAST).does("Returns a value.", "key").runs(values::get));
+        spec("get", 2, "1.0.0", READONLY, FAST).docs("Returns a value.", "key").build(values::get));
     table.add(
-        spec("set", -3, "1.0.0", STORES)
+        spec("set", -3, "1.0.0", WRITE_FLAGS)
             .key(KeyUse.BY_OPTIONS)
-            .does(
+            .docs(
                 "Sets a value.",
                 "key value [NX|XX|IFEQ value|IFNE value|IFDEQ digest|IFDNE digest] [GET]"
                     + " [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
                     + "PXAT unix-time-milliseconds|KEEPTTL]")
-            .runs(values::set));
+            .build(values::set));
     table.add(
-        spec("setex", 4, "2.0.0", STORES)
+        spec("setex", 4, "2.0.0", WRITE_FLAGS)
             .key(KeyUse.OVERWRITE)
-            .does("Sets a value with a TTL in seconds.", "key seconds value")
-            .runs(call -> values.setExpiring(call, 1000, "setex")));
+            .docs("Sets a value with a TTL in seconds.", "key seconds value")
+            .build(call -> values.setExpiring(call, 1000, "setex")));
     table.add(
-        spec("psetex", 4, "2.6.0", STORES)
+        spec("psetex", 4, "2.6.0", WRITE_FLAGS)
             .key(KeyUse.OVERWRITE)
-            .does("Sets a value with a TTL in milliseconds.", "key milliseconds value")
-            .runs(call -> values.setExpiring(call, 1, "psetex")));
+            .docs("Sets a value with a TTL in milliseconds.", "key milliseconds value")
+            .build(call -> values.setExpiring(call, 1, "psetex")));
     table.add(
-        spec("setnx", 3, "1.0.0", STORES_FAST)
+        spec("setnx", 3, "1.0.0", FAST_WRITE_FLAGS)
             .key(KeyUse.CREATE)
-            .does("Sets a value only if the key does not exist.", "key value")
-            .runs(values::setNew));
+            .docs("Sets a value only if the key does not exist.", "key value")
+            .build(values::setNew));
     table.add(
-        spec("getset", 3, "1.0.0", STORES_FAST)
-            .does("Sets a value and returns the previous value.", "key value")
-            .runs(values::getAndSet));
+        spec("getset", 3, "1.0.0", FAST_WRITE_FLAGS)
+            .docs("Sets a value and returns the previous value.", "key value")
+            .build(values::getAndSet));
     table.add(
         spec("getdel", 2, "6.2.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Returns a value and removes its key.", "key")
-            .runs(values::getAndRemove));
+            .docs("Returns a value and removes its key.", "key")
+            .build(values::getAndRemove));
     table.add(
         spec("getex", -2, "6.2.0", WRITE, FAST)
-            .does(
+            .docs(
                 "Returns a value and optionally changes its TTL.",
                 "key [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
                     + "PXAT unix-time-milliseconds|PERSIST]")
-            .runs(values::getAndExpire));
+            .build(values::getAndExpire));
   }
 
   private static void many(CommandTable table, GetSetCommands values) {
     table.add(
         spec("mget", -2, "1.0.0", READONLY, FAST)
             .keys(KeySpec.range(1, -1, 1, KeyUse.READ))
-            .does("Returns several values.", "key [key ...]")
-            .runs(values::getMany));
+            .docs("Returns several values.", "key [key ...]")
+            .build(values::getMany));
     table.add(
-        spec("mset", -3, "1.0.1", STORES)
+        spec("mset", -3, "1.0.1", WRITE_FLAGS)
             .keys(KeySpec.range(1, -1, 2, KeyUse.OVERWRITE))
-            .does("Sets several values.", "key value [key value ...]")
-            .runs(values::setMany));
+            .docs("Sets several values.", "key value [key value ...]")
+            .build(values::setMany));
     table.add(
-        spec("msetnx", -3, "1.0.1", STORES)
+        spec("msetnx", -3, "1.0.1", WRITE_FLAGS)
             .keys(KeySpec.range(1, -1, 2, KeyUse.CREATE))
-            .does(
+            .docs(
                 "Sets several values only if none of the keys exists.", "key value [key value ...]")
-            .runs(values::setManyNew));
+            .build(values::setManyNew));
   }
 
   private static void counters(CommandTable table, IntegerCounter counters) {
     table.add(
-        spec("incr", 2, "1.0.0", STORES_FAST)
-            .does("Increments an integer value by one.", "key")
-            .runs(counters::increment));
+        spec("incr", 2, "1.0.0", FAST_WRITE_FLAGS)
+            .docs("Increments an integer value by one.", "key")
+            .build(counters::increment));
     table.add(
-        spec("decr", 2, "1.0.0", STORES_FAST)
-            .does("Decrements an integer value by one.", "key")
-            .runs(counters::decrement));
+        spec("decr", 2, "1.0.0", FAST_WRITE_FLAGS)
+            .docs("Decrements an integer value by one.", "key")
+            .build(counters::decrement));
     table.add(
-        spec("incrby", 3, "1.0.0", STORES_FAST)
-            .does("Increments an integer value by the given amount.", "key increment")
-            .runs(counters::incrementBy));
+        spec("incrby", 3, "1.0.0", FAST_WRITE_FLAGS)
+            .docs("Increments an integer value by the given amount.", "key increment")
+            .build(counters::incrementBy));
     table.add(
-        spec("decrby", 3, "1.0.0", STORES_FAST)
-            .does("Decrements an integer value by the given amount.", "key decrement")
-            .runs(counters::decrementBy));
+        spec("decrby", 3, "1.0.0", FAST_WRITE_FLAGS)
+            .docs("Decrements an integer value by the given amount.", "key decrement")
+            .build(counters::decrementBy));
     table.add(
-        spec("incrbyfloat", 3, "2.6.0", STORES_FAST)
-            .does("Increments a floating-point value by the given amount.", "key increment")
-            .runs(new FloatCounter()::incrementBy));
+        spec("incrbyfloat", 3, "2.6.0", FAST_WRITE_FLAGS)
+            .docs("Increments a floating-point value by the given amount.", "key increment")
+            .build(new FloatCounter()::incrementBy));
   }
 
   private static void ranges(CommandTable table, StringRanges ranges) {
     table.add(
         spec("lcs", -3, "7.0.0", READONLY)
             .keys(KeySpec.range(1, 2, 1, KeyUse.READ))
-            .does(
+            .docs(
                 "Returns the longest common subsequence of two values.",
                 "key1 key2 [LEN] [IDX] [MINMATCHLEN min-match-len] [WITHMATCHLEN]")
-            .runs(new CommonSubsequence()::run));
+            .build(new CommonSubsequence()::run));
     table.add(
         spec("strlen", 2, "2.2.0", READONLY, FAST)
             .key(KeyUse.METADATA)
-            .does("Returns the length of a value.", "key")
-            .runs(ranges::length));
+            .docs("Returns the length of a value.", "key")
+            .build(ranges::length));
     table.add(
-        spec("append", 3, "2.0.0", STORES_FAST)
+        spec("append", 3, "2.0.0", FAST_WRITE_FLAGS)
             .key(KeyUse.INSERT)
-            .does("Appends to a value.", "key value")
-            .runs(ranges::append));
+            .docs("Appends to a value.", "key value")
+            .build(ranges::append));
     table.add(
         spec("getrange", 4, "2.4.0", READONLY)
-            .does("Returns a part of a value.", "key start end")
-            .runs(ranges::get));
+            .docs("Returns a part of a value.", "key start end")
+            .build(ranges::get));
     table.add(
         spec("substr", 4, "1.0.0", READONLY)
-            .does("Returns a part of a value.", "key start end")
-            .runs(ranges::get));
+            .docs("Returns a part of a value.", "key start end")
+            .build(ranges::get));
     table.add(
-        spec("setrange", 4, "2.2.0", STORES)
+        spec("setrange", 4, "2.2.0", WRITE_FLAGS)
             .key(KeyUse.UPDATE)
-            .does("Overwrites a part of a value.", "key offset value")
-            .runs(ranges::set));
+            .docs("Overwrites a part of a value.", "key offset value")
+            .build(ranges::set));
   }
 }

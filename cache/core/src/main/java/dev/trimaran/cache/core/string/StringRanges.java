@@ -18,7 +18,7 @@ final class StringRanges {
       new CommandException("ERR offset is out of range");
 
   private final ValueLimits limits;
-  private final StringValue emptyString = new StringValue().edited(new byte[0], 0, 0);
+  private final StringValue emptyString = new StringValue().ofEdited(new byte[0], 0, 0);
 
   StringRanges(ValueLimits limits) {
     this.limits = limits;

@@ -23,8 +23,8 @@ final class Xxh3 {
   private static final long P64_5 = 0x27D4EB2F165667C5L;
   private static final long MIX_1 = 0x165667919E3779F9L;
   private static final long MIX_2 = 0x9FB21C651E98DF25L;
-  private static final int STRIPE = 64;
-  private static final int STRIPES = 16;
+  private static final int STRIPE_BYTES = 64;
+  private static final int STRIPES_PER_BLOCK = 16;
   private static final byte[] SECRET =
       HexFormat.of()
           .parseHex(
@@ -95,16 +95,16 @@ final class Xxh3 {
 
   private static long large(byte[] in, int at, int length) {
     long[] sums = {P32_3, P64_1, P64_2, P64_3, P64_4, P32_2, P64_5, P32_1};
-    for (int stripe = 0; stripe < (length - 1) / STRIPE; stripe++) {
-      accumulate(sums, in, at + STRIPE * stripe, 8 * (stripe % STRIPES));
-      if (stripe % STRIPES == STRIPES - 1) {
+    for (int stripe = 0; stripe < (length - 1) / STRIPE_BYTES; stripe++) {
+      accumulate(sums, in, at + STRIPE_BYTES * stripe, 8 * (stripe % STRIPES_PER_BLOCK));
+      if (stripe % STRIPES_PER_BLOCK == STRIPES_PER_BLOCK - 1) {
         for (int i = 0; i < sums.length; i++) {
-          long key = getLong(SECRET, SECRET.length - STRIPE + 8 * i);
+          long key = getLong(SECRET, SECRET.length - STRIPE_BYTES + 8 * i);
           sums[i] = (sums[i] ^ sums[i] >>> 47 ^ key) * P32_1;
         }
       }
     }
-    accumulate(sums, in, at + length - STRIPE, SECRET.length - STRIPE - 7);
+    accumulate(sums, in, at + length - STRIPE_BYTES, SECRET.length - STRIPE_BYTES - 7);
     long hash = length * P64_1;
     for (int i = 0; i < sums.length; i += 2) {
       hash +=

@@ -20,7 +20,7 @@ public final class LongDouble {
   private static final int MAX_DIGITS = 4933;
   private static final int MAX_FRACTION = 4951;
   private static final int MAX_LENGTH = 5 * 1024;
-  private static final int SHOWN_FRACTION = 17;
+  private static final int PRINTED_DECIMALS = 17;
   private static final BigInteger TWO = BigInteger.TWO;
 
   private LongDouble() {}
@@ -43,21 +43,22 @@ public final class LongDouble {
       return null;
     }
     try {
-      BigDecimal exact = text.indexOf('x') >= 0 || text.indexOf('X') >= 0 ? hex(text) : dec(text);
+      BigDecimal exact =
+          text.indexOf('x') >= 0 || text.indexOf('X') >= 0 ? parseHex(text) : parseDecimal(text);
       return exact == null ? null : round(exact);
     } catch (NumberFormatException _) {
       return null;
     }
   }
 
-  private static @Nullable BigDecimal dec(String text) {
+  private static @Nullable BigDecimal parseDecimal(String text) {
     BigDecimal exact = new BigDecimal(text);
     long digits = (long) exact.precision() - exact.scale();
     boolean inRange = digits <= MAX_DIGITS && digits >= -MAX_FRACTION;
     return exact.signum() == 0 || inRange ? exact : null;
   }
 
-  private static @Nullable BigDecimal hex(String text) {
+  private static @Nullable BigDecimal parseHex(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     boolean negative = lower.charAt(0) == '-';
     int from = negative || lower.charAt(0) == '+' ? 3 : 2;
@@ -90,7 +91,7 @@ public final class LongDouble {
 
   /** Formats a number like {@code %.17Lf}, with trailing zeros removed. */
   public static byte[] text(BigDecimal number) {
-    BigDecimal rounded = number.setScale(SHOWN_FRACTION, RoundingMode.HALF_EVEN);
+    BigDecimal rounded = number.setScale(PRINTED_DECIMALS, RoundingMode.HALF_EVEN);
     String text = rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
     return text.getBytes(StandardCharsets.US_ASCII);
   }

@@ -20,8 +20,8 @@ public final class Numbers {
   /** The length up to which any sequence of digits fits in a {@code long}. */
   private static final int SAFE_DIGITS = 18;
 
-  private static final int SIGNIFICANT = 17;
-  private static final byte[] LOWEST =
+  private static final int SIGNIFICANT_DIGITS = 17;
+  private static final byte[] MIN_VALUE_TEXT =
       Long.toString(Long.MIN_VALUE).getBytes(StandardCharsets.US_ASCII);
 
   private Numbers() {}
@@ -102,8 +102,8 @@ public final class Numbers {
    */
   public static int write(long value, byte[] array, int offset) {
     if (value == Long.MIN_VALUE) {
-      System.arraycopy(LOWEST, 0, array, offset, LOWEST.length);
-      return LOWEST.length;
+      System.arraycopy(MIN_VALUE_TEXT, 0, array, offset, MIN_VALUE_TEXT.length);
+      return MIN_VALUE_TEXT.length;
     }
     if (value >= 0 && value <= 9) {
       array[offset] = (byte) ('0' + value);
@@ -149,7 +149,7 @@ public final class Numbers {
 
   /** Formats a double like {@code %.17g}, including {@code inf} and {@code nan}. */
   public static byte[] format(double value) {
-    return format(value, SIGNIFICANT).getBytes(StandardCharsets.US_ASCII);
+    return format(value, SIGNIFICANT_DIGITS).getBytes(StandardCharsets.US_ASCII);
   }
 
   /**

@@ -26,7 +26,7 @@ public final class HotKeys {
 
   static final int CAPACITY = 256;
   private static final long WINDOW_MS = 60_000;
-  private static final int MIN_SEEN = 2;
+  private static final int MIN_SAMPLES = 2;
 
   /** Keys that receive less than 1/{@value} of all accesses are not reported. */
   private static final int THRESHOLD_DIVISOR = 1000;
@@ -108,7 +108,7 @@ public final class HotKeys {
   public List<HotKey> hottest(int max, long nowMs) {
     rotate(nowMs);
     long total = current.total() + previous.total();
-    long min = Math.max((long) MIN_SEEN * sampleInterval, total / THRESHOLD_DIVISOR);
+    long min = Math.max((long) MIN_SAMPLES * sampleInterval, total / THRESHOLD_DIVISOR);
     double seconds = Math.max(1, (nowMs - previousSinceMs) / 1000.0);
     List<HotKey> hot = new ArrayList<>();
     for (KeyCount each : mergedCounts()) {

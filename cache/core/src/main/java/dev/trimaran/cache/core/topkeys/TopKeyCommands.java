@@ -28,12 +28,12 @@ public final class TopKeyCommands {
   public static void register(CommandTable table, HotKeys hot, BigKeys big) {
     table.add(
         spec("hotkeys", -1)
-            .does("Returns the most frequently accessed keys.", "[count]")
-            .runs(call -> replyHot(call, hot)));
+            .docs("Returns the most frequently accessed keys.", "[count]")
+            .build(call -> replyHot(call, hot)));
     table.add(
         spec("bigkeys", -1)
-            .does("Returns the largest keys.", "[count] [BY BYTES|ELEMENTS]")
-            .runs(call -> replyBig(call, big)));
+            .docs("Returns the largest keys.", "[count] [BY BYTES|ELEMENTS]")
+            .build(call -> replyBig(call, big)));
   }
 
   private static CommandSpec.Builder spec(String name, int arity) {

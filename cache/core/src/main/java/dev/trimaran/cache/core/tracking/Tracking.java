@@ -34,7 +34,7 @@ public final class Tracking {
   public static final long DEFAULT_LIMIT = 1_000_000;
 
   private static final byte[] INVALIDATE = "invalidate".getBytes(US_ASCII);
-  private static final byte[] BROKEN = "tracking-redir-broken".getBytes(US_ASCII);
+  private static final byte[] REDIRECT_BROKEN = "tracking-redir-broken".getBytes(US_ASCII);
   private static final byte[] MESSAGE = "message".getBytes(US_ASCII);
   private static final byte[] CHANNEL = "__redis__:invalidate".getBytes(US_ASCII);
 
@@ -56,7 +56,7 @@ public final class Tracking {
 
   // Enabling and disabling tracking.
 
-  void on(ClientTracking tracker, TrackingOptions options) {
+  void enable(ClientTracking tracker, TrackingOptions options) {
     options.check(tracker);
     active = true;
     trackers.put(tracker.session.id(), tracker);
@@ -70,7 +70,7 @@ public final class Tracking {
   }
 
   /** Turns tracking off for a client. */
-  public void off(ClientTracking tracker) {
+  public void disable(ClientTracking tracker) {
     if (tracker.on) {
       broadcasts.remove(tracker);
       trackers.remove(tracker.session.id());
@@ -86,7 +86,7 @@ public final class Tracking {
    * also clears the table of tracked keys.
    */
   public void close(ClientTracking tracker) {
-    off(tracker);
+    disable(tracker);
     if (trackers.isEmpty()) {
       clearReaders();
       active = false;
@@ -248,7 +248,7 @@ public final class Tracking {
       return;
     }
     if (recipient == null) {
-      sendBroken(tracker);
+      sendRedirectBroken(tracker);
       return;
     }
     Reply reply = recipient.outbox().reply();
@@ -266,12 +266,12 @@ public final class Tracking {
     recipient.outbox().wrote();
   }
 
-  private static void sendBroken(ClientTracking tracker) {
+  private static void sendRedirectBroken(ClientTracking tracker) {
     tracker.redirectBroken = true;
     Reply reply = tracker.session.outbox().reply();
     if (reply.resp3()) {
       reply.push(2);
-      reply.bulk(BROKEN);
+      reply.bulk(REDIRECT_BROKEN);
       reply.integer(tracker.options.redirect());
       tracker.session.outbox().wrote();
     }

@@ -54,20 +54,20 @@ public final class TrackingCommands {
     TrackingCommands commands = new TrackingCommands(tracking, sessions, current);
     return List.of(
         spec("tracking", -3, "6.0.0")
-            .does(
+            .docs(
                 "Turns invalidation messages for keys on or off.",
                 "ON|OFF [REDIRECT client-id] [PREFIX prefix [PREFIX prefix ...]] [BCAST] [OPTIN]"
                     + " [OPTOUT] [NOLOOP]")
-            .runs(commands::tracking),
+            .build(commands::tracking),
         spec("caching", 3, "6.0.0")
-            .does("Controls whether the keys read by the next command are tracked.", "YES|NO")
-            .runs(commands::caching),
+            .docs("Controls whether the keys read by the next command are tracked.", "YES|NO")
+            .build(commands::caching),
         spec("getredir", 2, "6.0.0")
-            .does("Returns the ID of the client that receives the invalidation messages.", "")
-            .runs(call -> call.reply().integer(current.get().redirection())),
+            .docs("Returns the ID of the client that receives the invalidation messages.", "")
+            .build(call -> call.reply().integer(current.get().redirection())),
         spec("trackinginfo", 2, "6.2.0")
-            .does("Returns the tracking options of the connection.", "")
-            .runs(commands::info));
+            .docs("Returns the tracking options of the connection.", "")
+            .build(commands::info));
   }
 
   private static CommandSpec.Builder spec(String name, int arity, String since) {
@@ -80,9 +80,9 @@ public final class TrackingCommands {
   private void tracking(Call call) {
     TrackingOptions options = TrackingOptions.of(call, sessions);
     if (call.arguments().is(2, ON)) {
-      tracking.on(current.get(), options);
+      tracking.enable(current.get(), options);
     } else if (call.arguments().is(2, OFF)) {
-      tracking.off(current.get());
+      tracking.disable(current.get());
     } else {
       throw CommandErrors.SYNTAX;
     }

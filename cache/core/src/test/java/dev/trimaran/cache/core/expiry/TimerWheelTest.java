@@ -49,8 +49,8 @@ class TimerWheelTest {
   @Test
   void memoryIsTakenByTheChunkAndGivenBack() {
     TimerWheel wheel = new TimerWheel(0);
-    for (int i = 0; i < TimerWheel.CHUNK; i++) {
-      wheel.arm(5 * TimerWheel.CHUNK + i, 100 + i);
+    for (int i = 0; i < TimerWheel.CHUNK_SIZE; i++) {
+      wheel.arm(5 * TimerWheel.CHUNK_SIZE + i, 100 + i);
     }
     assertThat(wheel.bytes()).isEqualTo(TimerWheel.CHUNK_BYTES);
     wheel.drop(5);

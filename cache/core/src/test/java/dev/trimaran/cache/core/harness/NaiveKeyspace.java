@@ -122,7 +122,7 @@ final class NaiveKeyspace implements Keyspace {
   }
 
   @Override
-  public boolean edited(long place) {
+  public boolean isEdited(long place) {
     return entry(place).edited;
   }
 

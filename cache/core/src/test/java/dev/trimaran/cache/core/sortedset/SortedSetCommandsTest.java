@@ -146,7 +146,7 @@ class SortedSetCommandsTest {
   @Test
   void waitsForAMember() {
     assertThat(redis.run("BZPOPMIN none 1.5")).isEmpty();
-    assertThat(redis.call().blocked()).isTrue();
+    assertThat(redis.call().isBlocked()).isTrue();
     assertThat(redis.call().blockedUntil()).isEqualTo(redis.now() + 1500);
     assertThat(redis.run("BZMPOP 0 1 none MIN")).isEmpty();
     assertThat(redis.call().blockedUntil()).isZero();

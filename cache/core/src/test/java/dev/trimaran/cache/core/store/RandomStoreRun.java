@@ -93,7 +93,7 @@ final class RandomStoreRun {
     int from = dice.nextInt(64);
     boolean raw = dice.nextInt(4) == 0;
     if (raw) {
-      value.edited(NOISE, from, length);
+      value.ofEdited(NOISE, from, length);
     } else {
       value.of(NOISE, from, length);
     }
@@ -159,7 +159,7 @@ final class RandomStoreRun {
       return;
     }
     assertThat(space.softTtls().get(place)).isEqualTo(held.soft);
-    assertThat(space.edited(place)).isEqualTo(held.edited);
+    assertThat(space.isEdited(place)).isEqualTo(held.edited);
     int from = space.offset(place);
     int to = from + space.length(place);
     if (!Arrays.equals(space.array(place), from, to, held.bytes, 0, held.bytes.length)) {

@@ -56,12 +56,12 @@ class StreamValuePropertyTest {
   private void step(boolean staysShort) {
     switch (random.nextInt(16)) {
       case 0, 1, 2, 3, 4 -> append();
-      case 5 -> delete(random.nextInt(2) == 0 ? someId() : stream.entries().topId());
+      case 5 -> delete(random.nextInt(2) == 0 ? someId() : stream.entries().lastEntryId());
       case 6 -> trim(staysShort);
       case 7 -> compareRange(someId(), someId(), random.nextInt(2) == 0);
       case 8, 9, 10, 11 -> assign();
       case 12, 13 -> acknowledge();
-      case 14 -> stream.setMetadata(stream.entries().topId(), StreamId.MIN, 0);
+      case 14 -> stream.setMetadata(stream.entries().lastEntryId(), StreamId.MIN, 0);
       default -> seldom();
     }
   }

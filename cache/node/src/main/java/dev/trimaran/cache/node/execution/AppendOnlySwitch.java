@@ -28,7 +28,7 @@ final class AppendOnlySwitch {
    *
    * @param requester the client's connection, or null for an in-process request
    */
-  void appendOnly(boolean on, @Nullable Connection requester) {
+  void setAppendOnly(boolean on, @Nullable Connection requester) {
     persistence.appendOnly(on);
     if (requester != null && persistence.isSwitching()) {
       waiting.add(requester);

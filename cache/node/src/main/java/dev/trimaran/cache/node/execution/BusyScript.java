@@ -103,7 +103,7 @@ final class BusyScript implements Executor {
    * Called when the script ends. The command that ran the script may not have returned yet, so the
    * deferred work is scheduled as new tasks instead of being run directly.
    */
-  void ended() {
+  void onScriptEnded() {
     busy = false;
     execute(this::thaw);
     deferred.forEach(this::execute);
@@ -129,7 +129,7 @@ final class BusyScript implements Executor {
     ending = true;
   }
 
-  boolean isEnding() {
+  boolean isShuttingDown() {
     return ending;
   }
 }

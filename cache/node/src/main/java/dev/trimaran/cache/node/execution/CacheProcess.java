@@ -34,15 +34,15 @@ final class CacheProcess implements HostProcess {
     this.time = time;
   }
 
-  void of(CacheListener listener) {
+  void attach(CacheListener listener) {
     socketInfo = new SocketInfo(listener);
   }
 
-  void of(TextFiles files) {
+  void attach(TextFiles files) {
     textFiles = files;
   }
 
-  void of(Persistence active, PersistenceInfo info, LogLoader loader) {
+  void attach(Persistence active, PersistenceInfo info, LogLoader loader) {
     persistence = active;
     persistenceInfo = info;
     logLoader = loader;
@@ -65,7 +65,7 @@ final class CacheProcess implements HostProcess {
   }
 
   /** Updates the per-second rates. Must be called once per second. */
-  void second(long commands) {
+  void updateRates(long commands) {
     if (socketInfo != null) {
       socketInfo.second(commands);
     }
@@ -98,12 +98,12 @@ final class CacheProcess implements HostProcess {
 
   @Override
   public void scriptEnded() {
-    script.ended();
+    script.onScriptEnded();
   }
 
   @Override
   public boolean isShuttingDown() {
-    return script.isEnding();
+    return script.isShuttingDown();
   }
 
   void replaying(boolean value) {

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class CacheShutdown {
 
   private static final Logger LOG = LoggerFactory.getLogger(CacheShutdown.class);
-  private static final CommandException FAILED =
+  private static final CommandException SHUTDOWN_FAILED =
       new CommandException("ERR Errors trying to SHUTDOWN. Check logs.");
 
   private final Runnable stopProcess;
@@ -50,17 +50,17 @@ final class CacheShutdown {
       return "ERR this cache has no directory to save to";
     }
     shutdownOptions = options;
-    isSnapshotAwaited = persistence != null && isDue(persistence);
+    isSnapshotAwaited = persistence != null && isSnapshotNeeded(persistence);
     if (persistence != null && isSnapshotAwaited) {
       persistence.snapshot();
-      if (isRejected(persistence)) {
+      if (isBlockedByFailedSnapshot(persistence)) {
         shutdownOptions = Shutdown.DEFAULT;
-        return FAILED.text();
+        return SHUTDOWN_FAILED.text();
       }
     }
     requested = true;
     requester = client;
-    settle(persistence);
+    advance(persistence);
     return "";
   }
 
@@ -73,7 +73,7 @@ final class CacheShutdown {
     return wasRequested;
   }
 
-  boolean waits(Connection connection) {
+  boolean isWaiting(Connection connection) {
     return connection == requester;
   }
 
@@ -84,14 +84,14 @@ final class CacheShutdown {
   }
 
   /** Performs the next step of a pending shutdown, unless it has to wait for a running snapshot. */
-  void settle(@Nullable Persistence persistence) {
-    boolean waits = !requested || shutdownOptions.save() != Shutdown.Save.NEVER;
-    if (persistence != null && persistence.isSaving() && waits) {
+  void advance(@Nullable Persistence persistence) {
+    boolean isWaiting = !requested || shutdownOptions.save() != Shutdown.Save.NEVER;
+    if (persistence != null && persistence.isSaving() && isWaiting) {
       return;
     }
     if (persistence != null && onClosed != null) {
       writeFinalSnapshot(persistence, onClosed);
-    } else if (requested && persistence != null && isRejected(persistence)) {
+    } else if (requested && persistence != null && isBlockedByFailedSnapshot(persistence)) {
       reject();
     } else if (requested) {
       requested = false;
@@ -99,7 +99,7 @@ final class CacheShutdown {
     }
   }
 
-  private boolean isRejected(Persistence persistence) {
+  private boolean isBlockedByFailedSnapshot(Persistence persistence) {
     boolean hasFailed = !persistence.isSaving() && persistence.saved().failedMs() != 0;
     return isSnapshotAwaited && hasFailed && !shutdownOptions.force();
   }
@@ -110,7 +110,7 @@ final class CacheShutdown {
     Connection waiting = requester;
     requester = null;
     if (waiting != null) {
-      waiting.reply().refused(FAILED);
+      waiting.reply().refused(SHUTDOWN_FAILED);
       waiting.wrote();
       waiting.resume();
     }
@@ -121,13 +121,13 @@ final class CacheShutdown {
    * must already be closed.
    */
   void close(Persistence persistence, Runnable callback) {
-    if (!isDue(persistence)) {
+    if (!isSnapshotNeeded(persistence)) {
       callback.run();
       return;
     }
     isSaving = true;
     onClosed = callback;
-    settle(persistence);
+    advance(persistence);
   }
 
   /** Returns whether the final snapshot is being written. May be called from any thread. */
@@ -136,7 +136,7 @@ final class CacheShutdown {
   }
 
   private void writeFinalSnapshot(Persistence persistence, Runnable callback) {
-    if (!finalSnapshotStarted && isDue(persistence)) {
+    if (!finalSnapshotStarted && isSnapshotNeeded(persistence)) {
       finalSnapshotStarted = true;
       persistence.snapshot();
       if (persistence.isSaving()) {
@@ -151,7 +151,7 @@ final class CacheShutdown {
     callback.run();
   }
 
-  private boolean isDue(Persistence persistence) {
+  private boolean isSnapshotNeeded(Persistence persistence) {
     return switch (shutdownOptions.save()) {
       case IF_DUE -> persistence.hasUnsavedChanges();
       case ALWAYS -> persistence.hasChanged();

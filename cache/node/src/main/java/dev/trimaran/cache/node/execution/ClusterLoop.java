@@ -148,11 +148,11 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
   /**
    * Returns a replayer that executes the requests stored on disk at startup. The replayer
-   * periodically calls {@code turn}, which lets the event loop run other tasks. The node can
+   * periodically calls {@code yieldToLoop}, which lets the event loop run other tasks. The node can
    * therefore join the cluster while its data is still loading.
    */
-  Replayer replayer(Runnable check, Runnable turn) {
-    long[] turnedMs = {monotonicMs()};
+  Replayer replayer(Runnable check, Runnable yieldToLoop) {
+    long[] lastYieldMs = {monotonicMs()};
     return (timeMs, database, request) -> {
       check.run();
       try {
@@ -160,9 +160,9 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
       } catch (CommandException e) {
         throw new IllegalStateException("cannot replay a stored request: " + e.text(), e);
       }
-      if (monotonicMs() - turnedMs[0] >= TICK_MS) {
-        turn.run();
-        turnedMs[0] = monotonicMs();
+      if (monotonicMs() - lastYieldMs[0] >= TICK_MS) {
+        yieldToLoop.run();
+        lastYieldMs[0] = monotonicMs();
       }
     };
   }
@@ -170,7 +170,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   /** Called when the data has been loaded. */
   void loaded(@Nullable Persistence active) {
     persistence = active;
-    act(node::loaded);
+    runOnNode(node::loaded);
   }
 
   Client open(Connection connection, Outbox outbox) {
@@ -191,27 +191,27 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
       node.wake();
     }
     flushSoon();
-    return routed(client).request(request);
+    return connectedClient(client).request(request);
   }
 
   /** Commits changes caused by the passage of time, such as expired keys. */
   void changed() {
-    act(node.primaries().units()::commit);
+    runOnNode(node.primaries().units()::commit);
   }
 
-  static ConnectedClient routed(Client client) {
+  static ConnectedClient connectedClient(Client client) {
     return (ConnectedClient) client.session().outbox();
   }
 
   void close(Client client) {
-    act(() -> node.router().close(routed(client)));
+    runOnNode(() -> node.router().close(connectedClient(client)));
   }
 
   /**
    * Runs an action on the {@link ClusterNode} and schedules a flush. Used for everything except
    * incoming frames.
    */
-  private void act(Runnable input) {
+  private void runOnNode(Runnable input) {
     if (!closed) {
       node.wake();
       input.run();
@@ -219,8 +219,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     }
   }
 
-  private void actLater(Runnable input) {
-    context.script().execute(() -> act(input));
+  private void runOnNodeLater(Runnable input) {
+    context.script().execute(() -> runOnNode(input));
   }
 
   /** Schedules a flush for after the event loop has read all ready sockets. */
@@ -261,7 +261,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   private void tick() {
-    act(node::tick);
+    runOnNode(node::tick);
     stalls.beat(node.aliveFrame(), node.addresses());
     if (monotonicMs() - statusMs >= setup.node().rules().heartbeatMs()) {
       statusMs = monotonicMs();
@@ -282,7 +282,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
    * out. This method must not be called on the event loop.
    */
   public void leave() {
-    actLater(node::leave);
+    runOnNodeLater(node::leave);
     leftCluster
         .completeOnTimeout(null, 5 * setup.node().rules().patienceMs(), TimeUnit.MILLISECONDS)
         .join();
@@ -310,19 +310,19 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
   @Override
   public void unreachable(String address) {
-    actLater(() -> node.unreachable(address));
+    runOnNodeLater(() -> node.unreachable(address));
   }
 
   private final class TableListener implements TableGroup.Listener {
 
     @Override
     public void changed(OwnershipTable table) {
-      actLater(() -> node.table(table));
+      runOnNodeLater(() -> node.table(table));
     }
 
     @Override
     public void leads(boolean isLeader) {
-      actLater(() -> node.leads(isLeader));
+      runOnNodeLater(() -> node.leads(isLeader));
     }
   }
 

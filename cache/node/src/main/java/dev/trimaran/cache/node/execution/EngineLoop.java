@@ -60,7 +60,7 @@ public final class EngineLoop implements RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(EngineLoop.class);
 
   /** How often the memory of all clients is checked. */
-  private static final int CLIENTS_MS = 100;
+  private static final int CLIENT_CHECK_MS = 100;
 
   private final EventLoop loop;
   private final CacheConfig config;
@@ -203,7 +203,7 @@ public final class EngineLoop implements RequestHandler {
       replay(active, serving);
       journal.attach(active, engine.databases());
       saves.attach(active, durabilityQueue);
-      process.of(
+      process.attach(
           active,
           new PersistenceInfo(
               active,
@@ -216,21 +216,21 @@ public final class EngineLoop implements RequestHandler {
       Checks.argument(!config.durability().appendOnly(), "the append-only log requires a disk");
     }
     limits.clientLimit(heap.forClient(), heap::hasRoom); // These limits do not apply to the replay.
-    memory.limit();
-    process.of(serving);
+    memory.applyLimit();
+    process.attach(serving);
     parameters.set(config);
     parameters.bind(serving);
     if (disk != null && persistence != null) {
       TextFiles texts = new TextFiles(disk);
-      process.of(texts);
+      process.attach(texts);
       parameters.directory(disk.place(), persistence);
-      parameters.bind(persistence, saves::appendOnly);
+      parameters.bind(persistence, saves::setAppendOnly);
       texts.restore(engine);
       parameters.password(config);
     }
     repeat(this::everySecond, 0, 1000);
     ClientMemory clients = new ClientMemory(engine.settings(), serving, heap);
-    repeat(clients::enforce, CLIENTS_MS, CLIENTS_MS);
+    repeat(clients::enforce, CLIENT_CHECK_MS, CLIENT_CHECK_MS);
     alarm.wakeAt(deadline(), clock.currentTimeMillis());
     if (cluster != null) {
       cluster.loaded(persistence);
@@ -280,7 +280,7 @@ public final class EngineLoop implements RequestHandler {
     if (!script.isBusy()) {
       engine.databases().now(clock.currentTimeMillis());
     }
-    Outbox outbox = new ConnectionOutbox(connection, saves::waits);
+    Outbox outbox = new ConnectionOutbox(connection, saves::isWaiting);
     connection.attach(cluster == null ? engine.open(outbox) : cluster.open(connection, outbox));
   }
 
@@ -293,10 +293,10 @@ public final class EngineLoop implements RequestHandler {
     Client client = client(connection);
     commands++;
     if (cluster != null) {
-      return cluster.request(client, arguments) && !saves.waits(connection);
+      return cluster.request(client, arguments) && !saves.isWaiting(connection);
     }
     engine.request(client, arguments, connection.reply(), nowMs);
-    return !client.isBlocked() && !saves.waits(connection);
+    return !client.isBlocked() && !saves.isWaiting(connection);
   }
 
   @Override
@@ -344,7 +344,7 @@ public final class EngineLoop implements RequestHandler {
   public boolean owesReplies(Connection connection) {
     return cluster != null
         && connection.attachment() instanceof Client client
-        && ClusterLoop.routed(client).owesReplies();
+        && ClusterLoop.connectedClient(client).owesReplies();
   }
 
   @Override
@@ -502,8 +502,8 @@ public final class EngineLoop implements RequestHandler {
       persistence.everySecond();
     }
     saves.settle();
-    process.second(commands);
-    memory.watch();
+    process.updateRates(commands);
+    memory.warnIfNearlyFull();
     settle();
     if (listener != null) {
       stats = Stats.of(store, listener, persistence, commands);

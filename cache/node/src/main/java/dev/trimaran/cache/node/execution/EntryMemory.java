@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class EntryMemory {
 
   private static final Logger LOG = LoggerFactory.getLogger(EntryMemory.class);
-  private static final String REGION = "G1HeapRegionSize";
+  private static final String REGION_SIZE_OPTION = "G1HeapRegionSize";
 
   private final Databases databases;
   private final HeapShare heap;
@@ -53,8 +53,8 @@ final class EntryMemory {
    * Applies the limit. Call this after the stored data has been loaded, because loading must not be
    * limited.
    */
-  void limit() {
-    databases.memory(heap.forEntries(), region());
+  void applyLimit() {
+    databases.heapBudget(heap.forEntries(), g1RegionBytes());
     long configured = databases.maxBytes();
     if (configured > heap.forEntries()) {
       LOG.warn(
@@ -69,8 +69,8 @@ final class EntryMemory {
    * Logs a warning when the entries have nearly reached their memory limit. Must be called once per
    * second.
    */
-  void watch() {
-    long max = databases.memory();
+  void warnIfNearlyFull() {
+    long max = databases.heapBudget();
     boolean nearlyFull = databases.usedBytes() > max / 100 * 98;
     if (nearlyFull && !full) {
       LOG.warn(
@@ -89,10 +89,10 @@ final class EntryMemory {
    * Returns the G1 region size in bytes, or 0 for collectors without regions. G1 allocates whole
    * regions for any array larger than half a region.
    */
-  private static long region() {
+  private static long g1RegionBytes() {
     HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     try {
-      return vm == null ? 0 : Long.parseLong(vm.getVMOption(REGION).getValue());
+      return vm == null ? 0 : Long.parseLong(vm.getVMOption(REGION_SIZE_OPTION).getValue());
     } catch (IllegalArgumentException e) {
       return 0; // not a HotSpot JVM
     }

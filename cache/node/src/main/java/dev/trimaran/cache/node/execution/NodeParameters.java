@@ -24,9 +24,9 @@ import java.util.function.Consumer;
  */
 final class NodeParameters {
 
-  private static final String OUTPUT = "client-output-buffer-limit";
-  private static final String GROWTH = "auto-aof-rewrite-percentage";
-  private static final String GROWTH_MIN_SIZE = "auto-aof-rewrite-min-size";
+  private static final String OUTPUT_BUFFER_LIMIT = "client-output-buffer-limit";
+  private static final String REWRITE_PERCENTAGE = "auto-aof-rewrite-percentage";
+  private static final String REWRITE_MIN_SIZE = "auto-aof-rewrite-min-size";
 
   private final Settings settings;
 
@@ -74,7 +74,7 @@ final class NodeParameters {
             "tcp-keepalive",
             "proto-max-bulk-len",
             "client-query-buffer-limit",
-            OUTPUT)) {
+            OUTPUT_BUFFER_LIMIT)) {
       settings.watch(name, _ -> listener.limits(limits()));
     }
   }
@@ -84,27 +84,28 @@ final class NodeParameters {
    * persistence}.
    */
   void bind(Persistence persistence, Consumer<Boolean> appendOnly) {
-    settings.live(
+    settings.addLive(
         "appendonly",
         ParameterType.flag(),
         () -> persistence.durability().appendOnly() ? "yes" : "no",
         text -> appendOnly.accept(text.equals("yes")));
-    settings.live(
+    settings.addLive(
         "appendfsync",
         ParameterType.oneOf("always", "everysec", "no"),
         () -> persistence.durability().sync().name().toLowerCase(Locale.ROOT),
         text -> persistence.sync(SyncPolicy.valueOf(text.toUpperCase(Locale.ROOT))));
-    settings.live(
+    settings.addLive(
         "save",
         ParameterType.custom(text -> SavePoint.text(points(text))),
         () -> SavePoint.text(persistence.durability().savePoints()),
         text -> persistence.savePoints(points(text)));
-    for (String name : List.of(GROWTH, GROWTH_MIN_SIZE)) {
+    for (String name : List.of(REWRITE_PERCENTAGE, REWRITE_MIN_SIZE)) {
       settings.watch(
           name,
           _ ->
               persistence.growth(
-                  new LogGrowth(settings.number(GROWTH), settings.number(GROWTH_MIN_SIZE))));
+                  new LogGrowth(
+                      settings.number(REWRITE_PERCENTAGE), settings.number(REWRITE_MIN_SIZE))));
     }
   }
 
@@ -127,7 +128,7 @@ final class NodeParameters {
   private ClientLimits limits() {
     ClientLimits defaults = ClientLimits.DEFAULT;
     RequestLimits request = defaults.request();
-    Map<String, OutputLimit> outputs = outputs(settings.text(OUTPUT));
+    Map<String, OutputLimit> outputs = outputs(settings.text(OUTPUT_BUFFER_LIMIT));
     return new ClientLimits(
         (int) settings.number("maxclients"),
         new RequestLimits(

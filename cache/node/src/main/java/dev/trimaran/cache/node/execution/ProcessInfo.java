@@ -28,7 +28,7 @@ final class ProcessInfo {
    * The clock ticks per second in {@code /proc/self/stat}. The value is the same on every Linux
    * system; see USER_HZ in proc(5).
    */
-  private static final double TICKS = 100;
+  private static final double TICKS_PER_SECOND = 100;
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final LongSupplier nowMs;
@@ -66,10 +66,10 @@ final class ProcessInfo {
                   System.getProperty("os.arch"));
       case "uptime_in_seconds" -> Long.toString(upMs() / 1000);
       case "uptime_in_days" -> Long.toString(upMs() / 86_400_000);
-      case "used_cpu_user" -> ticks(11);
-      case "used_cpu_sys" -> ticks(12);
-      case "used_cpu_user_children" -> ticks(13);
-      case "used_cpu_sys_children" -> ticks(14);
+      case "used_cpu_user" -> cpuSeconds(11);
+      case "used_cpu_sys" -> cpuSeconds(12);
+      case "used_cpu_user_children" -> cpuSeconds(13);
+      case "used_cpu_sys_children" -> cpuSeconds(14);
       case "used_cpu_user_main_thread" -> seconds(threads.getCurrentThreadUserTime());
       case "used_cpu_sys_main_thread" ->
           seconds(threads.getCurrentThreadCpuTime() - threads.getCurrentThreadUserTime());
@@ -115,14 +115,14 @@ final class ProcessInfo {
    * spaces, but the field with the program name may itself contain spaces. {@code fieldIndex}
    * therefore counts only the fields after the program name.
    */
-  private static @Nullable String ticks(int fieldIndex) {
+  private static @Nullable String cpuSeconds(int fieldIndex) {
     List<String> lines = lines(STAT);
     if (lines.isEmpty()) {
       return null;
     }
     String text = lines.getLast();
     String[] words = text.substring(text.lastIndexOf(')') + 2).split(" ");
-    return String.format(Locale.ROOT, "%.6f", Long.parseLong(words[fieldIndex]) / TICKS);
+    return String.format(Locale.ROOT, "%.6f", Long.parseLong(words[fieldIndex]) / TICKS_PER_SECOND);
   }
 
   private static String seconds(long nanos) {

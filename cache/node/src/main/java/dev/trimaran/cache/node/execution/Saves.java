@@ -58,16 +58,16 @@ final class Saves {
   void register(CommandTable table) {
     table.add(
         spec("save", 1, Flag.NO_MULTI)
-            .does("Writes a snapshot and replies when it is durable.", "")
-            .runs(this::save));
+            .docs("Writes a snapshot and replies when it is durable.", "")
+            .build(this::save));
     table.add(
         spec("bgsave", -1)
-            .does("Starts writing a snapshot in the background.", "[SCHEDULE]")
-            .runs(this::saveInBackground));
+            .docs("Starts writing a snapshot in the background.", "[SCHEDULE]")
+            .build(this::saveInBackground));
     table.add(
         spec("bgrewriteaof", 1)
-            .does("Compacts the append-only log by writing a snapshot in the background.", "")
-            .runs(call -> {
+            .docs("Compacts the append-only log by writing a snapshot in the background.", "")
+            .build(call -> {
               startOrSchedule(
                   call,
                   true,
@@ -79,8 +79,8 @@ final class Saves {
             .arity(1)
             .flags(Flag.LOADING, Flag.STALE, Flag.FAST)
             .group(Group.SERVER, "1.0.0")
-            .does("Returns the Unix time at which the last successful snapshot started.", "")
-            .runs(call -> call.reply().integer(requirePersistence().saved().lastMs() / 1000)));
+            .docs("Returns the Unix time at which the last successful snapshot started.", "")
+            .build(call -> call.reply().integer(requirePersistence().saved().lastMs() / 1000)));
   }
 
   private static CommandSpec.Builder spec(String name, int arity, Flag... extraFlags) {
@@ -99,7 +99,7 @@ final class Saves {
     return active;
   }
 
-  private void begin() {
+  private void startSnapshot() {
     if (!requirePersistence().snapshot()) {
       throw BUSY;
     }
@@ -122,13 +122,13 @@ final class Saves {
       snapshotScheduled = true;
       call.reply().simple(scheduled);
     } else {
-      begin();
+      startSnapshot();
       call.reply().simple(started);
     }
   }
 
   private void save(Call call) {
-    begin();
+    startSnapshot();
     Connection requester = current.get();
     if (requester == null || !requirePersistence().isSaving()) {
       call.reply().ok();
@@ -143,9 +143,9 @@ final class Saves {
   }
 
   /** Handles {@code CONFIG SET appendonly}. */
-  void appendOnly(boolean on) {
+  void setAppendOnly(boolean on) {
     if (appendOnlySwitch != null) {
-      appendOnlySwitch.appendOnly(on, current.get());
+      appendOnlySwitch.setAppendOnly(on, current.get());
     }
   }
 
@@ -167,8 +167,8 @@ final class Saves {
     return appendOnlySwitch != null && appendOnlySwitch.isWaiting(connection);
   }
 
-  boolean waits(Connection connection) {
-    return waiting.contains(connection) || shutdown.waits(connection);
+  boolean isWaiting(Connection connection) {
+    return waiting.contains(connection) || shutdown.isWaiting(connection);
   }
 
   void remove(Connection connection) {
@@ -192,7 +192,7 @@ final class Saves {
       return;
     }
     replyToWaiters(active);
-    shutdown.settle(active);
+    shutdown.advance(active);
     if (snapshotScheduled && !active.isSaving()) {
       snapshotScheduled = false;
       active.snapshot();

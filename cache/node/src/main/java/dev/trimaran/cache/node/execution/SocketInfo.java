@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class SocketInfo {
 
   /** The number of seconds over which the largest buffer sizes are tracked, as in Redis. */
-  private static final int RECENT = 8;
+  private static final int RECENT_SECONDS = 8;
 
   /** A sample of the counters. */
   private record Counts(
@@ -28,8 +28,8 @@ final class SocketInfo {
   }
 
   private final CacheListener listener;
-  private final long[] inputs = new long[RECENT];
-  private final long[] outputs = new long[RECENT];
+  private final long[] inputs = new long[RECENT_SECONDS];
+  private final long[] outputs = new long[RECENT_SECONDS];
   private Counts base = Counts.NONE;
   private Counts last = Counts.NONE;
   private long lastNanos;
@@ -63,7 +63,7 @@ final class SocketInfo {
     lastNanos = now;
     previous = last;
     last = counts(commands);
-    second = (second + 1) % RECENT;
+    second = (second + 1) % RECENT_SECONDS;
     inputs[second] = 0;
     outputs[second] = 0;
     for (Connection connection : listener.connections()) {

@@ -62,18 +62,18 @@ final class TextFiles {
     String temporary = name + ".tmp";
     try {
       DiskFile file = disk.open(temporary, Disk.IoQueue.LOG);
-      wait(done -> file.truncate(0, done));
-      wait(done -> file.write(0, UTF_8.encode(text), done));
-      wait(file::sync);
+      awaitCompletion(done -> file.truncate(0, done));
+      awaitCompletion(done -> file.write(0, UTF_8.encode(text), done));
+      awaitCompletion(file::sync);
       file.close();
-      wait(done -> disk.rename(temporary, name, Disk.IoQueue.LOG, done));
-      wait(done -> disk.syncDirectory("", Disk.IoQueue.LOG, done));
+      awaitCompletion(done -> disk.rename(temporary, name, Disk.IoQueue.LOG, done));
+      awaitCompletion(done -> disk.syncDirectory("", Disk.IoQueue.LOG, done));
     } catch (IOException e) {
       throw new CommandException("ERR %s cannot be written: %s".formatted(name, e.getMessage()));
     }
   }
 
-  private static void wait(Consumer<Completion> operation) throws IOException {
+  private static void awaitCompletion(Consumer<Completion> operation) throws IOException {
     CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
     operation.accept(outcome::complete);
     IOException failure = outcome.join();

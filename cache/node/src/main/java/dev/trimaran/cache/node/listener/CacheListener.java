@@ -34,7 +34,7 @@ public final class CacheListener {
   private static final Logger LOG = LoggerFactory.getLogger(CacheListener.class);
   private static final int READ_BYTES = 64 * 1024;
   private static final int BACKLOG = 511;
-  private static final WriteBufferWaterMark OUTPUT_MARKS =
+  private static final WriteBufferWaterMark WRITE_BUFFER_WATER_MARK =
       new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
   private static final int SWEEP_SECONDS = 1;
 
@@ -97,7 +97,7 @@ public final class CacheListener {
             .childOption(ChannelOption.TCP_NODELAY, true)
             // Keep the socket open after a half-close. Connection closes it later.
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, OUTPUT_MARKS)
+            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER_WATER_MARK)
             .childOption(
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1))

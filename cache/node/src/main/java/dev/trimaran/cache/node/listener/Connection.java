@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Connection extends ChannelInboundHandlerAdapter {
 
-  private static final int SEND_BYTES = 64 * 1024;
+  private static final int SEND_THRESHOLD_BYTES = 64 * 1024;
   private static final int MAX_PAUSED_INPUT_BYTES = 64 * 1024;
 
   private final CacheListener listener;
@@ -182,7 +182,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     List<ByteBuf> reads = frozen;
     if (reads != null) {
       frozen = null;
-      reads.forEach(this::take);
+      reads.forEach(this::bufferInput);
       throttle();
       listener.postpone(this);
     }
@@ -237,12 +237,12 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     if (frozen != null) {
       frozen.add((ByteBuf) message);
     } else {
-      take((ByteBuf) message);
+      bufferInput((ByteBuf) message);
       run();
     }
   }
 
-  private void take(ByteBuf read) {
+  private void bufferInput(ByteBuf read) {
     try {
       if (closing) {
         return;
@@ -256,7 +256,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       }
       Input into = input == null ? listener.inputs().borrow() : input;
       input = into;
-      if (!listener.inputs().reserve(into, length, parser.expected())) {
+      if (!listener.inputs().reserve(into, length, parser.expectedBytes())) {
         closeForQueryLimit("closing a client because there is no memory for its request");
         return;
       }
@@ -269,7 +269,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
   private void closeForQueryLimit(String reason) {
     listener.log().info(reason);
-    listener.traffic().closedForQuery();
+    listener.traffic().countQueryLimitDisconnect();
     kill();
   }
 
@@ -362,7 +362,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
   private void execute(Arguments request) {
     blocked = !listener.commands().request(this, request);
-    if (reply.length() >= SEND_BYTES || reply.hasOverflowed()) {
+    if (reply.length() >= SEND_THRESHOLD_BYTES || reply.hasOverflowed()) {
       sendBurst();
     }
   }
@@ -414,7 +414,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
     if (reply.hasOverflowed()) {
       listener.log().info("closing a client because its reply would use too much memory");
-      listener.traffic().closedForOutput();
+      listener.traffic().countOutputLimitDisconnect();
       reply.clear();
       kill();
       return;
@@ -427,7 +427,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     if (closing && !closeSent) {
       closeSent = true;
       ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-    } else if (!closing && length > 0 && isSlow(listener.nanoTime())) {
+    } else if (!closing && length > 0 && exceedsOutputLimit(listener.nanoTime())) {
       kill();
     }
   }
@@ -448,7 +448,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
             && nowNanos - lastReadNanos > limits.idleSeconds() * 1_000_000_000L;
     boolean stuck =
         !closing && unsent().isStuck(input != null && !blocked && !repliesHeld, nowNanos);
-    return idle || stuck || isTrickling(nowNanos, limits) || isSlow(nowNanos);
+    return idle
+        || stuck
+        || hasPartialRequestTimedOut(nowNanos, limits)
+        || exceedsOutputLimit(nowNanos);
   }
 
   /**
@@ -466,7 +469,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
    * Returns whether a partially received request has exceeded its timeout. The timeout is extended
    * by one second for each KiB received.
    */
-  private boolean isTrickling(long nowNanos, ClientLimits limits) {
+  private boolean hasPartialRequestTimedOut(long nowNanos, ClientLimits limits) {
     if (partialSinceNanos == 0 || limits.frameSeconds() == 0) {
       return false;
     }
@@ -474,10 +477,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     return nowNanos - partialSinceNanos > allowed * 1_000_000_000L;
   }
 
-  private boolean isSlow(long nowNanos) {
+  private boolean exceedsOutputLimit(long nowNanos) {
     boolean exceeds = unsent().exceeds(reply.length(), nowNanos);
     if (exceeds && !closing) {
-      listener.traffic().closedForOutput();
+      listener.traffic().countOutputLimitDisconnect();
     }
     return exceeds;
   }

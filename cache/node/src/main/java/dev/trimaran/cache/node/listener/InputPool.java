@@ -13,7 +13,7 @@ final class InputPool {
   private static final int MAX_SPARE = 64;
 
   /** A buffer may grow to this size without a check of the available heap memory. */
-  private static final int LARGE_BYTES = 256 * 1024;
+  private static final int MAX_UNCHECKED_BYTES = 256 * 1024;
 
   private final HeapShare heap;
   private final ArrayDeque<Input> spare = new ArrayDeque<>();
@@ -40,7 +40,7 @@ final class InputPool {
   boolean reserve(Input input, int bytes, int expected) {
     int before = input.capacity();
     int after = input.capacityWith(bytes, expected);
-    if (after > LARGE_BYTES && after > before && !heap.hasRoom(after)) {
+    if (after > MAX_UNCHECKED_BYTES && after > before && !heap.hasRoom(after)) {
       return false;
     }
     input.reserve(bytes, expected);

@@ -7,8 +7,8 @@ public final class Traffic {
   private long bytesOut;
   private long reads;
   private long writes;
-  private long queries;
-  private long outputs;
+  private long queryLimitDisconnects;
+  private long outputLimitDisconnects;
   private long evicted;
 
   void read(int bytes) {
@@ -21,12 +21,12 @@ public final class Traffic {
     bytesOut += bytes;
   }
 
-  void closedForQuery() {
-    queries++;
+  void countQueryLimitDisconnect() {
+    queryLimitDisconnects++;
   }
 
-  void closedForOutput() {
-    outputs++;
+  void countOutputLimitDisconnect() {
+    outputLimitDisconnects++;
   }
 
   /** Counts a client that was closed because all clients combined used too much memory. */
@@ -58,12 +58,12 @@ public final class Traffic {
    * Returns the number of clients closed because their unexecuted requests used too much memory.
    */
   public long queryLimitDisconnects() {
-    return queries;
+    return queryLimitDisconnects;
   }
 
   /** Returns the number of clients closed because their unsent replies exceeded a limit. */
   public long outputLimitDisconnects() {
-    return outputs;
+    return outputLimitDisconnects;
   }
 
   /** Returns the number of clients closed because all clients combined used too much memory. */

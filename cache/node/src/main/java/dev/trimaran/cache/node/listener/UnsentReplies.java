@@ -51,7 +51,7 @@ final class UnsentReplies {
       listener
           .log()
           .warn("closing a client because there is no memory for its reply: {}", e.toString());
-      listener.traffic().closedForOutput();
+      listener.traffic().countOutputLimitDisconnect();
       reply.clear();
       return false;
     }
@@ -107,7 +107,7 @@ final class UnsentReplies {
       listener
           .log()
           .info("closing a client that is not reading its replies ({} bytes unsent)", now);
-      listener.traffic().closedForOutput();
+      listener.traffic().countOutputLimitDisconnect();
     }
     return stuck;
   }

@@ -11,7 +11,7 @@ final class BitLibrary {
    * A constant for converting a double to a 32-bit integer. After it is added to a number, the low
    * bits of the sum's binary representation hold that number, rounded to an integer.
    */
-  private static final double SHIFTER = 0x1.8p52;
+  private static final double TO_INT_BIAS = 0x1.8p52;
 
   private BitLibrary() {}
 
@@ -31,7 +31,7 @@ final class BitLibrary {
   }
 
   private static int bits(Lua lua, int index) {
-    return (int) Double.doubleToRawLongBits(lua.numberArgument(index) + SHIFTER);
+    return (int) Double.doubleToRawLongBits(lua.numberArgument(index) + TO_INT_BIAS);
   }
 
   private static int pushResult(Lua lua, int value) {

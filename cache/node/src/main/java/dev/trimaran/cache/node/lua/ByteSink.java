@@ -86,7 +86,7 @@ final class ByteSink {
     if (array.length - length < more) {
       long size = Math.max(2L * array.length, length + more);
       lua.addWork(size);
-      array = Arrays.copyOf(array, lua.mayHold(size));
+      array = Arrays.copyOf(array, lua.checkArraySize(size));
     }
   }
 }

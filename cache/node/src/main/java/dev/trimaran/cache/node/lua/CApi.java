@@ -36,45 +36,45 @@ final class CApi {
 
   // These functions never allocate Lua memory. They therefore never call back into Java, where the
   // allocator is implemented, and can be linked as faster "critical" calls.
-  static final MethodHandle GET_TOP = leaf("lua_gettop", "p>i");
-  static final MethodHandle SET_TOP = leaf("lua_settop", "pi>");
-  static final MethodHandle PUSH_VALUE = leaf("lua_pushvalue", "pi>");
-  static final MethodHandle INSERT = leaf("lua_insert", "pi>");
-  static final MethodHandle TYPE = leaf("lua_type", "pi>i");
-  static final MethodHandle IS_NUMBER = leaf("lua_isnumber", "pi>i");
-  static final MethodHandle TO_BOOLEAN = leaf("lua_toboolean", "pi>i");
-  static final MethodHandle TO_NUMBER = leaf("lua_tonumber", "pi>d");
-  static final MethodHandle STRING_AT = leaf("lua_tolstring", "pip>p");
-  static final MethodHandle PUSH_NIL = leaf("lua_pushnil", "p>");
-  static final MethodHandle PUSH_BOOLEAN = leaf("lua_pushboolean", "pi>");
-  static final MethodHandle PUSH_NUMBER = leaf("lua_pushnumber", "pd>");
-  static final MethodHandle PUSH_POINTER = leaf("lua_pushlightuserdata", "pp>");
-  static final MethodHandle RAW_GET = leaf("lua_rawget", "pi>");
-  static final MethodHandle RAW_GET_AT = leaf("lua_rawgeti", "pii>");
-  static final MethodHandle NEXT = leaf("lua_next", "pi>i");
-  static final MethodHandle SET_HOOK = leaf("lua_sethook", "ppii>i");
-  static final MethodHandle REALLOCATE = leaf("realloc", "pp>p");
-  static final MethodHandle FREE = leaf("free", "p>");
+  static final MethodHandle GET_TOP = criticalDowncall("lua_gettop", "p>i");
+  static final MethodHandle SET_TOP = criticalDowncall("lua_settop", "pi>");
+  static final MethodHandle PUSH_VALUE = criticalDowncall("lua_pushvalue", "pi>");
+  static final MethodHandle INSERT = criticalDowncall("lua_insert", "pi>");
+  static final MethodHandle TYPE = criticalDowncall("lua_type", "pi>i");
+  static final MethodHandle IS_NUMBER = criticalDowncall("lua_isnumber", "pi>i");
+  static final MethodHandle TO_BOOLEAN = criticalDowncall("lua_toboolean", "pi>i");
+  static final MethodHandle TO_NUMBER = criticalDowncall("lua_tonumber", "pi>d");
+  static final MethodHandle STRING_AT = criticalDowncall("lua_tolstring", "pip>p");
+  static final MethodHandle PUSH_NIL = criticalDowncall("lua_pushnil", "p>");
+  static final MethodHandle PUSH_BOOLEAN = criticalDowncall("lua_pushboolean", "pi>");
+  static final MethodHandle PUSH_NUMBER = criticalDowncall("lua_pushnumber", "pd>");
+  static final MethodHandle PUSH_POINTER = criticalDowncall("lua_pushlightuserdata", "pp>");
+  static final MethodHandle RAW_GET = criticalDowncall("lua_rawget", "pi>");
+  static final MethodHandle RAW_GET_AT = criticalDowncall("lua_rawgeti", "pii>");
+  static final MethodHandle NEXT = criticalDowncall("lua_next", "pi>i");
+  static final MethodHandle SET_HOOK = criticalDowncall("lua_sethook", "ppii>i");
+  static final MethodHandle REALLOCATE = criticalDowncall("realloc", "pp>p");
+  static final MethodHandle FREE = criticalDowncall("free", "p>");
 
   // These functions may allocate Lua memory, and may therefore call back into Java.
-  static final MethodHandle NEW_STATE = full("lua_newstate", "pp>p");
-  static final MethodHandle CLOSE = full("lua_close", "p>");
-  static final MethodHandle CHECK_STACK = full("lua_checkstack", "pi>i");
-  static final MethodHandle TO_STRING = full("lua_tolstring", "pip>p");
-  static final MethodHandle PUSH_STRING = full("lua_pushlstring", "ppp>");
-  static final MethodHandle PUSH_CLOSURE = full("lua_pushcclosure", "ppi>");
-  static final MethodHandle CREATE_TABLE = full("lua_createtable", "pii>");
-  static final MethodHandle RAW_SET = full("lua_rawset", "pi>");
-  static final MethodHandle RAW_SET_AT = full("lua_rawseti", "pii>");
-  static final MethodHandle WHERE = full("luaL_where", "pi>");
-  static final MethodHandle REFER = full("luaL_ref", "pi>i");
-  static final MethodHandle RELEASE = full("luaL_unref", "pii>");
-  static final MethodHandle LOAD = full("luaL_loadbuffer", "pppp>i");
-  static final MethodHandle PROTECTED_CALL = full("lua_pcall", "piii>i");
-  static final MethodHandle COLLECT = full("lua_gc", "pii>i");
+  static final MethodHandle NEW_STATE = downcall("lua_newstate", "pp>p");
+  static final MethodHandle CLOSE = downcall("lua_close", "p>");
+  static final MethodHandle CHECK_STACK = downcall("lua_checkstack", "pi>i");
+  static final MethodHandle TO_STRING = downcall("lua_tolstring", "pip>p");
+  static final MethodHandle PUSH_STRING = downcall("lua_pushlstring", "ppp>");
+  static final MethodHandle PUSH_CLOSURE = downcall("lua_pushcclosure", "ppi>");
+  static final MethodHandle CREATE_TABLE = downcall("lua_createtable", "pii>");
+  static final MethodHandle RAW_SET = downcall("lua_rawset", "pi>");
+  static final MethodHandle RAW_SET_AT = downcall("lua_rawseti", "pii>");
+  static final MethodHandle WHERE = downcall("luaL_where", "pi>");
+  static final MethodHandle REFER = downcall("luaL_ref", "pi>i");
+  static final MethodHandle RELEASE = downcall("luaL_unref", "pii>");
+  static final MethodHandle LOAD = downcall("luaL_loadbuffer", "pppp>i");
+  static final MethodHandle PROTECTED_CALL = downcall("lua_pcall", "piii>i");
+  static final MethodHandle COLLECT = downcall("lua_gc", "pii>i");
 
-  private static final MethodHandle NEW_LOCALE = full("newlocale", "ipp>p");
-  private static final MethodHandle USE_LOCALE = full("uselocale", "p>p");
+  private static final MethodHandle NEW_LOCALE = downcall("newlocale", "ipp>p");
+  private static final MethodHandle USE_LOCALE = downcall("uselocale", "p>p");
 
   /**
    * The bit mask for the six POSIX locale categories. Linux and macOS assign the bits differently,
@@ -88,12 +88,12 @@ final class CApi {
     return SYMBOLS.findOrThrow(symbol).address();
   }
 
-  private static MethodHandle leaf(String name, String signature) {
+  private static MethodHandle criticalDowncall(String name, String signature) {
     return LINKER.downcallHandle(
         SYMBOLS.findOrThrow(name), descriptor(signature), Linker.Option.critical(false));
   }
 
-  private static MethodHandle full(String name, String signature) {
+  private static MethodHandle downcall(String name, String signature) {
     return LINKER.downcallHandle(SYMBOLS.findOrThrow(name), descriptor(signature));
   }
 
@@ -133,7 +133,7 @@ final class CApi {
    * Permanently switches this thread to the C locale. The JVM adopts the locale of its environment,
    * which would otherwise affect Lua's decimal point and string ordering.
    */
-  static void usePlainLocale(Arena arena) {
+  static void useCLocale(Arena arena) {
     try {
       long locale =
           (long) NEW_LOCALE.invokeExact(ALL_CATEGORIES, arena.allocateFrom("C").address(), 0L);

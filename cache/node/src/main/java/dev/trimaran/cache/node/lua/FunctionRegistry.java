@@ -23,17 +23,17 @@ final class FunctionRegistry {
    * Creates a callable {@link Interpreter.Routine} for a Lua function, given the function's
    * reference in the Lua registry.
    */
-  interface Routines {
-    Interpreter.Routine of(String name, int reference);
+  interface RoutineFactory {
+    Interpreter.Routine create(String name, int reference);
   }
 
-  private static final int NAME = 1;
-  private static final int CALLBACK = 2;
+  private static final int NAME_INDEX = 1;
+  private static final int CALLBACK_INDEX = 2;
 
   private final Map<String, Script> functions = new LinkedHashMap<>();
-  private @Nullable Routines routines;
+  private @Nullable RoutineFactory routines;
 
-  void begin(Routines factory) {
+  void begin(RoutineFactory factory) {
     routines = factory;
   }
 
@@ -45,7 +45,7 @@ final class FunctionRegistry {
   }
 
   int register(Lua lua) {
-    Routines factory = routines;
+    RoutineFactory factory = routines;
     if (factory == null) {
       throw rejected("redis.register_function can only be called on FUNCTION LOAD command");
     }
@@ -54,17 +54,17 @@ final class FunctionRegistry {
     switch (lua.top()) {
       case 1 -> description = readNamed(lua, flags);
       case 2 -> {
-        if (!lua.isString(NAME)) {
+        if (!lua.isString(NAME_INDEX)) {
           throw rejected("first argument to redis.register_function must be a string");
         }
-        if (lua.type(CALLBACK) != Lua.FUNCTION) {
+        if (lua.type(CALLBACK_INDEX) != Lua.FUNCTION) {
           throw rejected("second argument to redis.register_function must be a function");
         }
       }
       default -> throw rejected("wrong number of arguments to redis.register_function");
     }
-    String name = lua.text(NAME);
-    if (!Script.isName(name)) {
+    String name = lua.text(NAME_INDEX);
+    if (!Script.isValidName(name)) {
       throw rejected(
           "Library names can only contain letters, numbers, or underscores(_) and must be at least"
               + " one character long");
@@ -72,10 +72,11 @@ final class FunctionRegistry {
     if (functions.containsKey(name)) {
       throw rejected("Function already exists in the library");
     }
-    lua.pushValue(CALLBACK);
+    lua.pushValue(CALLBACK_INDEX);
     functions.put(
         name,
-        new Script(name, Script.Kind.FUNCTION, flags, description, factory.of(name, lua.ref())));
+        new Script(
+            name, Script.Kind.FUNCTION, flags, description, factory.create(name, lua.ref())));
     return 0;
   }
 
@@ -120,7 +121,7 @@ final class FunctionRegistry {
           "flags argument to redis.register_function must be a table representing function flags");
     }
     for (int i = 1; lua.element(-1, i) != Lua.NIL; i++) {
-      ScriptFlag flag = ScriptFlag.named(lua.text(-1).toLowerCase(Locale.ROOT));
+      ScriptFlag flag = ScriptFlag.fromText(lua.text(-1).toLowerCase(Locale.ROOT));
       if (flag == null) {
         throw rejected("unknown flag given");
       }

@@ -27,7 +27,7 @@ final class JsonDecoder {
       Pattern.compile("-?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?");
 
   /** The additional number forms that C's {@code strtod} accepts but JSON forbids. */
-  private static final Pattern INVALID =
+  private static final Pattern NON_JSON_NUMBER =
       Pattern.compile(
           "[+-]?(?:(?<hex>0x\\p{XDigit}++)|(?<inf>inf(?:inity)?)|(?<nan>nan))|\\+(?=[\\d.])|-?(?=0\\d)",
           Pattern.CASE_INSENSITIVE);
@@ -196,7 +196,7 @@ final class JsonDecoder {
 
   private double number() {
     boolean numeric = peek() == '-' || (peek() >= '0' && peek() <= '9');
-    Matcher invalid = INVALID.matcher(text).region(position, text.length());
+    Matcher invalid = NON_JSON_NUMBER.matcher(text).region(position, text.length());
     if (invalid.lookingAt()) {
       if (settings.decodesInvalid != JsonSettings.ON) {
         throw unexpected(numeric ? "invalid number" : "invalid token");
@@ -241,8 +241,11 @@ final class JsonDecoder {
 
   private void escape() {
     if (text.startsWith("\\u", position)) {
-      int first = unit(position);
-      int second = first >= 0 && Character.isHighSurrogate((char) first) ? unit(position + 6) : -1;
+      int first = parseUnicodeEscape(position);
+      int second =
+          first >= 0 && Character.isHighSurrogate((char) first)
+              ? parseUnicodeEscape(position + 6)
+              : -1;
       boolean pair = second >= 0 && Character.isLowSurrogate((char) second);
       if (first < 0 || (Character.isSurrogate((char) first) && !pair)) {
         begin = position;
@@ -268,7 +271,7 @@ final class JsonDecoder {
    * Parses the six-character Unicode escape sequence that starts at the index. Returns its UTF-16
    * code unit, or -1 if there is no valid escape sequence.
    */
-  private int unit(int index) {
+  private int parseUnicodeEscape(int index) {
     boolean present =
         index + 6 <= text.length()
             && text.startsWith("\\u", index)

@@ -58,12 +58,12 @@ final class Lua implements AutoCloseable {
   private static final int WHOLE_CYCLE = 0;
 
   /**
-   * The watchdog is polled after this many instructions, or after {@link #ALLOCATED_BYTES} bytes
-   * have been allocated.
+   * The watchdog is polled after this many instructions, or after {@link #POLL_BYTES} bytes have
+   * been allocated.
    */
-  private static final int INSTRUCTIONS = 20_000;
+  private static final int POLL_INSTRUCTIONS = 20_000;
 
-  private static final long ALLOCATED_BYTES = 1 << 20;
+  private static final long POLL_BYTES = 1 << 20;
   private static final int SCRATCH_BYTES = 16 << 10;
 
   /**
@@ -105,7 +105,7 @@ final class Lua implements AutoCloseable {
 
   Lua(LuaMemory memory) {
     this.memory = memory;
-    CApi.usePlainLocale(arena);
+    CApi.useCLocale(arena);
     MethodHandles.Lookup lookup = MethodHandles.lookup();
     dispatch = CApi.callback(lookup, this, "dispatch", "p>i", arena);
     watch = CApi.callback(lookup, this, "watch", "pp>", arena);
@@ -170,7 +170,7 @@ final class Lua implements AutoCloseable {
     inLua = false;
     overdueBytes = -1;
     CApi.integer(CApi.COLLECT, main, SET_STEP_SIZE, DEFAULT_STEP);
-    boolean fits = memory.fits(bytes);
+    boolean fits = memory.collectAndCheckRoom(bytes);
     inLua = wasInLua;
     return fits;
   }
@@ -186,7 +186,7 @@ final class Lua implements AutoCloseable {
    */
   private boolean mayRunAfter(long bytes) {
     unwatchedBytes += bytes;
-    return unwatchedBytes < ALLOCATED_BYTES || mayRun();
+    return unwatchedBytes < POLL_BYTES || mayRun();
   }
 
   private boolean mayRun() {
@@ -261,12 +261,12 @@ final class Lua implements AutoCloseable {
   }
 
   /** Removes the hook that raised an error. Code that catches a Lua error must call this. */
-  void caught() {
+  void restoreHook() {
     hook(thread);
   }
 
   private void hook(long of) {
-    int instructions = aborted || overdueBytes >= 0 ? 1 : INSTRUCTIONS;
+    int instructions = aborted || overdueBytes >= 0 ? 1 : POLL_INSTRUCTIONS;
     CApi.integer(CApi.SET_HOOK, of, aborted ? raise : watch, ON_COUNT, instructions);
   }
 
@@ -410,7 +410,7 @@ final class Lua implements AutoCloseable {
   /** Returns a copy of a string. A number is converted to a string in place. */
   byte[] bytes(int index) {
     long address = CApi.pointer(CApi.TO_STRING, thread, index, lengthOut);
-    byte[] bytes = new byte[mayHold(address == 0 ? 0 : length())];
+    byte[] bytes = new byte[checkArraySize(address == 0 ? 0 : length())];
     CApi.read(address, bytes, 0, bytes.length);
     return bytes;
   }
@@ -420,7 +420,7 @@ final class Lua implements AutoCloseable {
   }
 
   /** Checks that a Java array of this size may be allocated, and returns the size. */
-  int mayHold(long bytes) {
+  int checkArraySize(long bytes) {
     if (bytes > SCRATCH_BYTES && !memory.mayHold(bytes)) {
       throw LuaError.of(NO_MEMORY);
     }

@@ -7,7 +7,8 @@ import java.util.function.LongPredicate;
  *
  * <p>The limit applies to live values, not to garbage. Lua 5.1 cannot collect garbage inside its
  * allocator, so the allocator lets usage grow to twice the limit. At the next point where a
- * collection is safe, {@link Lua} calls {@link #fits} to collect the garbage and enforce the limit.
+ * collection is safe, {@link Lua} calls {@link #collectAndCheckRoom} to collect the garbage and
+ * enforce the limit.
  */
 final class LuaMemory {
 
@@ -70,7 +71,7 @@ final class LuaMemory {
   }
 
   /** Collects all garbage, and returns whether {@code extra} bytes then fit within the limit. */
-  boolean fits(long extra) {
+  boolean collectAndCheckRoom(long extra) {
     long before;
     // One collection may not be enough. Each collection shrinks Lua's string concatenation buffer
     // and its string table by at most half.

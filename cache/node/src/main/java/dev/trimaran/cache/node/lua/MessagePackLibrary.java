@@ -63,7 +63,7 @@ final class MessagePackLibrary {
     switch (lua.type(index)) {
       case Lua.STRING -> {
         lua.stringAt(index);
-        packStringHead(lua.length());
+        packStringHeader(lua.length());
         out.addString(index);
       }
       case Lua.NUMBER -> packNumber(lua.number(index));
@@ -73,12 +73,12 @@ final class MessagePackLibrary {
     }
   }
 
-  private void packStringHead(long length) {
+  private void packStringHeader(long length) {
     if (length >= 32 && length <= 0xFF) {
       out.add(STRING_8);
       out.add((int) length);
     } else {
-      packHead(length, length < 32, SHORT_STRING, STRING_16);
+      packHeader(length, length < 32, SHORT_STRING, STRING_16);
     }
   }
 
@@ -86,7 +86,7 @@ final class MessagePackLibrary {
    * Writes the type code and length of a string, array or map. In MessagePack, the type code for a
    * 32-bit length is the code for a 16-bit length plus one.
    */
-  private void packHead(long count, boolean isShort, int shortType, int type16) {
+  private void packHeader(long count, boolean isShort, int shortType, int type16) {
     if (isShort) {
       out.add(shortType | (int) count);
     } else {
@@ -137,7 +137,7 @@ final class MessagePackLibrary {
       count++;
     }
     if (highest == count) {
-      packHead(count, count < 16, SHORT_ARRAY, ARRAY_16);
+      packHeader(count, count < 16, SHORT_ARRAY, ARRAY_16);
       for (int i = 1; i <= count; i++) {
         lua.element(table, i);
         pack(top + 1, depth + 1);
@@ -145,7 +145,7 @@ final class MessagePackLibrary {
       }
       return;
     }
-    packHead(count, count < 16, SHORT_MAP, MAP_16);
+    packHeader(count, count < 16, SHORT_MAP, MAP_16);
     for (lua.pushNil(); lua.next(table); lua.pop()) {
       pack(top + 1, depth + 1);
       pack(top + 2, depth + 1);

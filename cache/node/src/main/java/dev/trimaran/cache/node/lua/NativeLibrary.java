@@ -87,19 +87,19 @@ final class NativeLibrary {
   private static String name() {
     String system = System.getProperty("os.name");
     String processor = System.getProperty("os.arch");
-    String ending = system.equals("Linux") ? ".so" : system.startsWith("Mac") ? ".dylib" : "";
+    String extension = system.equals("Linux") ? ".so" : system.startsWith("Mac") ? ".dylib" : "";
     String bits =
         switch (processor) {
           case "amd64", "x86_64" -> "64";
           case "aarch64" -> "arm64";
           default -> "";
         };
-    if (ending.isEmpty() || bits.isEmpty()) {
+    if (extension.isEmpty() || bits.isEmpty()) {
       throw new CommandException(
           "ERR scripts run on Linux and macOS with x86-64 or ARM64, not on %s with %s"
               .formatted(system, processor));
     }
-    return "liblua51" + bits + ending;
+    return "liblua51" + bits + extension;
   }
 
   private static byte[] read(String name) {

@@ -53,13 +53,13 @@ final class RedisLibrary {
   void define(Lua lua) {
     lua.define("call", this::call);
     lua.define("pcall", this::protectedCall);
-    lua.define("acl_check_cmd", this::permits);
+    lua.define("acl_check_cmd", this::aclCheckCommand);
     lua.define("setresp", this::setProtocol);
     lua.define("sha1hex", this::sha1);
     lua.define("log", RedisLibrary::log);
     lua.define("error_reply", RedisLibrary::errorReply);
     lua.define("status_reply", RedisLibrary::statusReply);
-    lua.define("set_repl", RedisLibrary::setTargets);
+    lua.define("set_repl", RedisLibrary::setReplication);
     lua.define("replicate_commands", caller -> pushResult(caller, true));
     lua.define("breakpoint", caller -> pushResult(caller, false));
     lua.define("debug", _ -> 0);
@@ -136,7 +136,7 @@ final class RedisLibrary {
     }
   }
 
-  private int permits(Lua lua) {
+  private int aclCheckCommand(Lua lua) {
     try {
       return pushResult(lua, host().permits(request(lua)));
     } catch (CommandException _) {
@@ -227,7 +227,7 @@ final class RedisLibrary {
    * are logged and replicated. Here it only validates its argument, because omitting writes from
    * the append-only log would make a replay produce a different state.
    */
-  private static int setTargets(Lua lua) {
+  private static int setReplication(Lua lua) {
     if (lua.top() != 1) {
       throw rejected("redis.set_repl() requires two arguments.");
     }

@@ -32,10 +32,10 @@ final class Sandbox implements AutoCloseable {
    * The first byte of precompiled Lua bytecode. Bytecode is rejected, because Lua 5.1 would run it
    * without verification.
    */
-  private static final byte COMPILED = 0x1B;
+  private static final byte BYTECODE_MARKER = 0x1B;
 
   /** The Lua stack index of the error handler while a script is running. */
-  private static final int HANDLER = 1;
+  private static final int HANDLER_INDEX = 1;
 
   private final LuaMemory memory;
   private final Lua lua;
@@ -82,7 +82,7 @@ final class Sandbox implements AutoCloseable {
 
   private void pushLibraries(long seed) {
     lua.newTable(0, 0);
-    lua.define("caught", this::caught);
+    lua.define("caught", this::onErrorCaught);
     lua.define("register_function", registry::register);
     new RandomLibrary(seed).define(lua);
     library("redis", redis::define);
@@ -108,8 +108,8 @@ final class Sandbox implements AutoCloseable {
    * Called from Lua whenever an error is caught. The outermost error handler passes the error's
    * source position as an argument.
    */
-  private int caught(Lua caller) {
-    caller.caught();
+  private int onErrorCaught(Lua caller) {
+    caller.restoreHook();
     if (caller.top() > 0) {
       errorPosition = caller.text(1);
     }
@@ -123,7 +123,7 @@ final class Sandbox implements AutoCloseable {
 
   /** Compiles code and pushes the resulting function. */
   private void compile(byte[] code, String source, String errorPrefix) {
-    if (code.length > 0 && code[0] == COMPILED) {
+    if (code.length > 0 && code[0] == BYTECODE_MARKER) {
       throw new CommandException(
           errorPrefix + "compiled Lua is not accepted; send the source code");
     }
@@ -140,7 +140,7 @@ final class Sandbox implements AutoCloseable {
     compile(code, "@user_function", "ERR Error compiling function: ");
     setLoading(true);
     registry.begin((name, function) -> new CompiledRoutine(name, function, true));
-    int status = lua.call(0, 0, HANDLER, mayContinue);
+    int status = lua.call(0, 0, HANDLER_INDEX, mayContinue);
     List<Script> functions = registry.end();
     boolean failed = status != Lua.OK || lua.isAborted();
     String error = failed ? error(status, "ERR FUNCTION LOAD timeout") : "";
@@ -190,7 +190,7 @@ final class Sandbox implements AutoCloseable {
         lua.pushRef(handler);
         lua.pushRef(reference);
         pushArguments(request, keys);
-        int status = lua.call(isFunction ? 2 : 0, 1, HANDLER, host::mayContinue);
+        int status = lua.call(isFunction ? 2 : 0, 1, HANDLER_INDEX, host::mayContinue);
         mark = reply.length(); // Keep any Pub/Sub messages that the script sent to its own client.
         if (status == Lua.OK && !lua.isAborted()) {
           results.write(reply, host.resp3());

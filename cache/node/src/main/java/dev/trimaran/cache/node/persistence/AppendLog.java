@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppendLog {
 
-  private static final int BACKLOG_BYTES = 64 * 1024 * 1024;
+  private static final int MAX_BACKLOG_BYTES = 64 * 1024 * 1024;
 
   private final Disk disk;
   private final ArrayDeque<Batch> free = new ArrayDeque<>();
@@ -40,7 +40,7 @@ final class AppendLog {
   private SyncPolicy policy;
   private @Nullable LogFile file;
   private long generation;
-  private Batch filling = new Batch();
+  private Batch currentBatch = new Batch();
 
   /** The number of pending steps that operate on the log files found at startup. */
   private int pendingRecoverySteps;
@@ -98,7 +98,7 @@ final class AppendLog {
   }
 
   LogState state() {
-    return new LogState(position, filling.isEmpty() ? 0 : filling.length(), syncing);
+    return new LogState(position, currentBatch.isEmpty() ? 0 : currentBatch.length(), syncing);
   }
 
   /**
@@ -209,7 +209,7 @@ final class AppendLog {
    * Runs a task as soon as the pending steps no longer need the log files that were found at
    * startup. The task can then safely delete those files.
    */
-  void afterStart(Runnable task) {
+  void afterRecoverySteps(Runnable task) {
     if (pendingRecoverySteps == 0) {
       task.run();
     } else {
@@ -262,32 +262,32 @@ final class AppendLog {
 
   /** Marks the start of a transaction or script. */
   void mark() {
-    filling.mark();
+    currentBatch.mark();
     marked = appended;
   }
 
   /** Discards the requests appended since {@link #mark}. Nothing may be appended afterward. */
   void rewind() {
-    filling.rewind();
+    currentBatch.rewind();
   }
 
   /**
    * Returns whether any reply is still waiting for the sync of a request that was appended before
    * the last call to {@link #mark}.
    */
-  boolean isAwaited() {
+  boolean hasWaitingReplies() {
     return policy == SyncPolicy.ALWAYS && durable < marked;
   }
 
   void append(long nowMs, int database, Arguments request) {
-    if (filling.isEmpty()) {
+    if (currentBatch.isEmpty()) {
       firstTimeMs = nowMs;
       lastTimeMs = nowMs;
     } else if (nowMs > lastTimeMs) {
-      filling.advanceTime((int) Math.min(Integer.MAX_VALUE, nowMs - lastTimeMs));
+      currentBatch.advanceTime((int) Math.min(Integer.MAX_VALUE, nowMs - lastTimeMs));
       lastTimeMs = nowMs;
     }
-    filling.add(database, request);
+    currentBatch.add(database, request);
     appended++;
   }
 
@@ -296,7 +296,7 @@ final class AppendLog {
    * contains its own timestamp.
    */
   void appendRecord(byte[] record, int offset, int length) {
-    StoredRecords.write(record, offset, length, filling);
+    StoredRecords.write(record, offset, length, currentBatch);
     appended++;
   }
 
@@ -314,7 +314,9 @@ final class AppendLog {
     check();
     steps.runNext();
     return isFull()
-        || (policy == SyncPolicy.ALWAYS ? durable == appended : filling.length() < BACKLOG_BYTES);
+        || (policy == SyncPolicy.ALWAYS
+            ? durable == appended
+            : currentBatch.length() < MAX_BACKLOG_BYTES);
   }
 
   /** Writes and syncs all appended requests, and blocks until they are durable. */
@@ -365,12 +367,12 @@ final class AppendLog {
   /** Queues a step that writes the appended requests. */
   private void takeBatch() {
     LogFile target = file;
-    if (filling.isEmpty() || target == null) {
+    if (currentBatch.isEmpty() || target == null) {
       return;
     }
-    Batch batch = filling;
+    Batch batch = currentBatch;
     Batch next = free.poll();
-    filling = next == null ? new Batch() : next;
+    currentBatch = next == null ? new Batch() : next;
     long upTo = appended;
     long start = position;
     long end = start + batch.length();

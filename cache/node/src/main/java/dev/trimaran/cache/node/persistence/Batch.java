@@ -81,11 +81,11 @@ final class Batch implements EntryRequests.Sink {
   ByteBuffer frame(int kind, long timeMs, long synced) {
     ByteBuffer header = ByteBuffer.wrap(array).order(ByteOrder.BIG_ENDIAN);
     header.putInt(0, Layout.FRAME_MAGIC);
-    header.putInt(Layout.FRAME_LENGTH, end - Layout.FRAME_HEADER_BYTES);
-    header.putInt(Layout.FRAME_KIND, kind);
-    header.putLong(Layout.FRAME_TIME, timeMs);
-    header.putLong(Layout.FRAME_SYNCED, synced);
-    header.putInt(Layout.FRAME_CRC, Layout.frameCrc(array, 0, end));
+    header.putInt(Layout.FRAME_LENGTH_OFFSET, end - Layout.FRAME_HEADER_BYTES);
+    header.putInt(Layout.FRAME_KIND_OFFSET, kind);
+    header.putLong(Layout.FRAME_TIME_OFFSET, timeMs);
+    header.putLong(Layout.FRAME_SYNCED_OFFSET, synced);
+    header.putInt(Layout.FRAME_CRC_OFFSET, Layout.frameCrc(array, 0, end));
     return header.limit(end);
   }
 

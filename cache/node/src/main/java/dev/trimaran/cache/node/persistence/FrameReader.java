@@ -51,7 +51,7 @@ final class FrameReader {
     }
     int at = load(position, Layout.FRAME_HEADER_BYTES);
     ByteBuffer bytes = ByteBuffer.wrap(window).order(ByteOrder.BIG_ENDIAN);
-    int length = bytes.getInt(at + Layout.FRAME_LENGTH);
+    int length = bytes.getInt(at + Layout.FRAME_LENGTH_OFFSET);
     if (bytes.getInt(at) != Layout.FRAME_MAGIC
         || length < 0
         || length > size - position - Layout.FRAME_HEADER_BYTES) {
@@ -60,13 +60,13 @@ final class FrameReader {
     at = load(position, Layout.FRAME_HEADER_BYTES + length);
     bytes = ByteBuffer.wrap(window).order(ByteOrder.BIG_ENDIAN);
     int end = at + Layout.FRAME_HEADER_BYTES + length;
-    if (bytes.getInt(at + Layout.FRAME_CRC) != Layout.frameCrc(window, at, end)) {
+    if (bytes.getInt(at + Layout.FRAME_CRC_OFFSET) != Layout.frameCrc(window, at, end)) {
       return null;
     }
     return new Frame(
-        bytes.getInt(at + Layout.FRAME_KIND),
-        bytes.getLong(at + Layout.FRAME_TIME),
-        bytes.getLong(at + Layout.FRAME_SYNCED),
+        bytes.getInt(at + Layout.FRAME_KIND_OFFSET),
+        bytes.getLong(at + Layout.FRAME_TIME_OFFSET),
+        bytes.getLong(at + Layout.FRAME_SYNCED_OFFSET),
         bytes.duplicate().position(at + Layout.FRAME_HEADER_BYTES).limit(end),
         position + Layout.FRAME_HEADER_BYTES + length);
   }

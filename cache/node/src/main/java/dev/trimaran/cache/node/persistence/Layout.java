@@ -40,11 +40,11 @@ final class Layout {
   static final int FRAME_HEADER_BYTES = 32;
 
   static final int FRAME_MAGIC = 0x54524672;
-  static final int FRAME_LENGTH = 4;
-  static final int FRAME_CRC = 8;
-  static final int FRAME_KIND = 12;
-  static final int FRAME_TIME = 16;
-  static final int FRAME_SYNCED = 24;
+  static final int FRAME_LENGTH_OFFSET = 4;
+  static final int FRAME_CRC_OFFSET = 8;
+  static final int FRAME_KIND_OFFSET = 12;
+  static final int FRAME_TIME_OFFSET = 16;
+  static final int FRAME_SYNCED_OFFSET = 24;
 
   /** The {@code kind} of a frame that contains requests. */
   static final int REQUESTS = 1;
@@ -65,10 +65,10 @@ final class Layout {
   static final int SNAPSHOT = 2;
 
   /** The target frame size. A request is never split across frames. */
-  static final int FRAME_BYTES = 256 * 1024;
+  static final int TARGET_FRAME_BYTES = 256 * 1024;
 
   private static final long FILE_MAGIC = 0x5452494d43414348L;
-  private static final int FILE_CRC = 40;
+  private static final int FILE_CRC_OFFSET = 40;
 
   private Layout() {}
 
@@ -122,7 +122,7 @@ final class Layout {
     static @Nullable FileHeader decode(ByteBuffer bytes) {
       if (bytes.remaining() < FILE_HEADER_BYTES
           || bytes.getLong(0) != FILE_MAGIC
-          || bytes.getInt(FILE_CRC) != crc(bytes.array())) {
+          || bytes.getInt(FILE_CRC_OFFSET) != crc(bytes.array())) {
         return null;
       }
       return new FileHeader(
@@ -135,7 +135,7 @@ final class Layout {
 
     private static int crc(byte[] header) {
       CRC32C crc = new CRC32C();
-      crc.update(header, 0, FILE_CRC);
+      crc.update(header, 0, FILE_CRC_OFFSET);
       return (int) crc.getValue();
     }
   }
@@ -143,8 +143,8 @@ final class Layout {
   /** Computes the checksum of the frame whose header starts at {@code offset}. */
   static int frameCrc(byte[] array, int offset, int end) {
     CRC32C crc = new CRC32C();
-    crc.update(array, offset + FRAME_LENGTH, FRAME_CRC - FRAME_LENGTH);
-    crc.update(array, offset + FRAME_KIND, end - offset - FRAME_KIND);
+    crc.update(array, offset + FRAME_LENGTH_OFFSET, FRAME_CRC_OFFSET - FRAME_LENGTH_OFFSET);
+    crc.update(array, offset + FRAME_KIND_OFFSET, end - offset - FRAME_KIND_OFFSET);
     return (int) crc.getValue();
   }
 }

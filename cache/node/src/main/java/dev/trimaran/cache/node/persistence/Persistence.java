@@ -175,7 +175,7 @@ public final class Persistence {
    * the last call to {@link #beginUnit}.
    */
   public boolean holdsReplies() {
-    return log.isOpen() && log.isAwaited();
+    return log.isOpen() && log.hasWaitingReplies();
   }
 
   /**
@@ -458,7 +458,7 @@ public final class Persistence {
     snapshot = generation;
     LOG.info("snapshot of generation {} took {} ms", generation, now - startedMs);
     long complete = generation;
-    log.afterStart(() -> obsoleteFiles.deleteBefore(complete));
+    log.afterRecoverySteps(() -> obsoleteFiles.deleteBefore(complete));
   }
 
   private void failed(IOException e) {

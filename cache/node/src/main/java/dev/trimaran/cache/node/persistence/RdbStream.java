@@ -124,7 +124,7 @@ final class RdbStream {
   }
 
   /** Reads a little-endian number. */
-  long fixed(int bytes) throws IOException {
+  long readLittleEndian(int bytes) throws IOException {
     long value = 0;
     for (int i = 0; i < bytes; i++) {
       value |= (long) readByte() << 8 * i;
@@ -145,8 +145,8 @@ final class RdbStream {
           throw damaged("invalid length encoding");
         }
         yield first == 0x80
-            ? Integer.reverseBytes((int) fixed(4)) & 0xFFFF_FFFFL
-            : Long.reverseBytes(fixed(8));
+            ? Integer.reverseBytes((int) readLittleEndian(4)) & 0xFFFF_FFFFL
+            : Long.reverseBytes(readLittleEndian(8));
       }
     };
   }
@@ -157,8 +157,8 @@ final class RdbStream {
     if (first >> 6 == 3) {
       return switch (first & 0x3F) {
         case 0 -> digits((byte) readByte());
-        case 1 -> digits((short) fixed(2));
-        case 2 -> digits((int) fixed(4));
+        case 1 -> digits((short) readLittleEndian(2));
+        case 2 -> digits((int) readLittleEndian(4));
         default -> compressed();
       };
     }
@@ -329,7 +329,7 @@ final class RdbStream {
   /** Verifies the checksum at the end of the file, unless it is zero (disabled). */
   void checkEnd() throws IOException {
     long expected = Crc64.update(checksum, window, 0, at);
-    long stored = fixed(8);
+    long stored = readLittleEndian(8);
     if (stored != 0 && stored != expected) {
       throw damaged("its checksum is wrong");
     }

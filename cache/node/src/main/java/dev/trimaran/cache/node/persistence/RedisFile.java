@@ -25,7 +25,7 @@ final class RedisFile {
   static final String NAME = "dump.rdb";
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisFile.class);
-  private static final String LOGS = "appendonlydir";
+  private static final String REDIS_LOG_DIRECTORY = "appendonlydir";
   private static final byte[] MAGIC = "REDIS".getBytes(US_ASCII);
   private static final int MAX_REPORTED_KEYS = 5;
 
@@ -53,12 +53,12 @@ final class RedisFile {
   static boolean read(Disk disk, boolean shouldImport, Replayer target, long nowMs)
       throws IOException {
     if (!disk.exists(NAME)) {
-      if (shouldImport && !disk.list(LOGS).isEmpty()) {
+      if (shouldImport && !disk.list(REDIS_LOG_DIRECTORY).isEmpty()) {
         LOG.warn(
             "{}/{} is a Redis append-only log, which cannot be imported; run SAVE in Redis and copy"
                 + " its {} here",
             disk.place(),
-            LOGS,
+            REDIS_LOG_DIRECTORY,
             NAME);
       }
       return false;
@@ -95,8 +95,8 @@ final class RedisFile {
       int code = in.readByte();
       switch (code) {
         case RdbStream.DATABASE -> database = (int) in.length();
-        case RdbStream.EXPIRE_TIME_MS -> expiryMs = in.fixed(8);
-        case RdbStream.EXPIRE_TIME_S -> expiryMs = in.fixed(4) * 1000;
+        case RdbStream.EXPIRE_TIME_MS -> expiryMs = in.readLittleEndian(8);
+        case RdbStream.EXPIRE_TIME_S -> expiryMs = in.readLittleEndian(4) * 1000;
         case RdbStream.IDLE ->
             evictionOption = List.of("IDLETIME", Long.toString(Math.max(0, in.length())));
         case RdbStream.FREQUENCY ->

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotFile {
 
-  private static final int MAX_WRITES = 8;
+  private static final int MAX_PENDING_WRITES = 8;
 
   private final Disk disk;
   private final Executor loop;
@@ -25,7 +25,7 @@ final class SnapshotFile {
   private final Completion done;
   private final DiskFile file;
   private final ArrayDeque<Batch> free = new ArrayDeque<>();
-  private Batch filling = new Batch();
+  private Batch currentBatch = new Batch();
   private long position = Layout.FILE_HEADER_BYTES;
   private int writes;
   private boolean ended;
@@ -62,12 +62,12 @@ final class SnapshotFile {
 
   /** Returns the batch to add requests to. Call {@link #writeFrameIfFull} after each entry. */
   Batch batch() {
-    return filling;
+    return currentBatch;
   }
 
   /** Writes a frame if the batch has reached the target frame size. */
   void writeFrameIfFull() {
-    if (filling.length() >= Layout.FRAME_BYTES) {
+    if (currentBatch.length() >= Layout.TARGET_FRAME_BYTES) {
       submit(Layout.REQUESTS);
     }
   }
@@ -76,11 +76,11 @@ final class SnapshotFile {
    * Returns whether so many writes are pending that the caller should stop adding entries for now.
    */
   boolean isFull() {
-    return writes >= MAX_WRITES;
+    return writes >= MAX_PENDING_WRITES;
   }
 
   long bytes() {
-    return position + (filling.isEmpty() ? 0 : filling.length());
+    return position + (currentBatch.isEmpty() ? 0 : currentBatch.length());
   }
 
   /**
@@ -88,7 +88,7 @@ final class SnapshotFile {
    * file and gives it its final name.
    */
   void finish() {
-    if (!filling.isEmpty()) {
+    if (!currentBatch.isEmpty()) {
       submit(Layout.REQUESTS);
     }
     submit(Layout.SEAL);
@@ -112,9 +112,9 @@ final class SnapshotFile {
   }
 
   private void submit(int kind) {
-    Batch batch = filling;
+    Batch batch = currentBatch;
     Batch next = free.poll();
-    filling = next == null ? new Batch() : next;
+    currentBatch = next == null ? new Batch() : next;
     long start = position;
     position += batch.length();
     writes++;

@@ -49,9 +49,10 @@ final class SnapshotRun {
   }
 
   void begin(SnapshotFile.Generation generation) throws IOException {
-    SnapshotFile begun = new SnapshotFile(disk, loop, generation, this::scheduleSlice, this::ended);
-    file = begun;
-    walk = new SnapshotWalk(source, begun);
+    SnapshotFile newFile =
+        new SnapshotFile(disk, loop, generation, this::scheduleSlice, this::ended);
+    file = newFile;
+    walk = new SnapshotWalk(source, newFile);
     scheduleSlice();
   }
 

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 final class SnapshotWalk {
 
-  private static final int ENTRIES = 64;
+  private static final int ENTRIES_PER_STEP = 64;
 
   /**
    * The size above which {@link #changing} remembers that it has written an entry, to avoid writing
@@ -31,7 +31,7 @@ final class SnapshotWalk {
   private final SnapshotSource source;
   private final SnapshotFile file;
   private final SnapshotSource.Moment moment;
-  private final Set<ByteBuffer> large = new HashSet<>();
+  private final Set<ByteBuffer> writtenLargeKeys = new HashSet<>();
   private int database;
   private long cursor;
   private long entries;
@@ -60,7 +60,7 @@ final class SnapshotWalk {
       return false;
     }
     Keyspace keys = databases.database(database);
-    cursor = keys.scanAll(cursor, ENTRIES, place -> write(keys, place));
+    cursor = keys.scanAll(cursor, ENTRIES_PER_STEP, place -> write(keys, place));
     if (cursor == 0) {
       database++;
     }
@@ -76,7 +76,8 @@ final class SnapshotWalk {
     if (place == Keyspace.ABSENT || !moment.isUnchanged(keys, place)) {
       return;
     }
-    if (keys.bytes(place) > LARGE_BYTES && !large.add(qualifiedKey(keys, key, offset, length))) {
+    if (keys.bytes(place) > LARGE_BYTES
+        && !writtenLargeKeys.add(qualifiedKey(keys, key, offset, length))) {
       return;
     }
     write(keys, place);

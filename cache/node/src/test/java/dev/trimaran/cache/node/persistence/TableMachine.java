@@ -64,13 +64,13 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
             .arity(-3)
             .flags(Flag.WRITE)
             .key()
-            .runs(it -> {
+            .build(it -> {
               it.set(1, 2, it.count() == 5 ? it.integer(4) : Keyspace.NO_EXPIRY);
               it.changed(KeyEvent.STRING, "set", 1);
               it.reply().ok();
             }));
     table.add(
-        CommandSpec.named("append").arity(3).flags(Flag.WRITE).key().runs(TableMachine::append));
+        CommandSpec.named("append").arity(3).flags(Flag.WRITE).key().build(TableMachine::append));
   }
 
   private static void append(Call it) {
@@ -128,7 +128,7 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
     }
     if (call.dirty() > 0) {
       changes += call.dirty();
-      if (!call.journalled()) {
+      if (!call.isJournaled()) {
         journal(database, request);
       }
     }

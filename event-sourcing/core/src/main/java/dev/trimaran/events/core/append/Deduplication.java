@@ -21,10 +21,10 @@ import java.util.function.Supplier;
 public final class Deduplication {
 
   /** The result of a lookup: whether the events to be appended to a stream are already recorded. */
-  public sealed interface Finding {
+  public sealed interface LookupResult {
 
     /** None of the events is among the remembered events. */
-    record New() implements Finding {}
+    record New() implements LookupResult {}
 
     /**
      * All of the events were recorded, consecutively and in the same order.
@@ -32,10 +32,10 @@ public final class Deduplication {
      * @param first the revision of the first event
      * @param position the position of the last event
      */
-    record Repeated(long first, long position) implements Finding {}
+    record Repeated(long first, long position) implements LookupResult {}
 
     /** Only some of the events were recorded, or they were recorded in a different order. */
-    record Overlapping() implements Finding {}
+    record Overlapping() implements LookupResult {}
   }
 
   /**
@@ -45,7 +45,7 @@ public final class Deduplication {
   private static final long NONE = -1;
 
   /** Wildcard that matches any revision. */
-  private static final long ANYWHERE = -1;
+  private static final long ANY_REVISION = -1;
 
   // Each event occupies one row of the table, with the following columns. The columns that a search
   // reads come first, so that they usually share a cache line.
@@ -55,7 +55,7 @@ public final class Deduplication {
   private static final int PREVIOUS = 3; // number of the previous event in the same bucket
   private static final int REVISION = 4;
   private static final int POSITION = 5;
-  private static final int ROW = 6;
+  private static final int ROW_LENGTH = 6;
 
   private final int capacity;
   private final long[] rows;
@@ -76,13 +76,13 @@ public final class Deduplication {
    */
   public Deduplication(int capacity) {
     this.capacity = capacity;
-    rows = new long[Math.multiplyExact(capacity, ROW)];
+    rows = new long[Math.multiplyExact(capacity, ROW_LENGTH)];
     buckets = new long[Integer.highestOneBit(capacity) * 2];
     Arrays.fill(buckets, NONE);
   }
 
   /** Checks whether the given events are already recorded anywhere in the stream. */
-  public Finding find(StreamKey key, List<ProposedEvent> events) {
+  public LookupResult find(StreamKey key, List<ProposedEvent> events) {
     long first = number(key, events.getFirst().id());
     int knownCount = first == NONE ? 0 : 1;
     boolean inOrder = first != NONE;
@@ -94,11 +94,11 @@ public final class Deduplication {
       inOrder &= last != NONE;
     }
     if (knownCount == 0) {
-      return new Finding.New();
+      return new LookupResult.New();
     }
     return inOrder
-        ? new Finding.Repeated(get(first, REVISION), get(last, POSITION))
-        : new Finding.Overlapping();
+        ? new LookupResult.Repeated(get(first, REVISION), get(last, POSITION))
+        : new LookupResult.Overlapping();
   }
 
   /**
@@ -108,17 +108,17 @@ public final class Deduplication {
    *
    * @param first the revision that the first event would have
    */
-  public Finding find(StreamKey key, List<ProposedEvent> events, long first) {
+  public LookupResult find(StreamKey key, List<ProposedEvent> events, long first) {
     long revision = first;
     long position = -1;
     for (ProposedEvent event : events) {
       long found = number(key, event.id(), revision++);
       if (found == NONE) {
-        return new Finding.New();
+        return new LookupResult.New();
       }
       position = get(found, POSITION);
     }
-    return new Finding.Repeated(first, position);
+    return new LookupResult.Repeated(first, position);
   }
 
   /**
@@ -144,7 +144,7 @@ public final class Deduplication {
   }
 
   private long number(StreamKey key, EventId id) {
-    return number(key, id, ANYWHERE);
+    return number(key, id, ANY_REVISION);
   }
 
   /** Returns the number of the earliest event with this id and revision, or {@link #NONE}. */
@@ -154,7 +154,8 @@ public final class Deduplication {
     for (long number = buckets[bucket(key.low(), id)];
         number >= oldest;
         number = get(number, PREVIOUS)) {
-      if (matches(number, key, id) && (revision == ANYWHERE || get(number, REVISION) == revision)) {
+      if (matches(number, key, id)
+          && (revision == ANY_REVISION || get(number, REVISION) == revision)) {
         found = number;
       }
     }
@@ -177,7 +178,7 @@ public final class Deduplication {
   }
 
   private int row(long number) {
-    return (int) (number % capacity) * ROW;
+    return (int) (number % capacity) * ROW_LENGTH;
   }
 
   private int bucket(long low, EventId id) {

@@ -13,7 +13,7 @@ import java.util.Arrays;
  */
 final class PositionList {
 
-  private static final int BLOCK = 128;
+  private static final int BLOCK_SIZE = 128;
 
   private byte[] bytes = new byte[16];
   private int size;
@@ -21,20 +21,20 @@ final class PositionList {
   private long last = -1;
 
   /** Two values per block: the last position before the block, and the block's byte offset. */
-  private long[] fences = new long[2];
+  private long[] blockIndex = new long[2];
 
   long last() {
     return last;
   }
 
   void add(long position) {
-    if (count % BLOCK == 0) {
-      int offset = count / BLOCK * 2;
-      if (offset == fences.length) {
-        fences = Arrays.copyOf(fences, offset * 2);
+    if (count % BLOCK_SIZE == 0) {
+      int offset = count / BLOCK_SIZE * 2;
+      if (offset == blockIndex.length) {
+        blockIndex = Arrays.copyOf(blockIndex, offset * 2);
       }
-      fences[offset] = last;
-      fences[offset + 1] = size;
+      blockIndex[offset] = last;
+      blockIndex[offset + 1] = size;
     }
     if (size + 10 > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(32, bytes.length + bytes.length / 2));
@@ -68,14 +68,14 @@ final class PositionList {
       int targetBlock = blockOf(target);
       if (targetBlock > block) {
         block = targetBlock;
-        value = fences[2 * block];
-        offset = (int) fences[2 * block + 1];
-        remaining = Math.min(BLOCK, count - block * BLOCK);
+        value = blockIndex[2 * block];
+        offset = (int) blockIndex[2 * block + 1];
+        remaining = Math.min(BLOCK_SIZE, count - block * BLOCK_SIZE);
       }
       while (value < target) {
         if (remaining == 0) {
           block++;
-          remaining = Math.min(BLOCK, count - block * BLOCK);
+          remaining = Math.min(BLOCK_SIZE, count - block * BLOCK_SIZE);
         }
         value += difference();
         remaining--;
@@ -99,10 +99,10 @@ final class PositionList {
     /** Returns the index of the block that would contain {@code target}. */
     private int blockOf(long target) {
       int low = Math.max(0, block);
-      int high = (count - 1) / BLOCK;
+      int high = (count - 1) / BLOCK_SIZE;
       while (low < high) {
         int middle = low + high + 1 >>> 1;
-        if (fences[2 * middle] < target) {
+        if (blockIndex[2 * middle] < target) {
           low = middle;
         } else {
           high = middle - 1;

@@ -8,15 +8,15 @@ final class Consumer {
 
   final long number;
   final int buffer;
-  final long since;
+  final long connectedAt;
   final Set<Message> unacknowledged = new LinkedHashSet<>();
-  long total;
-  long recent;
+  long totalDeliveries;
+  long recentDeliveries;
 
-  Consumer(long number, int buffer, long since) {
+  Consumer(long number, int buffer, long connectedAt) {
     this.number = number;
     this.buffer = buffer;
-    this.since = since;
+    this.connectedAt = connectedAt;
   }
 
   boolean hasRoom() {
@@ -25,16 +25,16 @@ final class Consumer {
 
   /** Returns the consumer's statistics and resets its count of recently delivered messages. */
   GroupStatistics.ConsumerStatistics measure(long now) {
-    long seconds = Math.max(1, (now - since) / 1_000);
+    long seconds = Math.max(1, (now - connectedAt) / 1_000);
     var statistics =
         new GroupStatistics.ConsumerStatistics(
             number,
-            total,
-            recent,
-            (int) (total / seconds),
+            totalDeliveries,
+            recentDeliveries,
+            (int) (totalDeliveries / seconds),
             buffer - unacknowledged.size(),
             unacknowledged.size());
-    recent = 0;
+    recentDeliveries = 0;
     return statistics;
   }
 }

@@ -138,10 +138,10 @@ final class Consumers {
   }
 
   void assign(Message message, Consumer consumer) {
-    message.deliveredTo(consumer);
+    message.markDeliveredTo(consumer);
     consumer.unacknowledged.add(message);
-    consumer.total++;
-    consumer.recent++;
+    consumer.totalDeliveries++;
+    consumer.recentDeliveries++;
     inFlight++;
     freeCapacity--;
     if (strategy.pinned()) {

@@ -41,7 +41,7 @@ public final class Group {
    * The messages that are delivered, waiting for a retry, or being parked. The key is the id that a
    * consumer uses to acknowledge the message.
    */
-  private final Map<EventId, Message> open = new HashMap<>();
+  private final Map<EventId, Message> unsettledById = new HashMap<>();
 
   /** Deliveries in the order in which they time out. */
   private final Deque<DeliveryDeadline> deadlines = new ArrayDeque<>();
@@ -113,7 +113,7 @@ public final class Group {
    * Returns whether the parked messages that a {@link GroupInput.DiscardParked} asked to remove
    * have all been durably removed.
    */
-  public boolean discarded() {
+  public boolean isDiscardComplete() {
     return parking.isDiscarded();
   }
 
@@ -166,7 +166,7 @@ public final class Group {
   }
 
   private void ack(long consumer, EventId id) {
-    Message message = open.get(id);
+    Message message = unsettledById.get(id);
     if (message == null
         || message.phase == Message.Phase.PARKING
         || !message.wasDeliveredTo(consumer)) {
@@ -180,7 +180,7 @@ public final class Group {
     Consumer consumer = consumers.get(nack.consumer());
     boolean anyMatched = false;
     for (EventId id : nack.ids()) {
-      Message message = open.get(id);
+      Message message = unsettledById.get(id);
       if (consumer == null || message == null || message.consumer != consumer) {
         continue; // already timed out and queued for a retry
       }
@@ -230,7 +230,7 @@ public final class Group {
     consumers.release(message);
     message.retries++;
     if (!message.event.replayed()) {
-      progress.retried();
+      progress.markRetriesChanged();
     }
     queueRetry(message);
   }
@@ -249,15 +249,15 @@ public final class Group {
   }
 
   private void parked(EventId id, long place) {
-    parking.added(place);
-    Message message = open.get(id);
+    parking.recordParked(place);
+    Message message = unsettledById.get(id);
     if (message != null && message.phase == Message.Phase.PARKING) {
       settle(message);
     }
   }
 
   private void parkFailed(EventId id) {
-    Message message = open.get(id);
+    Message message = unsettledById.get(id);
     if (message != null && message.phase == Message.Phase.PARKING) {
       parkAgain.add(message);
     }
@@ -276,7 +276,7 @@ public final class Group {
       retrying--; // removed from the queue lazily, by dispatch()
     }
     message.phase = Message.Phase.SETTLED;
-    open.remove(message.event.id());
+    unsettledById.remove(message.event.id());
     bytes -= message.event.bytes();
     if (message.event.replayed()) {
       parking.settle(message);
@@ -310,7 +310,7 @@ public final class Group {
       }
       Message message = new Message(event, 0, now);
       parking.hold(message);
-      open.put(event.id(), message);
+      unsettledById.put(event.id(), message);
       bytes += event.bytes();
       queueRetry(message);
     }
@@ -341,7 +341,7 @@ public final class Group {
         waiting.remove();
         continue;
       }
-      if (message.phase == Message.Phase.FRESH && open.containsKey(message.event.id())) {
+      if (message.phase == Message.Phase.FRESH && unsettledById.containsKey(message.event.id())) {
         continue; // another event with this id is unsettled, so an ack would be ambiguous
       }
       Consumer consumer = consumers.choose(message);
@@ -358,7 +358,7 @@ public final class Group {
     if (message.phase == Message.Phase.RETRYING) {
       retrying--;
     } else {
-      open.put(message.event.id(), message);
+      unsettledById.put(message.event.id(), message);
     }
     consumers.assign(message, consumer);
     if (settings.messageTimeoutMs() > 0) {
@@ -401,7 +401,7 @@ public final class Group {
 
   /** Returns the group's statistics, and resets each consumer's count of recent messages. */
   public GroupStatistics measure(long time) {
-    long oldest = Math.min(progress.oldestSince(time), parking.oldestSince(time));
+    long oldest = Math.min(progress.oldestReadAt(time), parking.oldestReadAt(time));
     List<GroupStatistics.ConsumerStatistics> statistics = new ArrayList<>();
     for (Consumer consumer : consumers.all()) {
       statistics.add(consumer.measure(time));

@@ -34,8 +34,8 @@ public record GroupEvent(
 
   /** Returns the creation time, in milliseconds since 1970. */
   long created() {
-    RecordedEvent known = event == null ? link : event;
-    return known == null ? 0 : known.created();
+    RecordedEvent source = event == null ? link : event;
+    return source == null ? 0 : source.created();
   }
 
   /** Returns the approximate memory footprint in bytes. */

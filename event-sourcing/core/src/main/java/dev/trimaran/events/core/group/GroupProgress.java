@@ -30,7 +30,7 @@ final class GroupProgress {
    * The minimum time between a checkpoint and an extra one written only to save changed retry
    * counts, in milliseconds.
    */
-  private static final long RETRIES_MS = 100;
+  private static final long RETRY_COUNT_CHECKPOINT_INTERVAL_MS = 100;
 
   private final GroupSettings settings;
   private final boolean checkpointBeforeHandled;
@@ -82,7 +82,7 @@ final class GroupProgress {
     settled++;
   }
 
-  void retried() {
+  void markRetriesChanged() {
     retriesChanged = true;
   }
 
@@ -104,7 +104,7 @@ final class GroupProgress {
     return held.isEmpty() ? defaultValue : held.firstEntry().getValue().event.created();
   }
 
-  long oldestSince(long defaultValue) {
+  long oldestReadAt(long defaultValue) {
     return held.isEmpty() ? defaultValue : held.firstEntry().getValue().readAt;
   }
 
@@ -126,7 +126,8 @@ final class GroupProgress {
         settled >= settings.maxCheckpointCount()
             || place - written >= Math.max(MAX_SCANNED_EVENTS, settings.maxCheckpointCount());
     boolean enough = settled >= Math.max(1, settings.minCheckpointCount());
-    boolean retriesDue = intervalElapsed || now - lastCheckpointAt >= RETRIES_MS;
+    boolean retriesDue =
+        intervalElapsed || now - lastCheckpointAt >= RETRY_COUNT_CHECKPOINT_INTERVAL_MS;
     if ((moved && (full || (intervalElapsed && enough))) || (retriesChanged && retriesDue)) {
       writing = true;
       retriesChanged = false;

@@ -42,7 +42,7 @@ final class Message {
     this.readAt = readAt;
   }
 
-  void deliveredTo(Consumer recipient) {
+  void markDeliveredTo(Consumer recipient) {
     consumer = recipient;
     phase = Phase.DELIVERED;
     deliveries++;

@@ -48,7 +48,7 @@ final class Parking {
     this.batch = settings.readBatchSize();
   }
 
-  void added(long place) {
+  void recordParked(long place) {
     end = Math.max(end, place + 1);
   }
 
@@ -65,7 +65,7 @@ final class Parking {
     return held.isEmpty() ? defaultValue : held.firstEntry().getValue().event.created();
   }
 
-  long oldestSince(long defaultValue) {
+  long oldestReadAt(long defaultValue) {
     return held.isEmpty() ? defaultValue : held.firstEntry().getValue().readAt;
   }
 

@@ -56,7 +56,7 @@ public final class Candidates {
    * Returns the candidate positions for a revision, with those from the newest index segment first.
    * There is usually exactly one candidate.
    */
-  public long[] of(long revision) {
+  public long[] positionsOf(long revision) {
     long position = positions[(int) (revision - low)];
     if (position == NONE) {
       return new long[0];

@@ -129,7 +129,7 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
     if (posting == null || count == 0) {
       return found;
     }
-    if (posting.count <= SegmentWriter.MAX_ARRAY) {
+    if (posting.count <= SegmentWriter.MAX_ARRAY_LENGTH) {
       for (int i = 0; i < count; i++) {
         found[i] =
             first() + posting.block.getChar(posting.dataOffset + (skip + i) * Character.BYTES);
@@ -147,7 +147,7 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
       return 0;
     }
     int offset = (int) Math.clamp(position - first(), 0L, (long) size());
-    if (posting.count <= SegmentWriter.MAX_ARRAY) {
+    if (posting.count <= SegmentWriter.MAX_ARRAY_LENGTH) {
       int low = 0;
       int high = posting.count;
       while (low < high) {
@@ -213,7 +213,7 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
           return new Posting(block, count, dataOffset);
         }
         int bytes =
-            count <= SegmentWriter.MAX_ARRAY
+            count <= SegmentWriter.MAX_ARRAY_LENGTH
                 ? count * Character.BYTES
                 : SegmentWriter.BITMAP_WORDS * Long.BYTES;
         block.position(dataOffset + bytes);

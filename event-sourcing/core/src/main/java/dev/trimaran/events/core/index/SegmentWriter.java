@@ -42,7 +42,7 @@ public final class SegmentWriter {
   static final int LOCATIONS_PER_BLOCK = 512;
 
   /** The maximum number of offsets stored as an array. Above this count, a bitmap is smaller. */
-  static final int MAX_ARRAY = 4096;
+  static final int MAX_ARRAY_LENGTH = 4096;
 
   static final int BITMAP_WORDS = Segment.MAX_EVENTS / Long.SIZE;
   private static final int RUN_HEAD_BYTES = 24;
@@ -153,7 +153,7 @@ public final class SegmentWriter {
 
   private void postings(Offsets offsets) {
     block.varint(offsets.size());
-    if (offsets.size() <= MAX_ARRAY) {
+    if (offsets.size() <= MAX_ARRAY_LENGTH) {
       for (int i = 0; i < offsets.size(); i++) {
         u16(offsets.get(i));
       }

@@ -12,7 +12,7 @@ final class TermCursor<X extends Exception> {
   /** The key that is returned when there are no more events. */
   static final long END = Long.MAX_VALUE;
 
-  private static final int CHUNK = 256;
+  private static final int CHUNK_SIZE = 256;
 
   private final Segment<X> segment;
   private final IndexTerm term;
@@ -67,7 +67,7 @@ final class TermCursor<X extends Exception> {
     int skip =
         forwards
             ? segment.rank(term, position)
-            : Math.max(0, segment.rank(term, position + 1) - CHUNK);
-    chunk = segment.positions(term, skip, CHUNK);
+            : Math.max(0, segment.rank(term, position + 1) - CHUNK_SIZE);
+    chunk = segment.positions(term, skip, CHUNK_SIZE);
   }
 }

@@ -47,12 +47,12 @@ final class DuplicateWrites {
    * @param conflict the violation to report if some of the write's events are already recorded but
    *     the append as a whole is not a retry
    */
-  void addFinding(Deduplication.Finding finding, Violation conflict, int events) {
+  void addFinding(Deduplication.LookupResult finding, Violation conflict, int events) {
     writes++;
     switch (finding) {
-      case Deduplication.Finding.New _ -> {}
-      case Deduplication.Finding.Overlapping _ -> conflict(conflict);
-      case Deduplication.Finding.Repeated(long first, long last) -> {
+      case Deduplication.LookupResult.New _ -> {}
+      case Deduplication.LookupResult.Overlapping _ -> conflict(conflict);
+      case Deduplication.LookupResult.Repeated(long first, long last) -> {
         position = Math.max(position, last);
         revisions.add(new StreamRevisions(conflict.stream(), first, first + events - 1));
         recordedBefore.add(conflict);
@@ -87,7 +87,7 @@ final class DuplicateWrites {
     return violations;
   }
 
-  boolean conflicts(int write) {
+  boolean hasConflict(int write) {
     return conflicting.get(write);
   }
 }

@@ -207,7 +207,7 @@ public final class EventState {
     for (int i = 0; i < keys.size(); i++) {
       StreamAppend write = append.writes().get(i);
       StreamState actual = stateOf(write.stream(), keys.get(i));
-      if (!isExpectationMet(write, actual) && !duplicates.conflicts(i)) {
+      if (!isExpectationMet(write, actual) && !duplicates.hasConflict(i)) {
         violations.add(violation(i, write, actual));
       }
     }
@@ -222,7 +222,7 @@ public final class EventState {
       }
     }
     CommandResult.Written written = record(append.writes(), keys, sink);
-    scavenges.recorded(append, written);
+    scavenges.onRecorded(append, written);
     return written;
   }
 
@@ -276,7 +276,7 @@ public final class EventState {
    * @param precedingEvents the number of events that earlier writes in the same append add to this
    *     stream
    */
-  private Deduplication.Finding find(
+  private Deduplication.LookupResult find(
       StreamAppend write, StreamKey key, int version, int precedingEvents) {
     return write.expected() instanceof ExpectedRevision.Exactly(long revision)
             && version >= CommandVersion.IDS_BEHIND_EXPECTED
@@ -305,7 +305,7 @@ public final class EventState {
             visiblePosition(nextPosition, number), number++, write.stream(), revision, event);
         nextPosition++;
       }
-      heads.appended(key, revision);
+      heads.recordAppend(key, revision);
       applyMetadata(write, key);
       written.add(new StreamRevisions(write.stream(), before + 1, revision));
     }
@@ -344,7 +344,7 @@ public final class EventState {
           List.of(new CommandResult.Violation(0, stream, tombstone.expected(), actual)));
     }
     ProposedEvent event = CommandCodec.tombstoneEvent(tombstone.id());
-    heads.tombstoned(key);
+    heads.recordTombstone(key);
     tagged.add(stream, event, nextPosition);
     sink.recorded(nextPosition, 0, stream, ExpectedRevision.TOMBSTONE, event);
     nextPosition++;

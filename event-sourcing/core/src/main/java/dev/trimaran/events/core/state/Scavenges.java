@@ -35,7 +35,7 @@ final class Scavenges {
    * Checks whether a recorded append starts or stops a scavenge. If it contains several such
    * events, only the last takes effect.
    */
-  void recorded(EventCommand.Append append, Written written) {
+  void onRecorded(EventCommand.Append append, Written written) {
     for (int i = append.writes().size() - 1; i >= 0; i--) {
       StreamAppend write = append.writes().get(i);
       if (write.stream().equals(ScavengePoint.STREAM) && !write.events().isEmpty()) {

@@ -15,10 +15,10 @@ import java.util.Arrays;
  */
 final class HeadTable {
 
-  static final int WIDTH = 4;
+  static final int LONGS_PER_SLOT = 4;
   private static final int MIN_SLOTS = 8;
 
-  private long[] slots = new long[MIN_SLOTS * WIDTH];
+  private long[] slots = new long[MIN_SLOTS * LONGS_PER_SLOT];
   private int used;
   private boolean shared;
 
@@ -27,10 +27,10 @@ final class HeadTable {
    * is the free slot in which the stream would be inserted.
    */
   int find(StreamKey key) {
-    int mask = slots.length / WIDTH - 1;
-    int at = (int) mixed(key) & mask;
+    int mask = slots.length / LONGS_PER_SLOT - 1;
+    int at = (int) slotHash(key) & mask;
     while (true) {
-      int slot = at * WIDTH;
+      int slot = at * LONGS_PER_SLOT;
       if (slots[slot] == key.high() && slots[slot + 1] == key.low()) {
         return slot;
       }
@@ -46,7 +46,7 @@ final class HeadTable {
    * {@link StreamHeads} chose this table by those bits, so they are the same for all keys in the
    * table.
    */
-  private static long mixed(StreamKey key) {
+  private static long slotHash(StreamKey key) {
     return key.low() * 0x9E3779B97F4A7C15L >>> 32;
   }
 
@@ -62,7 +62,7 @@ final class HeadTable {
     copyIfShared();
     int slot = find(key);
     if (slot < 0) {
-      if ((used + 1) * 5L > slots.length / WIDTH * 4L) {
+      if ((used + 1) * 5L > slots.length / LONGS_PER_SLOT * 4L) {
         grow();
       }
       slot = -1 - find(key);
@@ -85,10 +85,10 @@ final class HeadTable {
   private void grow() {
     long[] old = slots;
     slots = new long[Math.multiplyExact(old.length, 2)];
-    for (int from = 0; from < old.length; from += WIDTH) {
+    for (int from = 0; from < old.length; from += LONGS_PER_SLOT) {
       if (old[from] != 0 || old[from + 1] != 0) {
         int to = -1 - find(new StreamKey(old[from], old[from + 1]));
-        System.arraycopy(old, from, slots, to, WIDTH);
+        System.arraycopy(old, from, slots, to, LONGS_PER_SLOT);
       }
     }
   }
@@ -101,7 +101,7 @@ final class HeadTable {
    * Returns the first used slot at or after {@code from}, or a negative number if there is none.
    */
   int next(int from) {
-    for (int slot = from; slot < slots.length; slot += WIDTH) {
+    for (int slot = from; slot < slots.length; slot += LONGS_PER_SLOT) {
       if (slots[slot] != 0 || slots[slot + 1] != 0) {
         return slot;
       }
@@ -132,7 +132,7 @@ final class HeadTable {
   }
 
   void clear() {
-    slots = new long[MIN_SLOTS * WIDTH];
+    slots = new long[MIN_SLOTS * LONGS_PER_SLOT];
     Arrays.fill(slots, 0);
     used = 0;
     shared = false;

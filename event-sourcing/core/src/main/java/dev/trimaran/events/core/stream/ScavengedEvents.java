@@ -45,17 +45,17 @@ public final class ScavengedEvents {
    * Earlier age limits of streams whose {@code $maxAge} has increased. These limits removed events
    * that the latest limit would keep.
    */
-  private final Map<StreamKey, List<AgeLimit>> stricter;
+  private final Map<StreamKey, List<AgeLimit>> earlierAgeLimits;
 
   private ScavengedEvents(
       NameHash hash,
       HeadTable firstRetained,
       HeadTable aged,
-      Map<StreamKey, List<AgeLimit>> stricter) {
+      Map<StreamKey, List<AgeLimit>> earlierAgeLimits) {
     this.hash = hash;
     this.firstRetained = firstRetained;
     this.aged = aged;
-    this.stricter = stricter;
+    this.earlierAgeLimits = earlierAgeLimits;
   }
 
   /** Returns the empty set, which applies before the first scavenge. */
@@ -89,7 +89,7 @@ public final class ScavengedEvents {
     if (created < aged.revision(slot) && revision < aged.state(slot)) {
       return true;
     }
-    return stricter.getOrDefault(key, List.of()).stream()
+    return earlierAgeLimits.getOrDefault(key, List.of()).stream()
         .anyMatch(limit -> created < limit.created && revision < limit.revision);
   }
 
@@ -98,7 +98,7 @@ public final class ScavengedEvents {
   /** Returns a copy to which the next scavenge can add events. This instance remains unchanged. */
   ScavengedEvents copy() {
     Map<StreamKey, List<AgeLimit>> copied = new TreeMap<>();
-    stricter.forEach((key, list) -> copied.put(key, new ArrayList<>(list)));
+    earlierAgeLimits.forEach((key, list) -> copied.put(key, new ArrayList<>(list)));
     return new ScavengedEvents(hash, firstRetained.copy(), aged.copy(), copied);
   }
 
@@ -121,7 +121,7 @@ public final class ScavengedEvents {
   void aged(StreamKey key, long created, long revision) {
     int slot = aged.find(key);
     if (slot >= 0 && aged.revision(slot) > created) {
-      List<AgeLimit> earlier = stricter.computeIfAbsent(key, _ -> new ArrayList<>());
+      List<AgeLimit> earlier = earlierAgeLimits.computeIfAbsent(key, _ -> new ArrayList<>());
       earlier.removeIf(limit -> limit.created <= aged.revision(slot));
       earlier.add(new AgeLimit(aged.revision(slot), aged.state(slot)));
     }
@@ -135,8 +135,8 @@ public final class ScavengedEvents {
     var out = new Encoder(64 + 27 * (firstRetained.used() + aged.used()));
     encode(out, firstRetained);
     encode(out, aged);
-    out.varint(stricter.size());
-    stricter.forEach((key, list) -> {
+    out.varint(earlierAgeLimits.size());
+    earlierAgeLimits.forEach((key, list) -> {
       out.i64(key.high()).i64(key.low()).varint(list.size());
       list.forEach(limit -> out.i64(limit.created).varint(limit.revision));
     });
@@ -145,7 +145,7 @@ public final class ScavengedEvents {
 
   private static void encode(Encoder out, HeadTable table) {
     out.varint(table.used());
-    for (int slot = table.next(0); slot >= 0; slot = table.next(slot + HeadTable.WIDTH)) {
+    for (int slot = table.next(0); slot >= 0; slot = table.next(slot + HeadTable.LONGS_PER_SLOT)) {
       StreamKey key = table.key(slot);
       out.i64(key.high()).i64(key.low()).i64(table.revision(slot)).varint(table.state(slot));
     }
@@ -165,7 +165,7 @@ public final class ScavengedEvents {
       for (int remainingLimits = in.count(9); remainingLimits > 0; remainingLimits--) {
         list.add(new AgeLimit(in.i64(), in.varint()));
       }
-      decoded.stricter.put(key, list);
+      decoded.earlierAgeLimits.put(key, list);
     }
     in.end();
     return decoded;

@@ -23,7 +23,7 @@ import java.util.Set;
  */
 public final class StreamHeads {
 
-  private static final int PARTS = 256;
+  private static final int PARTITION_COUNT = 256;
   private static final long KIND_MASK = 3;
 
   /** The flag that marks a metadata stream. */
@@ -37,13 +37,13 @@ public final class StreamHeads {
 
   private static final StreamState.Kind[] KINDS = StreamState.Kind.values();
 
-  private final HeadTable[] parts = new HeadTable[PARTS];
+  private final HeadTable[] parts = new HeadTable[PARTITION_COUNT];
   private final NameHash hash;
   private final List<StreamMetadata> metadata = new ArrayList<>();
 
   public StreamHeads(NameHash hash) {
     this.hash = hash;
-    for (int i = 0; i < PARTS; i++) {
+    for (int i = 0; i < PARTITION_COUNT; i++) {
       parts[i] = new HeadTable();
     }
   }
@@ -81,7 +81,7 @@ public final class StreamHeads {
    *
    * @param last the revision of the last appended event
    */
-  public void appended(StreamKey key, long last) {
+  public void recordAppend(StreamKey key, long last) {
     StreamState before = state(key);
     Checks.that(last > before.revision(), "revisions must increase", last, before.revision());
     StreamMetadata limits = metadata(key);
@@ -92,7 +92,7 @@ public final class StreamHeads {
   }
 
   /** Records that a stream was tombstoned (permanently deleted). */
-  public void tombstoned(StreamKey key) {
+  public void recordTombstone(StreamKey key) {
     set(key, StreamState.Kind.TOMBSTONED, ExpectedRevision.TOMBSTONE);
   }
 
@@ -171,7 +171,7 @@ public final class StreamHeads {
   public ScavengedEvents scavenge(ScavengedEvents before, long nowMillis) {
     ScavengedEvents removed = before.copy();
     for (HeadTable part : parts) {
-      for (int slot = part.next(0); slot >= 0; slot = part.next(slot + HeadTable.WIDTH)) {
+      for (int slot = part.next(0); slot >= 0; slot = part.next(slot + HeadTable.LONGS_PER_SLOT)) {
         long state = part.state(slot);
         long last = part.revision(slot);
         switch (KINDS[(int) (state & KIND_MASK)]) {
@@ -224,8 +224,8 @@ public final class StreamHeads {
   public Iterator<ByteBuffer> checkpoint(Set<PlantedBug> bugs) {
     long droppedBits = bugs.contains(PlantedBug.DELETIONS_FORGOTTEN) ? KIND_MASK : 0;
     List<StreamMetadata> described = List.copyOf(metadata);
-    long[][] shared = new long[PARTS][];
-    for (int i = 0; i < PARTS; i++) {
+    long[][] shared = new long[PARTITION_COUNT][];
+    for (int i = 0; i < PARTITION_COUNT; i++) {
       shared[i] = parts[i].share();
     }
     return new Iterator<>() {
@@ -233,7 +233,7 @@ public final class StreamHeads {
 
       @Override
       public boolean hasNext() {
-        return next < PARTS;
+        return next < PARTITION_COUNT;
       }
 
       @Override
@@ -255,12 +255,12 @@ public final class StreamHeads {
 
   private static ByteBuffer encode(long[] slots, long droppedBits) {
     int used = 0;
-    for (int slot = 0; slot < slots.length; slot += HeadTable.WIDTH) {
+    for (int slot = 0; slot < slots.length; slot += HeadTable.LONGS_PER_SLOT) {
       used += slots[slot] != 0 || slots[slot + 1] != 0 ? 1 : 0;
     }
     var out = new Encoder(8 + used * 26);
     out.varint(used);
-    for (int slot = 0; slot < slots.length; slot += HeadTable.WIDTH) {
+    for (int slot = 0; slot < slots.length; slot += HeadTable.LONGS_PER_SLOT) {
       if (slots[slot] != 0 || slots[slot + 1] != 0) {
         out.i64(slots[slot]).i64(slots[slot + 1]);
         long kept = slots[slot + 3] & ~droppedBits | droppedBits & StreamState.Kind.LIVE.ordinal();
@@ -272,7 +272,7 @@ public final class StreamHeads {
 
   /** Returns the number of pieces in a {@link #checkpoint}. */
   public static int pieces() {
-    return PARTS + 1;
+    return PARTITION_COUNT + 1;
   }
 
   /**

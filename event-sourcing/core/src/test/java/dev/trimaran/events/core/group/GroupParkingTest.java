@@ -41,13 +41,13 @@ final class GroupParkingTest {
     shell.connect(1, 10);
     shell.nack(1, NackAction.PARK, 0, 1, 2, 3);
     shell.step(new GroupInput.DiscardParked(2));
-    assertThat(shell.group.discarded()).isTrue();
+    assertThat(shell.group.isDiscardComplete()).isTrue();
     assertThat(shell.parkedFirst).isEqualTo(2);
     assertThat(shell.group.measure(shell.now).parked()).isEqualTo(2);
     shell.step(new GroupInput.Replay(3));
     assertThat(shell.has(1)).singleElement().matches(d -> d.event().replayed());
     shell.step(new GroupInput.DiscardParked(Long.MAX_VALUE));
-    assertThat(shell.group.discarded()).isTrue();
+    assertThat(shell.group.isDiscardComplete()).isTrue();
     assertThat(shell.parkedFirst).isEqualTo(4);
     shell.step(new GroupInput.Replay(Long.MAX_VALUE));
     assertThat(shell.has(1)).as("only the one that was delivered before").hasSize(1);

@@ -100,7 +100,7 @@ final class SegmentPropertyTest {
       List<Long> positions = expected.getOrDefault(revision, List.of());
       complete &= !positions.isEmpty();
       assertArrayEquals(
-          positions.stream().mapToLong(Long::longValue).toArray(), found.of(revision));
+          positions.stream().mapToLong(Long::longValue).toArray(), found.positionsOf(revision));
     }
     assertThat(found.isComplete()).isEqualTo(complete);
   }

@@ -24,7 +24,7 @@ final class StreamHeadsTest {
   }
 
   private void append(String name, long last) {
-    heads.appended(heads.key(name), last);
+    heads.recordAppend(heads.key(name), last);
   }
 
   private void describe(String name, String json) {
@@ -60,7 +60,7 @@ final class StreamHeadsTest {
   @Test
   void theEndIsForEver() {
     append("a", 4);
-    heads.tombstoned(heads.key("a"));
+    heads.recordTombstone(heads.key("a"));
     describe("a", "{\"$maxCount\":2}");
     assertThat(state("a").kind()).isEqualTo(StreamState.Kind.TOMBSTONED);
   }
@@ -69,7 +69,7 @@ final class StreamHeadsTest {
   void namesThatShareHalfOfTheirHashStayApart() {
     var few = new StreamHeads(name -> new StreamKey(7L << 56, name.hashCode()));
     for (int i = 0; i < 1_000; i++) {
-      few.appended(few.key("s" + i), i);
+      few.recordAppend(few.key("s" + i), i);
     }
     for (int i = 0; i < 1_000; i++) {
       assertThat(few.state(few.key("s" + i)).revision()).isEqualTo(i);

@@ -25,23 +25,23 @@ public final class Statements {
                 cents BIGINT NOT NULL,
                 PRIMARY KEY (account, line))\
               """)
-          .on(AccountEvent.class, Statements::print);
+          .on(AccountEvent.class, Statements::addLine);
 
   private Statements() {}
 
-  private static void print(AccountEvent event, ReadModel db) throws SQLException {
+  private static void addLine(AccountEvent event, ReadModel db) throws SQLException {
     switch (event) {
-      case Opened(String owner) -> print("opened by " + owner, 0, db);
-      case Deposited(long cents) -> print("paid in", cents, db);
-      case Withdrawn(long cents) -> print("taken out", -cents, db);
-      case TransferSent(_, _, String to, long cents) -> print("to " + to, -cents, db);
-      case TransferReceived(String transfer, long cents) -> print("from " + transfer, cents, db);
+      case Opened(String owner) -> addLine("opened by " + owner, 0, db);
+      case Deposited(long cents) -> addLine("paid in", cents, db);
+      case Withdrawn(long cents) -> addLine("taken out", -cents, db);
+      case TransferSent(_, _, String to, long cents) -> addLine("to " + to, -cents, db);
+      case TransferReceived(String transfer, long cents) -> addLine("from " + transfer, cents, db);
       case TransferReturned(_, long cents, String reason) ->
-          print("returned: " + reason, cents, db);
+          addLine("returned: " + reason, cents, db);
     }
   }
 
-  private static void print(String text, long cents, ReadModel db) throws SQLException {
+  private static void addLine(String text, long cents, ReadModel db) throws SQLException {
     db.update(
         "INSERT INTO {statements} VALUES (?, ?, ?, ?)",
         db.event().stream(),

@@ -23,8 +23,8 @@ import java.util.List;
  */
 public final class Payment {
 
-  private static final String FRIENDLY = "friendly reminder";
-  private static final String LAST = "last day";
+  private static final String REMINDER_DEADLINE = "friendly reminder";
+  private static final String CANCELLATION_DEADLINE = "last day";
 
   /** The business rules for payments. */
   public static final Decider<Input<OrderEvent>, Payment, Action> DECIDER =
@@ -41,8 +41,10 @@ public final class Payment {
   private static List<Action> react(Input<OrderEvent> input) {
     return switch (input) {
       case Happened(Placed _) ->
-          List.of(new Remind(FRIENDLY, Duration.ofDays(3)), new Remind(LAST, Duration.ofDays(7)));
-      case Expired(String order, String deadline) when deadline.equals(FRIENDLY) ->
+          List.of(
+              new Remind(REMINDER_DEADLINE, Duration.ofDays(3)),
+              new Remind(CANCELLATION_DEADLINE, Duration.ofDays(7)));
+      case Expired(String order, String deadline) when deadline.equals(REMINDER_DEADLINE) ->
           List.of(new Send("order-" + order, new OrderCommand.Remind(order)));
       case Expired(String order, _) ->
           List.of(new Send("order-" + order, new OrderCommand.Cancel(order, "not paid")));

@@ -64,9 +64,9 @@ public final class AccessRules {
     static final CachedAcls ADMIN_ONLY =
         new CachedAcls(
             StreamState.ABSENT,
-            StreamAcl.all(Identity.ADMINS),
-            StreamAcl.all(Identity.ADMINS),
-            StreamAcl.all(Identity.ADMINS));
+            StreamAcl.grantingAllTo(Identity.ADMINS),
+            StreamAcl.grantingAllTo(Identity.ADMINS),
+            StreamAcl.grantingAllTo(Identity.ADMINS));
 
     static CachedAcls of(StreamState state, RecordedEvent event) {
       byte[] document = event.event().data();
@@ -118,8 +118,8 @@ public final class AccessRules {
   private StreamAcl fallback(String stream) throws IOException {
     CachedAcls settings = acls(SETTINGS);
     return StreamNames.isSystem(stream)
-        ? settings.systemDefault().orElse(StreamAcl.all(Identity.ADMINS))
-        : settings.userDefault().orElse(StreamAcl.all(Identity.ALL));
+        ? settings.systemDefault().orElse(StreamAcl.grantingAllTo(Identity.ADMINS))
+        : settings.userDefault().orElse(StreamAcl.grantingAllTo(Identity.ALL));
   }
 
   private CachedAcls acls(String stream) throws IOException {

@@ -21,7 +21,7 @@ record PasswordHash(int iterations, String salt, String hash) {
   /** The iteration count for new hashes. Computing one hash takes about 100 ms. */
   static final int ITERATIONS = 210_000;
 
-  private static final int BITS = 256;
+  private static final int HASH_BITS = 256;
   private static final int SALT_BYTES = 16;
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -30,7 +30,7 @@ record PasswordHash(int iterations, String salt, String hash) {
       new PasswordHash(
           ITERATIONS,
           Base64.getEncoder().encodeToString(new byte[SALT_BYTES]),
-          Base64.getEncoder().encodeToString(new byte[BITS / Byte.SIZE]));
+          Base64.getEncoder().encodeToString(new byte[HASH_BITS / Byte.SIZE]));
 
   static PasswordHash of(String password) {
     byte[] salt = new byte[SALT_BYTES];
@@ -51,7 +51,7 @@ record PasswordHash(int iterations, String salt, String hash) {
 
   private static byte[] derive(String password, byte[] salt, int iterations) {
     char[] characters = password.toCharArray();
-    PBEKeySpec spec = new PBEKeySpec(characters, salt, iterations, BITS);
+    PBEKeySpec spec = new PBEKeySpec(characters, salt, iterations, HASH_BITS);
     try {
       return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(spec).getEncoded();
     } catch (GeneralSecurityException e) {

@@ -40,7 +40,7 @@ record StreamAcl(Map<Permission, Set<String>> roles) {
   }
 
   /** Returns an ACL that grants all permissions to one role. */
-  static StreamAcl all(String role) {
+  static StreamAcl grantingAllTo(String role) {
     Map<Permission, Set<String>> roles = new EnumMap<>(Permission.class);
     for (Permission permission : Permission.values()) {
       roles.put(permission, Set.of(role));

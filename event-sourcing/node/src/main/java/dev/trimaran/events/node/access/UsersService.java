@@ -30,8 +30,8 @@ import java.util.Locale;
  */
 final class UsersService extends UsersGrpc.UsersImplBase {
 
-  static final int MAX_LOGIN = 256;
-  static final int MAX_PASSWORD = 1_024;
+  static final int MAX_LOGIN_LENGTH = 256;
+  static final int MAX_PASSWORD_LENGTH = 1_024;
   static final int MAX_GROUPS = 1_000;
 
   private static final String UPDATED = "$UserUpdated";
@@ -225,11 +225,11 @@ final class UsersService extends UsersGrpc.UsersImplBase {
 
   private static String login(String login) {
     if (login.isEmpty()
-        || login.length() > MAX_LOGIN
+        || login.length() > MAX_LOGIN_LENGTH
         || login.chars().anyMatch(c -> c <= ' ' || c == ':' || c == 0x7f)) {
       throw Failures.invalid(
           "a login must have 1 to "
-              + MAX_LOGIN
+              + MAX_LOGIN_LENGTH
               + " characters and must not contain spaces, control characters or colons");
     }
     if (login.startsWith("$")) {
@@ -239,22 +239,22 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   }
 
   private static String password(String password) {
-    if (password.isEmpty() || password.length() > MAX_PASSWORD) {
-      throw Failures.invalid("a password must have 1 to " + MAX_PASSWORD + " characters");
+    if (password.isEmpty() || password.length() > MAX_PASSWORD_LENGTH) {
+      throw Failures.invalid("a password must have 1 to " + MAX_PASSWORD_LENGTH + " characters");
     }
     return password;
   }
 
   private static List<String> groups(List<String> groups) {
     if (groups.size() > MAX_GROUPS
-        || groups.stream().anyMatch(g -> g.isEmpty() || g.length() > MAX_LOGIN)) {
+        || groups.stream().anyMatch(g -> g.isEmpty() || g.length() > MAX_LOGIN_LENGTH)) {
       throw Failures.invalid(
           String.format(
               Locale.ROOT,
               "a user can be in at most %d groups, and each group name must have 1 to %d"
                   + " characters",
               MAX_GROUPS,
-              MAX_LOGIN));
+              MAX_LOGIN_LENGTH));
     }
     return groups;
   }

@@ -38,7 +38,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
 
   private static final int PAGE_ENTRIES = 4096;
   private static final int PAGE_BYTES = 1 << 20;
-  private static final long BARRIER_SECONDS = 10;
+  private static final long CATCH_UP_TIMEOUT_SECONDS = 10;
 
   private final LogReader log;
   private final EventIndex index;
@@ -70,7 +70,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
 
   private void run(ReadLogReq request, FlowControlledSender<ReadLogResp> out) {
     try {
-      barrier.reached().get(BARRIER_SECONDS, TimeUnit.SECONDS);
+      barrier.reached().get(CATCH_UP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       send(resumePoint(request), out);
       out.complete();
     } catch (InterruptedException e) {
@@ -135,7 +135,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     IndexView view = index.view();
     long next = view.next();
     // Stop at the entry that holds the last event. Later entries did not change the state.
-    long last = next == 0 ? 0 : view.of(next - 1).locations(next - 1, 1).entry(next - 1);
+    long last = next == 0 ? 0 : view.segmentAt(next - 1).locations(next - 1, 1).entry(next - 1);
     out.send(
         ReadLogResp.newBuilder()
             .setGoal(

@@ -28,10 +28,10 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   static final int MAX_IN_FLIGHT = 256;
 
   /** The maximum number of appends in one call that may be waiting for their final part. */
-  static final int MAX_OPEN = 1_000;
+  static final int MAX_UNFINISHED_APPENDS = 1_000;
 
   /** The number of messages to request from the client in advance. */
-  private static final int PREFETCH = 16;
+  private static final int PREFETCH_MESSAGES = 16;
 
   private final EventServices services;
   private final MemoryBudget.Reservation reservation;
@@ -67,7 +67,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     this.writing = new AppendsInFlight(services.clock(), this::expire);
     responses.disableAutoRequest();
     responses.setOnReadyHandler(this::requestMore);
-    responses.setOnCancelHandler(this::cancelled);
+    responses.setOnCancelHandler(this::onCancelled);
   }
 
   /** Requests more messages from the client, unless too many appends or responses are pending. */
@@ -77,8 +77,12 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       boolean hasCapacity =
           writing.count() < MAX_IN_FLIGHT && writing.bytes() < services.limits().appendBytes();
       boolean shouldRequest =
-          hasCapacity && !closed && !inputComplete && responses.isReady() && requested < PREFETCH;
-      additional = shouldRequest ? PREFETCH - requested : 0;
+          hasCapacity
+              && !closed
+              && !inputComplete
+              && responses.isReady()
+              && requested < PREFETCH_MESSAGES;
+      additional = shouldRequest ? PREFETCH_MESSAGES - requested : 0;
       requested += additional;
     }
     if (additional > 0) {
@@ -117,11 +121,11 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       if (!request.hasOptions()) {
         throw Failures.invalid("the first part of an append must contain options");
       }
-      if (open.size() == MAX_OPEN) {
+      if (open.size() == MAX_UNFINISHED_APPENDS) {
         throw Status.RESOURCE_EXHAUSTED
             .withDescription(
                 "this call already has "
-                    + MAX_OPEN
+                    + MAX_UNFINISHED_APPENDS
                     + " unfinished appends; finish some before starting another")
             .asRuntimeException();
       }
@@ -165,10 +169,10 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
   @Override
   public void onError(Throwable failure) {
-    cancelled();
+    onCancelled();
   }
 
-  private void cancelled() {
+  private void onCancelled() {
     synchronized (lock) {
       close();
     }
@@ -190,7 +194,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     }
     var command =
         new EventCommand.Append(
-            services.clock().currentTimeMillis(), List.of(append.write()), null);
+            services.clock().currentTimeMillis(), List.of(append.toStreamAppend()), null);
     try {
       services.write(command).whenComplete((result, problem) -> respond(append, result, problem));
     } catch (IllegalArgumentException e) {

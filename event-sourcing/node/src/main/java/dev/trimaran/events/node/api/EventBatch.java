@@ -9,7 +9,7 @@ import java.util.List;
 final class EventBatch {
 
   /** An upper bound on the size of a command, excluding its events, in bytes. */
-  static final long MARGIN = 1024;
+  static final long COMMAND_OVERHEAD_BYTES = 1024;
 
   private final EventLimits limits;
   private final List<ProposedEvent> events = new ArrayList<>();
@@ -21,7 +21,8 @@ final class EventBatch {
 
   void add(ProposedEvent event) {
     bytes += bytes(event);
-    if (bytes > limits.appendBytes() - MARGIN || events.size() == limits.appendEvents()) {
+    if (bytes > limits.appendBytes() - COMMAND_OVERHEAD_BYTES
+        || events.size() == limits.appendEvents()) {
       throw Failures.appendTooLarge(limits.appendBytes());
     }
     events.add(event);

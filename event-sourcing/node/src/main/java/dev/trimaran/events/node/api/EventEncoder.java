@@ -30,7 +30,7 @@ final class EventEncoder {
 
   private static final int WIRE_VARINT = 0;
   private static final int WIRE_BYTES = 2;
-  private static final int ID_TEXT = 36;
+  private static final int ID_TEXT_LENGTH = 36;
 
   private final boolean structured;
   private String stream = "";
@@ -122,7 +122,7 @@ final class EventEncoder {
   // ---- ids: a UUID message holds either the two halves (field 1) or a string (field 2)
 
   private int idBytes(EventId id) {
-    return fieldSize(structured ? structuredBytes(id) : ID_TEXT);
+    return fieldSize(structured ? structuredBytes(id) : ID_TEXT_LENGTH);
   }
 
   private static int structuredBytes(EventId id) {
@@ -141,7 +141,7 @@ final class EventEncoder {
       out.varint(id.low());
     } else {
       out.tag(2, WIRE_BYTES);
-      out.varint(ID_TEXT);
+      out.varint(ID_TEXT_LENGTH);
       out.raw(Ids.text(id).getBytes(UTF_8));
     }
   }

@@ -313,7 +313,7 @@ public final class Failures {
   /** Converts an internal failure to a client error. */
   public static StatusRuntimeException of(Throwable failure) {
     return switch (failure) {
-      case StatusRuntimeException known -> known;
+      case StatusRuntimeException statusError -> statusError;
       case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
       case RaftException raft -> of(raft);
       case UncheckedIOException unreadable ->

@@ -32,7 +32,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
    * The maximum number of acknowledgments from the client that may wait for the group to process
    * them.
    */
-  private static final int WINDOW = 64;
+  private static final int MAX_QUEUED_ACKS = 64;
 
   /**
    * The maximum length, in characters, of the reason stored with a parked (dead-letter) message.
@@ -63,7 +63,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     this.out = out;
     this.identity = identity;
     out.disableAutoRequest();
-    out.setOnCancelHandler(this::disconnected);
+    out.setOnCancelHandler(this::onDisconnected);
     out.request(1);
   }
 
@@ -127,9 +127,9 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     try {
       connection = groups.connect(key, buffer, this);
       if (closed.get()) {
-        disconnected();
+        onDisconnected();
       } else {
-        out.request(WINDOW);
+        out.request(MAX_QUEUED_ACKS);
       }
     } catch (GroupException e) {
       fail(Failures.of(e, services.cluster().leader()));
@@ -169,7 +169,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
 
   @Override
   public void onError(Throwable cancelled) {
-    disconnected();
+    onDisconnected();
   }
 
   @Override
@@ -188,7 +188,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     }
   }
 
-  private void disconnected() {
+  private void onDisconnected() {
     closed.set(true);
     GroupConnection connected = connection;
     if (connected != null) {
@@ -222,7 +222,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
       send(GroupMessages.event(visible, retries, structured));
     } catch (IOException e) {
       fail(Failures.of(e));
-      disconnected(); // otherwise the group would keep holding messages for this consumer
+      onDisconnected(); // otherwise the group would keep holding messages for this consumer
     }
   }
 
@@ -234,7 +234,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     RecordedEvent target = event.event();
     return target == null
         || event.link() == null
-        || key.all() && !StreamNames.isUserStream(target.stream())
+        || key.readsAll() && !StreamNames.isUserStream(target.stream())
         || target.stream().equals(key.stream())
         || readPermission.allows(target.stream());
   }
@@ -243,7 +243,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     try {
       out.onNext(response);
     } catch (IllegalStateException e) {
-      disconnected(); // the access interceptor closed the call concurrently
+      onDisconnected(); // the access interceptor closed the call concurrently
     }
   }
 
@@ -262,7 +262,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
       try {
         out.onError(failure);
       } catch (IllegalStateException e) {
-        disconnected();
+        onDisconnected();
       }
     }
   }

@@ -122,7 +122,7 @@ final class GroupMessages {
       return "";
     }
     long commit = Positions.toClient(place);
-    return key.all() ? "C:" + commit + "/P:" + commit : Long.toString(place);
+    return key.readsAll() ? "C:" + commit + "/P:" + commit : Long.toString(place);
   }
 
   private static SubscriptionInfo.ConnectionInfo connection(

@@ -71,8 +71,8 @@ final class GroupOptions {
               key(options.getStreamIdentifier(), options.getGroupName(), limits);
         };
     long from = from(options);
-    long commit = key.all() && from > 0 ? Positions.toClient(from) : from;
-    String startFrom = key.all() ? "C:" + commit + "/P:" + commit : Long.toString(from);
+    long commit = key.readsAll() && from > 0 ? Positions.toClient(from) : from;
+    String startFrom = key.readsAll() ? "C:" + commit + "/P:" + commit : Long.toString(from);
     try {
       long start = from < 0 ? end.apply(key) : from;
       return new GroupDefinition(

@@ -117,7 +117,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
     GroupDefinition definition = GroupOptions.definition(options, services.limits(), this::end);
     var streams = new ReadableStreams(services);
     long start = definition.settings().start();
-    if (definition.key().all()) {
+    if (definition.key().readsAll()) {
       streams.checkPosition(start, 1);
     } else {
       streams.checkSubscribable(definition.key().stream(), start - 1);

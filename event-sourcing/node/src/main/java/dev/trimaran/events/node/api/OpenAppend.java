@@ -140,7 +140,7 @@ final class OpenAppend {
     return batch.events().isEmpty();
   }
 
-  StreamAppend write() {
+  StreamAppend toStreamAppend() {
     return new StreamAppend(stream, expected, batch.events());
   }
 }

@@ -75,7 +75,7 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
               "tag events with the correlation id and query the tag"));
 
   /** Rejects the name of a stream that only an unsupported system projection would write. */
-  static void checkProduced(String stream) {
+  static void rejectUnsupportedProjectionStream(String stream) {
     for (Unsupported projection : UNSUPPORTED) {
       if (stream.startsWith(projection.prefix)) {
         throw projection.failure();

@@ -78,7 +78,7 @@ final class ReadCall implements ReadThreads.ReadTask {
   public boolean tryInline() {
     boolean small =
         (!linearizable || services.barrier().isReached())
-            && !options.all()
+            && !options.readsAll()
             && !options.resolveLinks()
             && !services.links().isLinkStream(options.stream())
             && services.reader().isReady()
@@ -129,7 +129,7 @@ final class ReadCall implements ReadThreads.ReadTask {
       new SubscriptionCall(services, options, out, replies).run();
       return true;
     }
-    if (options.all()) {
+    if (options.readsAll()) {
       readAll(replies);
     } else {
       readStream(new StreamRead(streams, options, replies), replies);

@@ -72,7 +72,7 @@ final class ReadableStreams {
       throw Failures.invalid("$all is read by position; use the client's call to subscribe to all");
     }
     if (reader.state(stream).kind() == StreamState.Kind.ABSENT) {
-      ProjectionsService.checkProduced(stream);
+      ProjectionsService.rejectUnsupportedProjectionStream(stream);
     }
     // A subscriber may have saved its revision before the data was migrated from another store. A
     // migration preserves the revisions of ordinary streams but renumbers links, so only link

@@ -22,7 +22,8 @@ final class RecordBatch {
     EventLimits limits = services.limits();
     ProposedEvent event = ProposedRecords.event(stream, record, limits, services.randomness());
     bytes += EventBatch.bytes(event) + 3L * stream.length();
-    if (bytes > limits.appendBytes() - EventBatch.MARGIN || ++events > limits.appendEvents()) {
+    if (bytes > limits.appendBytes() - EventBatch.COMMAND_OVERHEAD_BYTES
+        || ++events > limits.appendEvents()) {
       throw RecordFailures.appendTooLarge(bytes, limits.appendBytes());
     }
     return event;

@@ -58,7 +58,7 @@ final class SubscriptionCall implements SubscriptionSink {
                     .setSubscriptionId(Ids.text(EventId.random(services.randomness()))))
             .build());
     replies.send();
-    if (options.all()) {
+    if (options.readsAll()) {
       followAll(after);
     } else {
       followStream(after);
@@ -68,7 +68,7 @@ final class SubscriptionCall implements SubscriptionSink {
   /** Returns the position or revision after which the subscription starts. */
   private long after() throws IOException {
     boolean fromEnd = options.from() == Long.MAX_VALUE;
-    if (options.all()) {
+    if (options.readsAll()) {
       streams.checkPosition(options.from(), 0);
       return fromEnd ? services.reader().nextPosition() - 1 : options.from();
     }
@@ -172,7 +172,7 @@ final class SubscriptionCall implements SubscriptionSink {
   @Override
   public void caughtUp(long last) {
     var message = ReadResp.CaughtUp.newBuilder().setTimestamp(now());
-    if (last >= 0 && options.all()) {
+    if (last >= 0 && options.readsAll()) {
       message.setPosition(position(last));
     } else if (last >= 0) {
       message.setStreamRevision(last);
@@ -183,7 +183,7 @@ final class SubscriptionCall implements SubscriptionSink {
   @Override
   public void fellBehind(long last) {
     var message = ReadResp.FellBehind.newBuilder().setTimestamp(now());
-    if (last >= 0 && options.all()) {
+    if (last >= 0 && options.readsAll()) {
       message.setPosition(position(last));
     } else if (last >= 0) {
       message.setStreamRevision(last);

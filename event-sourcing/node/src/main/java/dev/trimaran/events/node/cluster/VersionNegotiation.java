@@ -42,7 +42,7 @@ public final class VersionNegotiation implements Poller {
    * requests and replies with its {@link NodeAddress} instead. This byte distinguishes the two
    * replies.
    */
-  private static final byte RESPONSE = 'v';
+  private static final byte RESPONSE_MARKER = 'v';
 
   private record Response(int version, long nanos) {}
 
@@ -77,7 +77,7 @@ public final class VersionNegotiation implements Poller {
   static RaftNode.AskHandler versionHandler(RaftNode.AskHandler others) {
     return (from, request) ->
         request.length == 1 && request[0] == REQUEST[0]
-            ? CompletableFuture.completedFuture(new byte[] {RESPONSE, CommandVersion.LATEST})
+            ? CompletableFuture.completedFuture(new byte[] {RESPONSE_MARKER, CommandVersion.LATEST})
             : others.answer(from, request);
   }
 
@@ -122,7 +122,7 @@ public final class VersionNegotiation implements Poller {
     for (NodeId member : others()) {
       raft.ask(member, REQUEST, VALIDITY)
           .thenAccept(response -> {
-            if (response.length == 2 && response[0] == RESPONSE) {
+            if (response.length == 2 && response[0] == RESPONSE_MARKER) {
               responses.put(member, new Response(response[1], nowNanos));
             }
           });

@@ -31,7 +31,8 @@ final class ExpressionReader {
   /** The characters that .NET's {@code \s} matches. RE2's {@code \s} matches only ASCII. */
   private static final String SPACE = "\\f\\n\\r\\t\\v\\x{85}\\p{Z}";
 
-  private static final Pattern TIMES = Pattern.compile("\\{(\\d{1,9})(?:(,)(\\d{0,9}))?}");
+  private static final Pattern COUNTED_QUANTIFIER =
+      Pattern.compile("\\{(\\d{1,9})(?:(,)(\\d{0,9}))?}");
   private static final Pattern NAME = Pattern.compile("\\?(?:P?<\\w+>|'\\w+')");
   private static final Pattern FLAGS = Pattern.compile("\\?([a-zA-Z]*)(?:-([a-zA-Z]*))?([:)])");
   private static final Pattern END = Pattern.compile("(?:\\$|\\\\[zZ])(?=[|)]|\\z)");
@@ -132,7 +133,10 @@ final class ExpressionReader {
         all &= state.anchored;
         state.anchored = begin;
         state.item(out);
-      } else if (c == '*' || c == '+' || c == '?' || c == '{' && next(TIMES).lookingAt()) {
+      } else if (c == '*'
+          || c == '+'
+          || c == '?'
+          || c == '{' && next(COUNTED_QUANTIFIER).lookingAt()) {
         repetition(out, state);
       } else {
         state.item(out);
@@ -186,7 +190,7 @@ final class ExpressionReader {
       throw new IllegalArgumentException("it has a quantifier with nothing to repeat");
     }
     long times = 1;
-    Matcher counted = next(TIMES);
+    Matcher counted = next(COUNTED_QUANTIFIER);
     char c = text.charAt(offset);
     if (c == '{' && counted.lookingAt()) {
       String max = counted.group(3);

@@ -160,7 +160,7 @@ final class GroupDocuments {
 
   /** Formats a revision or position for use in a document. */
   static String place(GroupKey key, long place) {
-    return key.all() ? "C:" + place + "/P:" + place : Long.toString(place);
+    return key.readsAll() ? "C:" + place + "/P:" + place : Long.toString(place);
   }
 
   static byte[] checkpoint(GroupKey key, long place) {
@@ -232,7 +232,7 @@ final class GroupDocuments {
    * count} checkpoints visible. It also hides the revisions before {@code truncateBefore}, which
    * belong to a deleted group with the same name.
    */
-  static byte[] latest(int count, long truncateBefore) {
+  static byte[] checkpointStreamMetadata(int count, long truncateBefore) {
     return bytes(JSON.createObjectNode().put("$maxCount", count).put("$tb", truncateBefore));
   }
 

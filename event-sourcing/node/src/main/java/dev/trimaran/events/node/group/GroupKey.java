@@ -17,7 +17,7 @@ public record GroupKey(String stream, String name) {
     return stream.startsWith(PREFIX);
   }
 
-  public boolean all() {
+  public boolean readsAll() {
     return stream.equals(StreamNames.ALL);
   }
 

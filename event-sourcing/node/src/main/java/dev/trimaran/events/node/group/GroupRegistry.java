@@ -97,7 +97,8 @@ final class GroupRegistry {
         GroupDocuments.minVersion(definition),
         List.of(
             metadata(
-                key.checkpointStream(), GroupDocuments.latest(RETAINED_CHECKPOINTS, checkpoints)),
+                key.checkpointStream(),
+                GroupDocuments.checkpointStreamMetadata(RETAINED_CHECKPOINTS, checkpoints)),
             metadata(key.parkedStream(), GroupDocuments.truncatedBefore(parked))));
   }
 

@@ -68,7 +68,7 @@ final class GroupRunner {
   private volatile boolean stopped;
 
   /** The value of {@link Group#oldestCreated} at the last tick. */
-  private volatile long oldest = -1;
+  private volatile long oldestCreatedMillis = -1;
 
   /** The metrics as of the last tick, or null before the first tick. */
   private volatile @Nullable GroupMetrics metrics;
@@ -114,7 +114,7 @@ final class GroupRunner {
    * parked. Returns 0 if there is no such message.
    */
   long oldestMs() {
-    long created = oldest;
+    long created = oldestCreatedMillis;
     return created < 0 ? 0 : Math.max(0, context.clock().currentTimeMillis() - created);
   }
 
@@ -192,7 +192,7 @@ final class GroupRunner {
   }
 
   private void completeDiscards() {
-    if (group.discarded()) {
+    if (group.isDiscardComplete()) {
       pendingDiscards.forEach(done -> done.complete(null));
       pendingDiscards.clear();
     }
@@ -219,17 +219,17 @@ final class GroupRunner {
 
   private void run() {
     try {
-      long ticked = context.now();
+      long lastTickMillis = context.now();
       step(new GroupInput.Tick());
       while (isRunning()) {
-        Runnable next = inbox.poll(untilTick(), TimeUnit.MILLISECONDS);
+        Runnable next = inbox.poll(millisUntilTick(), TimeUnit.MILLISECONDS);
         if (next != null) {
           next.run();
         }
-        if (next == null || context.now() - ticked >= TICK_MS) {
-          ticked = context.now();
+        if (next == null || context.now() - lastTickMillis >= TICK_MS) {
+          lastTickMillis = context.now();
           step(new GroupInput.Tick());
-          oldest = group.oldestCreated();
+          oldestCreatedMillis = group.oldestCreated();
           measure();
         }
       }
@@ -263,7 +263,7 @@ final class GroupRunner {
             last);
   }
 
-  private long untilTick() {
+  private long millisUntilTick() {
     long deadline = group.deadline();
     return deadline < 0 ? TICK_MS : Math.clamp(deadline - context.now(), 1, TICK_MS);
   }

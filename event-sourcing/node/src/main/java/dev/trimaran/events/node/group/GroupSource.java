@@ -54,7 +54,7 @@ final class GroupSource {
   }
 
   static long last(GroupKey key, EventReader reader, LinkReader links) throws IOException {
-    if (key.all()) {
+    if (key.readsAll()) {
       return reader.nextPosition() - 1;
     }
     return links.isLinkStream(key.stream())
@@ -72,7 +72,7 @@ final class GroupSource {
     while (isRunning.getAsBoolean()) {
       long logEnd = reader.nextPosition();
       GroupInput.Page page =
-          definition.key().all()
+          definition.key().readsAll()
               ? all(from, max)
               : links.isLinkStream(definition.key().stream())
                   ? linked(from, max)

@@ -32,14 +32,14 @@ import java.util.function.BooleanSupplier;
  */
 final class GroupWrites {
 
-  private static final long RETRY_MS = 1_000;
+  private static final long RETRY_DELAY_MS = 1_000;
   private static final long TIMEOUT_MS = 2_000;
 
   /**
    * A constant used to derive a parked message's id from the original id, so that parking the same
    * message again produces the same id.
    */
-  private static final long PARKED = 0x7061726b65640000L;
+  private static final long PARKED_ID_SALT = 0x7061726b65640000L;
 
   private static final int INCARNATION_SHIFT = 20;
 
@@ -47,7 +47,7 @@ final class GroupWrites {
   private final GroupContext context;
   private final BooleanSupplier isRunning;
   private final Executor delayedExecutor =
-      CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
+      CompletableFuture.delayedExecutor(RETRY_DELAY_MS, TimeUnit.MILLISECONDS);
 
   /**
    * A number that distinguishes this group from deleted groups with the same name. It is mixed into
@@ -121,7 +121,7 @@ final class GroupWrites {
     var link =
         new ProposedEvent(
             EventId.ofBits(
-                id.high() ^ PARKED ^ message.place(),
+                id.high() ^ PARKED_ID_SALT ^ message.place(),
                 Long.rotateLeft(id.low(), 7) ^ incarnation << INCARNATION_SHIFT),
             LinkReader.Link.TYPE,
             ContentType.BINARY,

@@ -31,12 +31,12 @@ public final class PersistentGroups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PersistentGroups.class);
 
   /** How often this node checks for a leader change. */
-  private static final long POLL_MS = 100;
+  private static final long POLL_INTERVAL_MS = 100;
 
-  private static final long BARRIER_MS = 5_000;
+  private static final long CATCH_UP_TIMEOUT_MS = 5_000;
 
   /** How long a call waits for a new leader to load the groups. */
-  private static final long READY_MS = 5_000;
+  private static final long READY_TIMEOUT_MS = 5_000;
 
   /** The maximum number of groups. */
   public static final int MAX_GROUPS = 10_000;
@@ -80,7 +80,7 @@ public final class PersistentGroups implements AutoCloseable {
         checkLeadership(context.cluster().leaderTerm());
         lock.lock();
         try {
-          if (closed || changed.await(POLL_MS, TimeUnit.MILLISECONDS) && closed) {
+          if (closed || changed.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS) && closed) {
             return;
           }
         } finally {
@@ -130,7 +130,7 @@ public final class PersistentGroups implements AutoCloseable {
       // has written the final checkpoint, and would then conflict with that checkpoint.
       stopping.forEach(GroupRunner::awaitStopped);
       stopping.clear();
-      context.barrier().reached().get(BARRIER_MS, TimeUnit.MILLISECONDS);
+      context.barrier().reached().get(CATCH_UP_TIMEOUT_MS, TimeUnit.MILLISECONDS);
       GroupRegistry newRegistry = new GroupRegistry(context);
       newRegistry.all().forEach(this::startGroup);
       registry = newRegistry;
@@ -178,7 +178,7 @@ public final class PersistentGroups implements AutoCloseable {
 
   /** Returns the registry, waiting for it to load if necessary. The caller must hold the lock. */
   private GroupRegistry registry(GroupKey key) throws GroupException {
-    long remaining = TimeUnit.MILLISECONDS.toNanos(READY_MS);
+    long remaining = TimeUnit.MILLISECONDS.toNanos(READY_TIMEOUT_MS);
     long leaderTerm = context.cluster().leaderTerm();
     while (leaderTerm > 0 && current(leaderTerm) == null && remaining > 0 && !closed) {
       try {

@@ -138,7 +138,7 @@ public final class EventMachine implements StateMachine, Heads {
    * Unblocks readers after the node has stopped. The node may have stopped in the middle of a
    * batch, with the write lock still held.
    */
-  public void stopped() {
+  public void onStopped() {
     if (writeStamp != 0) {
       unlockAfterBatch();
     }

@@ -25,7 +25,7 @@ public final class NameKey {
   private static final String DIRECTORY = "names";
   private static final String PATH = DIRECTORY + "/key";
   private static final long MAGIC = 0x5452494d4b455931L; // "TRIMKEY1"
-  private static final int BYTES = 32;
+  private static final int FILE_BYTES = 32;
   private static final int CRC_OFFSET = 24;
 
   private NameKey() {}
@@ -41,8 +41,8 @@ public final class NameKey {
   public static SipHash of(Disk disk, Supplier<SipHash> generator, Consumer<IOException> onFailure)
       throws IOException {
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);
-    ByteBuffer stored = ByteBuffer.allocate(BYTES);
-    boolean complete = file.read(0, stored) == BYTES;
+    ByteBuffer stored = ByteBuffer.allocate(FILE_BYTES);
+    boolean complete = file.read(0, stored) == FILE_BYTES;
     if (complete && stored.getLong(0) == MAGIC && stored.getInt(CRC_OFFSET) == crc(stored)) {
       file.close();
       return new SipHash(stored.getLong(8), stored.getLong(16));
@@ -72,7 +72,7 @@ public final class NameKey {
 
   private static ByteBuffer encode(SipHash hash) {
     ByteBuffer bytes =
-        ByteBuffer.allocate(BYTES).putLong(MAGIC).putLong(hash.key0()).putLong(hash.key1());
+        ByteBuffer.allocate(FILE_BYTES).putLong(MAGIC).putLong(hash.key0()).putLong(hash.key1());
     return bytes.putInt(crc(bytes)).putInt(0).flip();
   }
 

@@ -19,7 +19,7 @@ final class DecodedChunks {
   private static final long MAX_BYTES = 16L << 20;
 
   /** The memory used by an event apart from its data and metadata, in bytes. */
-  private static final int OVERHEAD = 200;
+  private static final int EVENT_OVERHEAD_BYTES = 200;
 
   private record Key(long entry, int chunk) {}
 
@@ -48,7 +48,7 @@ final class DecodedChunks {
   synchronized void put(long entry, int chunk, List<StoredEvent> events, long newRewrites) {
     long size = 0;
     for (StoredEvent item : events) {
-      size += OVERHEAD + item.event().data().length + item.event().metadata().length;
+      size += EVENT_OVERHEAD_BYTES + item.event().data().length + item.event().metadata().length;
     }
     if (size > MAX_BYTES || rewrites != newRewrites) {
       return;

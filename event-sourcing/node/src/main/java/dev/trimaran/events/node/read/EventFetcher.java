@@ -52,7 +52,7 @@ final class EventFetcher {
     long at = from;
     while (at < to) {
       EventLocations locations =
-          view.of(at).locations(at, (int) Math.min(to - at, Integer.MAX_VALUE));
+          view.segmentAt(at).locations(at, (int) Math.min(to - at, Integer.MAX_VALUE));
       long last = locations.entry(locations.end() - 1);
       while (at < locations.end()) {
         long entry = locations.entry(at);
@@ -162,7 +162,7 @@ final class EventFetcher {
     for (int i = from; i < to; i++) {
       long position = positions[i];
       if (cached == null || position < cached.first() || position >= cached.end()) {
-        cached = view.of(position).locations(position, MAX_LOCATIONS);
+        cached = view.segmentAt(position).locations(position, MAX_LOCATIONS);
       }
       found[i - from] = cached.at(position);
     }

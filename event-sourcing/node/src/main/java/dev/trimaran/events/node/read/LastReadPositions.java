@@ -17,9 +17,9 @@ final class LastReadPositions {
   private static final int MAX_STREAMS = 4096;
 
   /** The maximum length of a remembered stream name, which bounds memory use. */
-  private static final int MAX_NAME = 256;
+  private static final int MAX_NAME_LENGTH = 256;
 
-  private final LinkedHashMap<String, ReadPosition> marks =
+  private final LinkedHashMap<String, ReadPosition> positions =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -29,13 +29,13 @@ final class LastReadPositions {
         }
       };
 
-  synchronized @Nullable ReadPosition of(String stream) {
-    return marks.get(stream);
+  synchronized @Nullable ReadPosition get(String stream) {
+    return positions.get(stream);
   }
 
   synchronized void set(String stream, ReadPosition mark) {
-    if (stream.length() <= MAX_NAME) {
-      marks.put(stream, mark);
+    if (stream.length() <= MAX_NAME_LENGTH) {
+      positions.put(stream, mark);
     }
   }
 }

@@ -23,7 +23,7 @@ import java.util.List;
  */
 final class LinkReads {
 
-  private static final int MAX_PAGE = 4096;
+  private static final int MAX_PAGE_EVENTS = 4096;
 
   private final EventFetcher fetcher;
   private final TermCounts counts = new TermCounts();
@@ -122,7 +122,7 @@ final class LinkReads {
 
   private FetchedRange range(IndexView view, LinkRequest request, long from, long last)
       throws IOException {
-    int max = Math.min(request.maxEvents, MAX_PAGE);
+    int max = Math.min(request.maxEvents, MAX_PAGE_EVENTS);
     if (request.direction == Direction.FORWARDS) {
       if (from > last) {
         return new FetchedRange(from, List.of());

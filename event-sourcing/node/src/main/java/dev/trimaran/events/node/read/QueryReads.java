@@ -16,7 +16,7 @@ import java.util.List;
 /** Reads the events that match a query, by searching the index one segment at a time. */
 final class QueryReads {
 
-  private static final int MAX_PAGE = 4096;
+  private static final int MAX_PAGE_EVENTS = 4096;
 
   /**
    * The maximum number of segments searched per page, so that a query with few matches still
@@ -83,11 +83,11 @@ final class QueryReads {
       throws IOException {
     int step = request.direction == Direction.FORWARDS ? 1 : -1;
     long[] positions = new long[16];
-    int max = Math.min(request.maxEvents, MAX_PAGE);
+    int max = Math.min(request.maxEvents, MAX_PAGE_EVENTS);
     int count = 0;
     long next = from;
     for (int i = 0; i < MAX_SEGMENTS && next >= 0 && next < view.next(); i++) {
-      Segment<IOException> segment = view.of(next);
+      Segment<IOException> segment = view.segmentAt(next);
       var matches = new Matches<>(segment, request.query, request.direction);
       long match = matches.next(next);
       // The newest segment may contain events that were added after this view was created.

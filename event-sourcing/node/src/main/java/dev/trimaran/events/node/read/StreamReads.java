@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamReads {
 
-  private static final int MAX_PAGE = 4096;
+  private static final int MAX_PAGE_EVENTS = 4096;
 
   /** How many revisions a backwards read fetches at a time. */
   private static final int BACKWARD_BATCH = 64;
@@ -129,7 +129,7 @@ final class StreamReads {
     if (low > last) {
       return visible.page(List.of(), Math.max(request.from, last + 1), true);
     }
-    long high = Math.min(last, low + Math.min(request.maxEvents, MAX_PAGE) - 1);
+    long high = Math.min(last, low + Math.min(request.maxEvents, MAX_PAGE_EVENTS) - 1);
     Page page = new Page(view, request.stream, low, high);
     List<RecordedEvent> events = new ArrayList<>();
     long next = low;
@@ -152,7 +152,7 @@ final class StreamReads {
     if (high < visible.first) {
       return visible.page(List.of(), NONE, true);
     }
-    long low = Math.max(visible.first, high - Math.min(request.maxEvents, MAX_PAGE) + 1);
+    long low = Math.max(visible.first, high - Math.min(request.maxEvents, MAX_PAGE_EVENTS) + 1);
     Page page = new Page(view, request.stream, low, high);
     List<RecordedEvent> events = new ArrayList<>();
     long bytes = 0;
@@ -236,7 +236,7 @@ final class StreamReads {
       this.view = view;
       this.stream = stream;
       this.low = low;
-      this.search = new StreamSearch(view, index.hash(stream), low, high, lastRead.of(stream));
+      this.search = new StreamSearch(view, index.hash(stream), low, high, lastRead.get(stream));
       this.positions = new long[(int) (high - low + 1)];
       for (int i = 0; i < positions.length; i++) {
         long[] found = published(low + i);
@@ -296,7 +296,7 @@ final class StreamReads {
     }
 
     private long[] published(long revision) {
-      long[] found = search.of(revision);
+      long[] found = search.positionsOf(revision);
       boolean all = found.length == 0 || Arrays.stream(found).max().getAsLong() < view.next();
       return all ? found : Arrays.stream(found).filter(item -> item < view.next()).toArray();
     }

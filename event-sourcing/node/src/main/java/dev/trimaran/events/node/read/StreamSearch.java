@@ -50,8 +50,8 @@ final class StreamSearch {
   }
 
   /** Returns the candidate positions found so far for a revision. */
-  long[] of(long revision) {
-    return candidates.of(revision);
+  long[] positionsOf(long revision) {
+    return candidates.positionsOf(revision);
   }
 
   /** Searches one more segment. Returns false if no segments remain. */

@@ -78,7 +78,7 @@ public final class ScavengeHistory {
     this.endpoint = endpoint;
   }
 
-  void started(EventId scavengeId) {
+  void recordStart(EventId scavengeId) {
     note(scavengeId, "$scavengeStarted", new LinkedHashMap<>());
   }
 
@@ -87,7 +87,7 @@ public final class ScavengeHistory {
    *
    * @param result the outcome, using KurrentDB's names
    */
-  void ended(ScavengeProgress progress, String result) {
+  void recordEnd(ScavengeProgress progress, String result) {
     Map<String, Object> extraFields = new LinkedHashMap<>();
     extraFields.put("result", result);
     extraFields.put("error", null);

@@ -28,7 +28,7 @@ record ScavengeProgress(EventId scavengeId, long entry, long saved, long nanos, 
 
   private static final String PATH = "scavenge/progress";
   private static final long MAGIC = 0x5452494d53435631L; // "TRIMSCV1"
-  private static final int BYTES = 64;
+  private static final int FILE_BYTES = 64;
   private static final int CRC_OFFSET = 8;
 
   static ScavengeProgress started(EventId scavengeId) {
@@ -51,8 +51,8 @@ record ScavengeProgress(EventId scavengeId, long entry, long saved, long nanos, 
   static ScavengeProgress read(Disk disk) throws IOException {
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);
     try {
-      ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-      boolean complete = file.read(0, bytes) == BYTES;
+      ByteBuffer bytes = ByteBuffer.allocate(FILE_BYTES);
+      boolean complete = file.read(0, bytes) == FILE_BYTES;
       return complete && bytes.getLong(0) == MAGIC ? decode(bytes) : NONE;
     } finally {
       file.close();
@@ -114,7 +114,7 @@ record ScavengeProgress(EventId scavengeId, long entry, long saved, long nanos, 
 
   private ByteBuffer encode() {
     ByteBuffer bytes =
-        ByteBuffer.allocate(BYTES)
+        ByteBuffer.allocate(FILE_BYTES)
             .putLong(MAGIC)
             .putLong(0)
             .putLong(scavengeId.high())

@@ -10,18 +10,18 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class ScavengeThrottle {
 
-  private static final long SECOND = 1_000_000_000;
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   /**
    * The minimum sleep, in nanoseconds. Shorter delays are accumulated until they exceed this value.
    */
-  private static final long MIN_WAIT = 5_000_000;
+  private static final long MIN_SLEEP_NANOS = 5_000_000;
 
   /**
    * The maximum length of a single sleep, in nanoseconds. Sleeps are kept short so that the
    * scavenging thread does not delay shutdown.
    */
-  private static final long MAX_WAIT = 50_000_000;
+  private static final long MAX_SLEEP_NANOS = 50_000_000;
 
   private final Clock clock;
   private final long bytesPerSecond;
@@ -52,9 +52,9 @@ final class ScavengeThrottle {
       return;
     }
     long now = clock.nanoTime();
-    due = Math.max(due, now) + bytes * SECOND / bytesPerSecond;
-    while (due - now > MIN_WAIT && !stopped) {
-      LockSupport.parkNanos(this, Math.min(due - now, MAX_WAIT));
+    due = Math.max(due, now) + bytes * NANOS_PER_SECOND / bytesPerSecond;
+    while (due - now > MIN_SLEEP_NANOS && !stopped) {
+      LockSupport.parkNanos(this, Math.min(due - now, MAX_SLEEP_NANOS));
       now = clock.nanoTime();
     }
   }

@@ -189,7 +189,7 @@ public final class Scavenger implements Poller {
 
   private void begin(ScavengePoint point) {
     if (!progress.ended()) {
-      context.history().ended(progress, "Interrupted");
+      context.history().recordEnd(progress, "Interrupted");
     }
     progress = ScavengeProgress.started(point.id());
     pointEntry = UNKNOWN;
@@ -197,7 +197,7 @@ public final class Scavenger implements Poller {
     done = 0;
     save();
     if (!point.stopped()) {
-      context.history().started(point.id());
+      context.history().recordStart(point.id());
       LOG.info("scavenge {} started", text(point.id()));
     }
     publishStatus(ScavengeStatus.State.RUNNING, "");
@@ -208,7 +208,7 @@ public final class Scavenger implements Poller {
       progress = progress.end();
       save();
       boolean completed = finalState == ScavengeStatus.State.COMPLETED;
-      context.history().ended(progress, completed ? "Success" : "Stopped");
+      context.history().recordEnd(progress, completed ? "Success" : "Stopped");
       LOG.info(
           "scavenge {} ended: {}, {} bytes freed",
           text(progress.scavengeId()),
@@ -222,7 +222,7 @@ public final class Scavenger implements Poller {
   /** Returns the index of the log entry that contains a scavenge point. */
   private long entryOf(ScavengePoint point) throws IOException {
     IndexView view = context.index().view();
-    return view.of(point.position()).locations(point.position(), 1).entry(point.position());
+    return view.segmentAt(point.position()).locations(point.position(), 1).entry(point.position());
   }
 
   /**
@@ -270,7 +270,7 @@ public final class Scavenger implements Poller {
           outcomes.add(() -> {
             working = false;
             if (failure == null) {
-              rewritten(segment, cleaner.changed(), segment.bytes() - bytes, startNanos);
+              onRewritten(segment, cleaner.changed(), segment.bytes() - bytes, startNanos);
             } else {
               retryLater(failure);
             }
@@ -279,7 +279,7 @@ public final class Scavenger implements Poller {
         });
   }
 
-  private void rewritten(FullSegment segment, boolean changed, long saved, long startNanos) {
+  private void onRewritten(FullSegment segment, boolean changed, long saved, long startNanos) {
     if (changed) {
       context.index().evictRecent(segment.lastIndex());
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentCleaner implements UnaryOperator<Entry> {
 
-  private static final int PAGE = 4096;
+  private static final int LOCATIONS_PER_LOOKUP = 4096;
 
   private final IndexView view;
   private final ScavengedEvents removed;
@@ -62,7 +62,7 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
   private EventLocations locations(long at, int max) throws IOException {
     EventLocations current = cached;
     if (current == null || at < current.first() || at >= current.end()) {
-      current = view.of(at).locations(at, max);
+      current = view.segmentAt(at).locations(at, max);
       cached = current;
     }
     return current;
@@ -77,11 +77,13 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
   public Entry apply(Entry entry) {
     throttle.acquire(entry.data().length);
     try {
-      while (position < view.next() && locations(position, PAGE).entry(position) < entry.index()) {
+      while (position < view.next()
+          && locations(position, LOCATIONS_PER_LOOKUP).entry(position) < entry.index()) {
         position++;
       }
       long first = position;
-      if (first == view.next() || locations(first, PAGE).entry(first) != entry.index()) {
+      if (first == view.next()
+          || locations(first, LOCATIONS_PER_LOOKUP).entry(first) != entry.index()) {
         return entry;
       }
       byte[] rewritten =
@@ -102,7 +104,7 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
 
   private long revision(long at, Entry entry) {
     try {
-      EventLocations locations = locations(at, PAGE);
+      EventLocations locations = locations(at, LOCATIONS_PER_LOOKUP);
       if (locations.entry(at) != entry.index()) {
         throw new IOException("the index has fewer events than entry " + entry.index());
       }

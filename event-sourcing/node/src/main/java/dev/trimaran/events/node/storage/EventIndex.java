@@ -60,7 +60,7 @@ public final class EventIndex implements IndexSink {
     this.files = new IndexFiles(world.disk(), config, onFailure);
     this.recent = new RecentCommands(config.recentBytes());
     this.view = empty();
-    this.sealer = new SegmentSealer(world, config.identity(), this::sealed, onFailure);
+    this.sealer = new SegmentSealer(world, config.identity(), this::onSealed, onFailure);
   }
 
   /** Returns the published part of the index. This method is thread-safe. */
@@ -154,14 +154,14 @@ public final class EventIndex implements IndexSink {
     while (added < batch.size()) {
       MemorySegment newest = newest();
       added = newest.add(batch, added);
-      if (newest.open().isFull()) {
-        begin(newest.end());
+      if (newest.openSegment().isFull()) {
+        startSegment(newest.end());
         sealer.seal(newest);
       }
     }
     batch.clear();
-    published();
-    newEvents.published(next);
+    updateView();
+    newEvents.signal(next);
   }
 
   @Override
@@ -191,7 +191,7 @@ public final class EventIndex implements IndexSink {
     clear();
     try {
       load(events, captured);
-      newEvents.published(events);
+      newEvents.signal(events);
       return true;
     } catch (DecodeException e) {
       LOG.warn("rebuilding the index from the log: {}", e.getMessage());
@@ -240,7 +240,7 @@ public final class EventIndex implements IndexSink {
       }
     }
     segments.addAll(memory);
-    loaded(segments, events);
+    installSegments(segments, events);
     for (MemorySegment full : memory.subList(0, memory.size() - 1)) {
       sealer.seal(full);
     }
@@ -287,17 +287,17 @@ public final class EventIndex implements IndexSink {
     return (MemorySegment) view.segments().getLast();
   }
 
-  private synchronized void begin(long first) {
+  private synchronized void startSegment(long first) {
     List<Segment<IOException>> segments = new ArrayList<>(view.segments());
     segments.add(new MemorySegment(segment(first)));
     view = new IndexView(segments, config.segmentEvents(), view.next());
   }
 
-  private synchronized void published() {
+  private synchronized void updateView() {
     view = new IndexView(view.segments(), config.segmentEvents(), next);
   }
 
-  private synchronized void loaded(List<Segment<IOException>> segments, long events) {
+  private synchronized void installSegments(List<Segment<IOException>> segments, long events) {
     next = events;
     view = new IndexView(segments, config.segmentEvents(), events);
   }
@@ -310,7 +310,7 @@ public final class EventIndex implements IndexSink {
    * Switches readers to a segment's newly written file. The file replaces either the in-memory
    * segment or an earlier, corrupt file.
    */
-  private void sealed(long first) {
+  private void onSealed(long first) {
     Segment<IOException> file;
     try {
       files.evict(first);

@@ -20,7 +20,7 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
   }
 
   /** Returns the segment that contains a position. */
-  public Segment<IOException> of(long position) {
+  public Segment<IOException> segmentAt(long position) {
     Checks.argument(position >= 0 && position < next, "the position must be in the index");
     return segments.get((int) (position / segmentEvents));
   }

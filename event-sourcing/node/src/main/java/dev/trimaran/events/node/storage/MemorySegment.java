@@ -20,7 +20,7 @@ final class MemorySegment implements Segment<IOException> {
     this.segment = segment;
   }
 
-  OpenSegment open() {
+  OpenSegment openSegment() {
     return segment;
   }
 

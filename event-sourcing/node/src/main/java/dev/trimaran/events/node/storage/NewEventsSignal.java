@@ -18,7 +18,7 @@ final class NewEventsSignal {
   private long next;
   private boolean stopped;
 
-  void published(long newNext) {
+  void signal(long newNext) {
     lock.lock();
     try {
       next = newNext;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class RecentCommands {
 
   /** The memory used per command in addition to its bytes. */
-  private static final int OVERHEAD = 32;
+  private static final int COMMAND_OVERHEAD_BYTES = 32;
 
   private static final int INITIAL_CAPACITY = 1024;
   private static final byte[] NONE = {};
@@ -35,7 +35,7 @@ final class RecentCommands {
     int slot = slot(size++);
     entries[slot] = entry;
     commands[slot] = command;
-    bytes += command.length + OVERHEAD;
+    bytes += command.length + COMMAND_OVERHEAD_BYTES;
     while (bytes > maxBytes) {
       removeOldest();
     }
@@ -67,7 +67,7 @@ final class RecentCommands {
   }
 
   private void removeOldest() {
-    bytes -= commands[oldest].length + OVERHEAD;
+    bytes -= commands[oldest].length + COMMAND_OVERHEAD_BYTES;
     commands[oldest] = NONE;
     oldest = slot(1);
     size--;

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 final class SegmentSealer implements Poller {
 
   private static final Logger LOG = LoggerFactory.getLogger(SegmentSealer.class);
-  private static final String TEMPORARY = IndexFileNames.DIRECTORY + "/sealing.tmp";
-  private static final Duration RETRY = Duration.ofSeconds(10);
+  private static final String TEMPORARY_FILE = IndexFileNames.DIRECTORY + "/sealing.tmp";
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
   private final Clock clock;
   private final Disk disk;
@@ -46,7 +46,7 @@ final class SegmentSealer implements Poller {
    */
   private boolean writing = true;
 
-  private boolean broken;
+  private boolean failed;
 
   /** Whether the disk was full at the last attempt. */
   private boolean diskFull;
@@ -75,7 +75,8 @@ final class SegmentSealer implements Poller {
                 "event-index",
                 this,
                 cause -> onFailure.accept(new IOException("sealing a segment failed", cause)));
-    disk.delete(TEMPORARY, Disk.IoQueue.BULK, failure -> runOnLoop(failure, () -> writing = false));
+    disk.delete(
+        TEMPORARY_FILE, Disk.IoQueue.BULK, failure -> runOnLoop(failure, () -> writing = false));
   }
 
   /** Queues a full segment to be written to a file. This method is thread-safe. */
@@ -97,10 +98,10 @@ final class SegmentSealer implements Poller {
 
   @Override
   public long poll(long nowNanos) {
-    for (Runnable next = outcomes.poll(); next != null && !broken; next = outcomes.poll()) {
+    for (Runnable next = outcomes.poll(); next != null && !failed; next = outcomes.poll()) {
       next.run();
     }
-    boolean mustWait = writing || broken || nowNanos < notBefore;
+    boolean mustWait = writing || failed || nowNanos < notBefore;
     MemorySegment segment = mustWait ? null : pending.poll();
     if (segment != null) {
       writing = true;
@@ -110,14 +111,14 @@ final class SegmentSealer implements Poller {
   }
 
   private void write(MemorySegment segment) {
-    ByteBuffer bytes = SegmentWriter.write(segment.open(), identity);
+    ByteBuffer bytes = SegmentWriter.write(segment.openSegment(), identity);
     DiskFile file;
     try {
       if (disk.usableBytes() < bytes.remaining()) {
         retryLater(segment, "the disk is full");
         return;
       }
-      file = disk.open(TEMPORARY, Disk.IoQueue.BULK);
+      file = disk.open(TEMPORARY_FILE, Disk.IoQueue.BULK);
     } catch (DiskFullException e) {
       retryLater(segment, String.valueOf(e.getMessage()));
       return;
@@ -138,7 +139,7 @@ final class SegmentSealer implements Poller {
             file.close();
             String reason = String.valueOf(failure.getMessage());
             disk.delete(
-                TEMPORARY,
+                TEMPORARY_FILE,
                 Disk.IoQueue.BULK,
                 deleteFailure -> runOnLoop(deleteFailure, () -> retryLater(segment, reason)));
           }
@@ -152,7 +153,7 @@ final class SegmentSealer implements Poller {
     }
     diskFull = true;
     pending.addFirst(segment);
-    notBefore = clock.nanoTime() + RETRY.toNanos();
+    notBefore = clock.nanoTime() + RETRY_DELAY.toNanos();
     writing = false;
   }
 
@@ -162,7 +163,8 @@ final class SegmentSealer implements Poller {
             failure,
             () -> {
               file.close();
-              disk.rename(TEMPORARY, IndexFileNames.path(first), Disk.IoQueue.BULK, this::check);
+              disk.rename(
+                  TEMPORARY_FILE, IndexFileNames.path(first), Disk.IoQueue.BULK, this::check);
               disk.syncDirectory(
                   IndexFileNames.DIRECTORY,
                   Disk.IoQueue.BULK,
@@ -189,7 +191,7 @@ final class SegmentSealer implements Poller {
   }
 
   private void fail(IOException failure) {
-    broken = true;
+    failed = true;
     onFailure.accept(failure);
   }
 }

@@ -20,7 +20,7 @@ final class KeyPurge {
 
   private static final Logger LOG = LoggerFactory.getLogger(KeyPurge.class);
 
-  private static final int SNAPSHOTS = 2;
+  private static final int RETAINED_SNAPSHOTS = 2;
   private static final int PADDING_BYTES = 32 << 10;
   private static final long RETRY_SECONDS = 1;
 
@@ -54,7 +54,7 @@ final class KeyPurge {
   private static boolean erase(RaftNode raft) {
     byte[] padding = new KeyCommand.Padding(PADDING_BYTES).encode();
     try {
-      for (int taken = 0; taken < SNAPSHOTS; taken++) {
+      for (int taken = 0; taken < RETAINED_SNAPSHOTS; taken++) {
         for (int filled = 0; filled < Vault.SEGMENT_BYTES; filled += PADDING_BYTES) {
           raft.propose(padding).join();
         }

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 public final class IdempotentWriter implements EventWriter {
 
   private static final int PAGE_BYTES = 1 << 20;
-  private static final long ANYWHERE = Long.MIN_VALUE;
+  private static final long ANY_REVISION = Long.MIN_VALUE;
 
   private final EventWriter writer;
   private final EventReader reader;
@@ -62,7 +62,7 @@ public final class IdempotentWriter implements EventWriter {
     for (CommandResult.Violation violation : violations) {
       StreamAppend write = writes.get(violation.index());
       long precedingRevision = precedingRevision(write.expected());
-      if (precedingRevision == ANYWHERE
+      if (precedingRevision == ANY_REVISION
           || write.events().isEmpty()
           || violation.actual().revision() < precedingRevision + write.events().size()) {
         return false;
@@ -73,13 +73,13 @@ public final class IdempotentWriter implements EventWriter {
 
   /**
    * Returns the revision after which a write expects its events to be stored. Returns -1 for the
-   * start of the stream, or {@link #ANYWHERE} if the write expects no particular revision.
+   * start of the stream, or {@link #ANY_REVISION} if the write expects no particular revision.
    */
   private static long precedingRevision(ExpectedRevision expected) {
     return switch (expected) {
       case ExpectedRevision.Exactly(long revision) -> revision;
       case ExpectedRevision.NoStream _ -> -1;
-      default -> ANYWHERE;
+      default -> ANY_REVISION;
     };
   }
 

@@ -60,7 +60,8 @@ public final class MetadataOnlyWriter implements EventWriter {
     int requestedWrites = writes.size();
     for (int i = 0; i < requestedWrites; i++) {
       StreamAppend write = writes.get(i);
-      long revision = expectsExistence(write.expected()) ? metadataOnly(write.stream()) : -1;
+      long revision =
+          expectsExistence(write.expected()) ? metadataOnlyRevision(write.stream()) : -1;
       if (revision >= 0) {
         String metadata = StreamNames.metadataOf(write.stream());
         writes.set(i, new StreamAppend(write.stream(), ExpectedRevision.ANY, write.events()));
@@ -153,7 +154,7 @@ public final class MetadataOnlyWriter implements EventWriter {
    * Returns the revision of the metadata stream if the given stream has metadata but no events.
    * Returns -1 otherwise.
    */
-  private long metadataOnly(String stream) {
+  private long metadataOnlyRevision(String stream) {
     // The revision is read first: if the metadata changes afterwards, the guard fails.
     StreamState metadata = reader.state(StreamNames.metadataOf(stream));
     boolean hasOnlyMetadata =

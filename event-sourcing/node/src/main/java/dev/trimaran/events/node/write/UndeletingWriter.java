@@ -45,7 +45,7 @@ public final class UndeletingWriter implements EventWriter {
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command) {
     boolean mustWait = !queue.isEmpty() && queue.containsAny(streams(command));
-    if (!mustWait && deleted(command).isEmpty()) {
+    if (!mustWait && deletedStreams(command).isEmpty()) {
       return writer.write(command);
     }
     var result = new CompletableFuture<CommandResult>();
@@ -103,7 +103,7 @@ public final class UndeletingWriter implements EventWriter {
    */
   private @Nullable CommandResult writeWithMetadata(EventCommand.Append append) throws IOException {
     List<StreamAppend> writes = new ArrayList<>(append.writes());
-    for (String stream : deleted(append)) {
+    for (String stream : deletedStreams(append)) {
       writes.add(truncation.before(stream, reader.state(stream).revision() + 1));
     }
     int added = writes.size() - append.writes().size();
@@ -134,20 +134,20 @@ public final class UndeletingWriter implements EventWriter {
         written.repeated());
   }
 
-  private List<String> deleted(EventCommand command) {
-    List<String> deleted = List.of();
+  private List<String> deletedStreams(EventCommand command) {
+    List<String> deletedStreams = List.of();
     if (!(command instanceof EventCommand.Append append)) {
-      return deleted;
+      return deletedStreams;
     }
     for (StreamAppend write : append.writes()) {
       if (!write.events().isEmpty()
           && !StreamNames.isMetadata(write.stream())
           && isDeleted(write.stream())) {
-        deleted = deleted.isEmpty() ? new ArrayList<>() : deleted;
-        deleted.add(write.stream());
+        deletedStreams = deletedStreams.isEmpty() ? new ArrayList<>() : deletedStreams;
+        deletedStreams.add(write.stream());
       }
     }
-    return deleted;
+    return deletedStreams;
   }
 
   /**

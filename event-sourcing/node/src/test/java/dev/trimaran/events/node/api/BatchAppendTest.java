@@ -270,7 +270,7 @@ final class BatchAppendTest {
   @Test
   void noMoreThanSomeAppendsMayBeUnfinished() {
     StreamObserver<BatchAppendReq> call = call();
-    for (int i = 0; i <= BatchAppendCall.MAX_OPEN; i++) {
+    for (int i = 0; i <= BatchAppendCall.MAX_UNFINISHED_APPENDS; i++) {
       call.onNext(part(i, 0).setOptions(ANY).build());
     }
     assertThat(answers.failureCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);

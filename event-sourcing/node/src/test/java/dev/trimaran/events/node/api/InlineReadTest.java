@@ -104,7 +104,7 @@ final class InlineReadTest {
     try {
       assertThat(isReadAtOnce("orders-1")).isFalse();
     } finally {
-      machine.stopped();
+      machine.onStopped();
     }
     assertThat(isReadAtOnce("orders-1")).isTrue();
   }

@@ -57,7 +57,7 @@ class StreamSearchTest {
       throws IOException {
     StreamSearch search = new StreamSearch(view, STREAM, low, high, mark);
     for (long revision = low; revision <= high; revision++) {
-      assertThat(search.of(revision)).containsExactly(HOME * SEGMENT_EVENTS + revision);
+      assertThat(search.positionsOf(revision)).containsExactly(HOME * SEGMENT_EVENTS + revision);
     }
   }
 

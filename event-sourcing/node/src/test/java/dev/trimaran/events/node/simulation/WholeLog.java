@@ -39,7 +39,7 @@ record WholeLog(List<RecordedEvent> events, Set<Long> gone) {
       IndexView view = node.index().view();
       List<Entry> read = List.of();
       for (long position = 0; position < view.next(); position++) {
-        EventLocation place = view.of(position).locations(position, 1).at(position);
+        EventLocation place = view.segmentAt(position).locations(position, 1).at(position);
         if (read.isEmpty() || read.getLast().index() < place.entry()) {
           read = node.raft().log().read(place.entry(), 200, 1 << 18);
         }

@@ -207,7 +207,7 @@ final class EventIndexSimulationTest {
       assertThat(types[type]).isGreaterThanOrEqualTo((view.next() - type + 2) / 3);
     }
     for (long position = 0; position < view.next(); position++) {
-      Segment<IOException> segment = view.of(position);
+      Segment<IOException> segment = view.segmentAt(position);
       EventLocation place = segment.locations(position, 1).at(position);
       assertThat(place)
           .isEqualTo(
@@ -217,7 +217,7 @@ final class EventIndexSimulationTest {
                   position / SampleEvents.STREAMS));
       Candidates found = new Candidates(place.revision(), place.revision());
       segment.find(Hashes.stream(SampleEvents.stream(position % SampleEvents.STREAMS)), found);
-      assertThat(found.of(place.revision())).containsExactly(position);
+      assertThat(found.positionsOf(place.revision())).containsExactly(position);
     }
   }
 }

@@ -83,7 +83,7 @@ public final class CommandHandler {
         return new Decision<>(newEvents, fold.state(), fold.position());
       }
       // Evolve before appending, so that an event never reaches the log if evolve() throws for it.
-      S newState = fold.evolved(newEvents);
+      S newState = fold.stateAfter(newEvents);
       switch (log.append(scope.append(proposed(newEvents, id), fold.last()))) {
         case AppendResult.Written(_, long position, _) -> {
           fold.saveSnapshotIfDue(snapshots);

@@ -62,7 +62,7 @@ final class Fold<S, E> {
    */
   private final Set<String> subjects = new HashSet<>();
 
-  private @Nullable RecordedEvent newest;
+  private @Nullable RecordedEvent lastAppliedEvent;
   private boolean found;
   private long eventsRead;
   private long bytesRead;
@@ -174,7 +174,7 @@ final class Fold<S, E> {
     position = -1;
     commands = new KnownCommands();
     subjects.clear();
-    newest = null;
+    lastAppliedEvent = null;
     found = false;
   }
 
@@ -195,9 +195,9 @@ final class Fold<S, E> {
   }
 
   private void apply(RecordedEvent event) {
-    state = evolved(scope.within(event, events));
+    state = stateAfter(scope.within(event, events));
     position = event.position();
-    newest = event;
+    lastAppliedEvent = event;
     lastKnownEvent = scope instanceof Scope.Stream ? KnownEvent.of(event) : null;
     commands.add(event.id());
     String subject = subjects.size() < 2 ? Subject.of(event) : null;
@@ -224,7 +224,7 @@ final class Fold<S, E> {
    * person.
    */
   boolean saveSnapshot(SnapshotStore snapshots) {
-    RecordedEvent event = newest;
+    RecordedEvent event = lastAppliedEvent;
     if (event == null || !(scope instanceof Scope.Stream(String name)) || subjects.size() > 1) {
       return false;
     }
@@ -235,12 +235,12 @@ final class Fold<S, E> {
 
   /** Returns the state after applying additional events, without modifying this fold. */
   @SuppressWarnings("unchecked") // The stream contains only this decider's events.
-  S evolved(List<?> newEvents) {
-    S evolved = state;
+  S stateAfter(List<?> newEvents) {
+    S stateAfter = state;
     for (Object event : newEvents) {
-      evolved = decider.evolve(evolved, (E) event);
+      stateAfter = decider.evolve(stateAfter, (E) event);
     }
-    return evolved;
+    return stateAfter;
   }
 
   S state() {

@@ -155,7 +155,7 @@ public final class MemoryEventLog implements EventLog {
     return switch (read.selection()) {
       case Selection.Stream(String name) -> {
         MemoryStream stream = stream(name);
-        yield page(stream.events(), stream.first(), stream.last(), _ -> true, read);
+        yield page(stream.events(), stream.firstVisibleRevision(), stream.last(), _ -> true, read);
       }
       case Selection.Matching(var query) -> {
         MemoryLimits.check(query);

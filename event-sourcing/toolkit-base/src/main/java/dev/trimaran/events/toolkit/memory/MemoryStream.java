@@ -19,7 +19,7 @@ final class MemoryStream {
   private final Map<UUID, Integer> revisions = new HashMap<>();
 
   /** The revision of the first visible event. Earlier events have been deleted or truncated. */
-  private int first;
+  private int firstVisibleRevision;
 
   private boolean deleted;
 
@@ -36,14 +36,15 @@ final class MemoryStream {
   }
 
   /**
-   * Returns the events, indexed by revision. Only the events from {@link #first} on are visible.
+   * Returns the events, indexed by revision. Only the events from {@link #firstVisibleRevision} on
+   * are visible.
    */
   List<RecordedEvent> events() {
     return deleted ? List.of() : events;
   }
 
-  int first() {
-    return first;
+  int firstVisibleRevision() {
+    return firstVisibleRevision;
   }
 
   void add(RecordedEvent event) {
@@ -54,11 +55,11 @@ final class MemoryStream {
 
   void delete() {
     deleted = true;
-    first = events.size();
+    firstVisibleRevision = events.size();
   }
 
   void truncate(long before) {
-    first = Math.max(first, (int) Math.min(before, events.size()));
+    firstVisibleRevision = Math.max(firstVisibleRevision, (int) Math.min(before, events.size()));
   }
 
   boolean matches(ExpectedRevision expected) {

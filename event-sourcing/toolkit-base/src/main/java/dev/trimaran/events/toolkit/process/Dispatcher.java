@@ -105,9 +105,9 @@ final class Dispatcher<S, E> {
    *
    * @param position the position of the next event to read
    */
-  boolean expire(Instant time, long position) {
+  boolean deliverExpiredDeadlines(Instant time, long position) {
     boolean expired = false;
-    for (Deadline due = timers.due(time); due != null; due = timers.due(time)) {
+    for (Deadline due = timers.nextDue(time); due != null; due = timers.nextDue(time)) {
       var input = new Input.Expired<E>(due.process(), due.name());
       handle(due.process(), new Delivery<>(due.id(), input, due.due(), due.cause()), position);
       expired = true;

@@ -43,7 +43,7 @@ final class OpenDeadlines {
   }
 
   /** Returns the number of deadlines that would be pending after the given step. */
-  int sizeWith(ProcessStep step) {
+  int sizeAfter(ProcessStep step) {
     Set<String> names = new HashSet<>();
     for (Deadline deadline : open.values()) {
       if (!deadline.id().equals(step.input())) {

@@ -45,13 +45,13 @@ final class ProcessInstance<S, E> {
   private long bytes;
 
   /** The event that holds the last step applied to the state. */
-  private @Nullable RecordedEvent newest;
+  private @Nullable RecordedEvent newestStepEvent;
 
   /**
-   * Whether the current read has confirmed that the stream still contains {@link #newest}. Newer
-   * steps can be applied to the cached state only after this confirmation.
+   * Whether the current read has confirmed that the stream still contains {@link #newestStepEvent}.
+   * Newer steps can be applied to the cached state only after this confirmation.
    */
-  private boolean continued;
+  private boolean newestStepConfirmed;
 
   private long last = Page.NONE;
 
@@ -70,41 +70,41 @@ final class ProcessInstance<S, E> {
    * or rewritten, so the state is rebuilt from the start of the stream.
    */
   void catchUp() {
-    RecordedEvent lastEvent = newest;
-    continued = lastEvent == null;
+    RecordedEvent lastEvent = newestStepEvent;
+    newestStepConfirmed = lastEvent == null;
     last = log.read(process, lastEvent == null ? 0 : lastEvent.revision(), this::apply);
-    if (!continued) {
+    if (!newestStepConfirmed) {
       steps.clear();
       deadlines = new OpenDeadlines(definition::currentDeadlineName);
       state = definition.decider().initial();
       bytes = 0;
-      newest = null;
-      continued = true;
+      newestStepEvent = null;
+      newestStepConfirmed = true;
       last = log.read(process, 0, this::apply);
     }
   }
 
   private void apply(ProcessStep step, RecordedEvent event) {
-    RecordedEvent lastEvent = newest;
-    if (!continued) {
-      continued = lastEvent != null && KnownEvent.of(lastEvent).is(event);
+    RecordedEvent lastEvent = newestStepEvent;
+    if (!newestStepConfirmed) {
+      newestStepConfirmed = lastEvent != null && KnownEvent.of(lastEvent).is(event);
       return;
     }
-    newest = event;
+    newestStepEvent = event;
     bytes += event.event().data().length + STEP_BYTES;
     steps.put(step.input(), new RecordedStep(step, event.position(), StepLog.contextOf(event)));
     deadlines.apply(step, event);
-    state = evolved(state, step);
+    state = stateAfter(state, step);
   }
 
-  private S evolved(S before, ProcessStep step) {
-    S evolved = before;
+  private S stateAfter(S before, ProcessStep step) {
+    S stateAfter = before;
     for (ProcessStep.Entry entry : step.entries()) {
       for (Action action : actions(entry)) {
-        evolved = definition.decider().evolve(evolved, action);
+        stateAfter = definition.decider().evolve(stateAfter, action);
       }
     }
-    return evolved;
+    return stateAfter;
   }
 
   /** Returns the step recorded for an input, or null if the input is new. */
@@ -119,7 +119,7 @@ final class ProcessInstance<S, E> {
 
   /** Returns the log position that follows the last step, or 0 if there are no steps. */
   long end() {
-    RecordedEvent lastEvent = newest;
+    RecordedEvent lastEvent = newestStepEvent;
     return lastEvent == null ? 0 : lastEvent.position() + 1;
   }
 
@@ -151,7 +151,7 @@ final class ProcessInstance<S, E> {
     var step = new ProcessStep(definition.name(), process, delivery.id(), delivery.at(), entries);
     checkLimits(step);
     // Evolve before writing, so that an action never reaches the log if evolve() throws for it.
-    evolved(state, step);
+    stateAfter(state, step);
     log.write(step, last, delivery.context());
   }
 
@@ -167,7 +167,7 @@ final class ProcessInstance<S, E> {
               process,
               steps.size()));
     }
-    int open = deadlines.sizeWith(step);
+    int open = deadlines.sizeAfter(step);
     if (open > limits.deadlines()) {
       throw new IllegalStateException(
           String.format(

@@ -27,7 +27,7 @@ final class ProcessRunner<S, E> {
   static final int MAX_REJECTIONS = 100;
 
   /** The maximum number of attempts to write a step when other workers write concurrently. */
-  private static final int ATTEMPTS = 20;
+  private static final int MAX_WRITE_ATTEMPTS = 20;
 
   /**
    * Wraps the exception with which a decider rejected a command, to distinguish it from other
@@ -132,7 +132,7 @@ final class ProcessRunner<S, E> {
    */
   private ProcessInstance.@Nullable RecordedStep recordedStep(
       ProcessInstance<S, E> instance, Delivery<E> delivery) {
-    for (int attempt = 0; attempt <= ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt <= MAX_WRITE_ATTEMPTS; attempt++) {
       instance.catchUp();
       ProcessInstance.RecordedStep recordedStep = instance.stepOf(delivery.id());
       if (recordedStep != null || !instance.shouldDeliver(delivery)) {
@@ -140,7 +140,7 @@ final class ProcessRunner<S, E> {
       }
       instance.decide(delivery);
     }
-    throw new ConflictException("a process of " + definition.name(), ATTEMPTS);
+    throw new ConflictException("a process of " + definition.name(), MAX_WRITE_ATTEMPTS);
   }
 
   private void execute(

@@ -276,13 +276,13 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     upToDate = false;
     Page page = new Subscription(log, query, position).next(untilDue(timeout));
     for (RecordedEvent event : page.events()) {
-      dispatcher.expire(event.created(), position);
+      dispatcher.deliverExpiredDeadlines(event.created(), position);
       dispatcher.deliver(event, null);
     }
     boolean advanced = page.next() > position;
     position = page.next();
     end = Math.max(end, page.last() + 1);
-    boolean expired = page.end() && dispatcher.expire(clock.instant(), position);
+    boolean expired = page.end() && dispatcher.deliverExpiredDeadlines(clock.instant(), position);
     if (expired || !page.events().isEmpty() || lease.isRenewalDue()) {
       save();
     }
@@ -302,7 +302,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   }
 
   private Duration untilDue(Duration timeout) {
-    Instant first = dispatcher.timers().first();
+    Instant first = dispatcher.timers().earliestDueTime();
     if (first == null) {
       return timeout;
     }
@@ -383,7 +383,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
       Page page = log.read(Read.matching(query).upToDate().from(from));
       for (RecordedEvent event : page.events()) {
         if (event.position() < position) {
-          dispatcher.expire(event.created(), position);
+          dispatcher.deliverExpiredDeadlines(event.created(), position);
           dispatcher.deliver(event, key);
         }
       }

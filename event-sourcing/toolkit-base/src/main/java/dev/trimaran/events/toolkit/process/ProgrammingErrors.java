@@ -11,7 +11,7 @@ import java.util.NoSuchElementException;
  */
 final class ProgrammingErrors {
 
-  private static final List<Class<? extends RuntimeException>> ALWAYS =
+  private static final List<Class<? extends RuntimeException>> ALWAYS_BUGS =
       List.of(
           NullPointerException.class,
           ClassCastException.class,
@@ -26,14 +26,14 @@ final class ProgrammingErrors {
    * Exception types that indicate a bug only if JDK code threw the exception. Application code may
    * throw the same types deliberately to reject a command.
    */
-  private static final List<Class<? extends RuntimeException>> IF_THROWN_BY_JDK =
+  private static final List<Class<? extends RuntimeException>> BUGS_IF_THROWN_BY_JDK =
       List.of(NoSuchElementException.class, UnsupportedOperationException.class);
 
   private ProgrammingErrors() {}
 
   static boolean isBug(RuntimeException thrown) {
-    return ALWAYS.stream().anyMatch(type -> type.isInstance(thrown))
-        || (IF_THROWN_BY_JDK.stream().anyMatch(type -> type.isInstance(thrown))
+    return ALWAYS_BUGS.stream().anyMatch(type -> type.isInstance(thrown))
+        || (BUGS_IF_THROWN_BY_JDK.stream().anyMatch(type -> type.isInstance(thrown))
             && isThrownByJdk(thrown));
   }
 

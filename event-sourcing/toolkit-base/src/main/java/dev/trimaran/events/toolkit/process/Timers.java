@@ -30,12 +30,12 @@ final class Timers {
   /**
    * Returns the earliest deadline if it is due at or before the given time. Otherwise returns null.
    */
-  @Nullable Deadline due(Instant time) {
+  @Nullable Deadline nextDue(Instant time) {
     return ordered.isEmpty() || ordered.getFirst().due().isAfter(time) ? null : ordered.getFirst();
   }
 
   /** Returns the due time of the earliest deadline, or null if there is none. */
-  @Nullable Instant first() {
+  @Nullable Instant earliestDueTime() {
     return ordered.isEmpty() ? null : ordered.getFirst().due();
   }
 

@@ -28,7 +28,7 @@ final class WorkerLease {
       JsonEvents.of(ProcessProgress.class).named(ProcessProgress.class, "ProcessProgress");
 
   /** A sentinel that differs from every real revision. */
-  private static final long UNSEEN = -2;
+  private static final long UNKNOWN_REVISION = -2;
 
   private final EventLog log;
   private final String stream;
@@ -36,7 +36,7 @@ final class WorkerLease {
   private final InstantSource clock;
   private final String workerId = UUID.randomUUID().toString();
   private ProcessProgress progress = ProcessProgress.START;
-  private long revision = UNSEEN;
+  private long revision = UNKNOWN_REVISION;
   private Instant lastWriteTime = Instant.MIN;
   private boolean held;
 
@@ -106,7 +106,7 @@ final class WorkerLease {
             yield true;
           }
           case AppendResult.Refused _, AppendResult.ConditionFailed _ -> {
-            revision = UNSEEN;
+            revision = UNKNOWN_REVISION;
             yield false;
           }
         };

@@ -32,7 +32,7 @@ final class AsyncRun implements RunningProjection {
   /** The interval at which {@link #await} polls the progress made by another process. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  private static final Duration IDLE = Duration.ofSeconds(1);
+  private static final Duration IDLE_WAIT = Duration.ofSeconds(1);
 
   /**
    * How long {@link #start} waits for the tables to be created. The wait can time out if the
@@ -122,7 +122,7 @@ final class AsyncRun implements RunningProjection {
     try {
       while (true) {
         try {
-          Ownership owner = generations.take(projection, id, false);
+          Ownership owner = generations.acquire(projection, id, false);
           standby = owner == null;
           if (owner != null) {
             started.countDown();
@@ -240,7 +240,7 @@ final class AsyncRun implements RunningProjection {
       int failed = 0;
       while (true) {
         try {
-          int events = worker.step(Long.MAX_VALUE, IDLE);
+          int events = worker.step(Long.MAX_VALUE, IDLE_WAIT);
           failed = 0;
           onProgress();
           report(events);
@@ -276,7 +276,7 @@ final class AsyncRun implements RunningProjection {
       if (worker.position() >= 0) { // the worker has started
         position = Math.min(position, worker.position());
         end = Math.max(end, worker.end());
-        quarantined += worker.quarantined();
+        quarantined += worker.quarantinedCount();
       }
     }
     if (position < Long.MAX_VALUE) {
@@ -292,7 +292,7 @@ final class AsyncRun implements RunningProjection {
   Optional<ProjectionReport> status() {
     List<PartitionWorker> owned = lastWorkers;
     long position = owned.stream().mapToLong(PartitionWorker::position).min().orElse(-1);
-    long quarantined = owned.stream().mapToLong(PartitionWorker::quarantined).sum();
+    long quarantined = owned.stream().mapToLong(PartitionWorker::quarantinedCount).sum();
     State state = failing ? State.FAILING : State.RUNNING;
     return standby || (position < 0 && state == State.RUNNING)
         ? Optional.empty()

@@ -25,12 +25,12 @@ final class Database {
 
   /** The work to run in a transaction. */
   interface Work<T extends @Nullable Object> {
-    T in(Connection db) throws SQLException;
+    T run(Connection db) throws SQLException;
   }
 
   /** Converts a row of a result to a value. */
   interface Row<T> {
-    T of(ResultSet row) throws SQLException;
+    T map(ResultSet row) throws SQLException;
   }
 
   /** Opens a connection with auto-commit disabled. */
@@ -94,7 +94,7 @@ final class Database {
   <T extends @Nullable Object> T transaction(Work<T> work) throws SQLException {
     return read(db -> {
       dialect(db).acquireWriteLock(db);
-      return work.in(db);
+      return work.run(db);
     });
   }
 
@@ -105,7 +105,7 @@ final class Database {
   <T extends @Nullable Object> T read(Work<T> work) throws SQLException {
     try (Connection db = open()) {
       try {
-        T result = work.in(db);
+        T result = work.run(db);
         db.commit();
         return result;
       } catch (SQLException | RuntimeException e) {
@@ -146,7 +146,7 @@ final class Database {
     List<T> found = new ArrayList<>();
     try (ResultSet rows = statement.executeQuery()) {
       while (rows.next()) {
-        found.add(row.of(rows));
+        found.add(row.map(rows));
       }
     }
     return found;

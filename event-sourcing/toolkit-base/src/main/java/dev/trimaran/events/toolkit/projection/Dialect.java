@@ -38,7 +38,7 @@ enum Dialect {
    * The SQLSTATE that the PostgreSQL driver returns for a rejected connection. Either the server
    * requires a password and none was given, or the server does not support TLS.
    */
-  private static final String REJECTED = "08004";
+  private static final String CONNECTION_REJECTED_STATE = "08004";
 
   private static final int SQLITE_READONLY = 8;
 
@@ -203,7 +203,7 @@ enum Dialect {
 
   private static boolean indicatesRepairNeeded(SQLException failure) {
     String state = String.valueOf(failure.getSQLState());
-    return state.equals(REJECTED)
+    return state.equals(CONNECTION_REJECTED_STATE)
         || (state.length() == 5 && PERMANENT_CLASSES.contains(state.substring(0, 2)))
         || sqliteCode(failure) == SQLITE_READONLY;
   }

@@ -21,7 +21,7 @@ final class EventValues {
   }
 
   /** Returns the value with the given name, or null if the event has no such field. */
-  @Nullable Object of(String name) {
+  @Nullable Object get(String name) {
     return switch (name) {
       case "$stream" -> event.stream();
       case "$revision" -> event.revision();

@@ -85,7 +85,7 @@ final class InlineRun implements RunningProjection {
   private void report(PartitionWorker worker, int events) {
     failing = false;
     long behind = Math.max(0, worker.end() - worker.position());
-    context.reporter().progressed(projection.name(), events, behind, worker.quarantined());
+    context.reporter().progressed(projection.name(), events, behind, worker.quarantinedCount());
   }
 
   /**
@@ -95,7 +95,7 @@ final class InlineRun implements RunningProjection {
   Optional<ProjectionReport> status() {
     PartitionWorker worker = lastWorker;
     long position = worker == null ? -1 : worker.position();
-    long quarantined = worker == null ? 0 : worker.quarantined();
+    long quarantined = worker == null ? 0 : worker.quarantinedCount();
     State state = failing ? State.FAILING : State.RUNNING;
     return position < 0 && state == State.RUNNING
         ? Optional.empty()
@@ -105,7 +105,7 @@ final class InlineRun implements RunningProjection {
   private PartitionWorker worker() throws SQLException, InterruptedException {
     PartitionWorker current = currentWorker;
     if (current == null) {
-      Ownership owner = generations.takeByForce(projection, id);
+      Ownership owner = generations.acquireByForce(projection, id);
       var task = new ProjectionTask(context, projection, owner, null);
       generations.repartition(task, 1, waits);
       current = new PartitionWorker(task, Partition.ALL, waits);

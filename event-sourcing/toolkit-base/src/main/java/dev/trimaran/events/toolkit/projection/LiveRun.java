@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveRun implements RunningProjection {
 
-  private static final Duration IDLE = Duration.ofSeconds(10);
+  private static final Duration IDLE_WAIT = Duration.ofSeconds(10);
 
   /**
    * A placeholder for the ownership that {@link ReadModel} requires. A live projection is not owned
@@ -69,7 +69,7 @@ final class LiveRun implements RunningProjection {
     try {
       while (true) {
         try {
-          Page page = waits.next(subscription, IDLE);
+          Page page = waits.next(subscription, IDLE_WAIT);
           page.events().forEach(this::apply);
           advanceTo(page.next());
           long behind = Math.max(0, page.last() + 1 - page.next());

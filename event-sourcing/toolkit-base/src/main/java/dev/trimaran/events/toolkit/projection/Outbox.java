@@ -32,7 +32,7 @@ final class Outbox {
    * effects produced by a rebuild that has not finished, and effects that must wait because an
    * earlier effect of the same stream is not due yet.
    */
-  private static final String DUE =
+  private static final String SELECT_DUE_EFFECTS =
       """
       SELECT o.generation, o.event_position, o.ordinal, o.stream, o.topic, o.payload,
         o.attempts, o.due_ms
@@ -123,7 +123,7 @@ final class Outbox {
 
   private List<Row> due(Connection db) throws SQLException {
     long now = clock.millis();
-    List<Row> rows = Database.query(db, DUE, this::row, projection, now, now);
+    List<Row> rows = Database.query(db, SELECT_DUE_EFFECTS, this::row, projection, now, now);
     db.commit();
     return rows;
   }

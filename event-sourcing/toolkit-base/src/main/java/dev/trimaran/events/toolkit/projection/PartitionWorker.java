@@ -23,7 +23,7 @@ final class PartitionWorker implements AutoCloseable {
    * The limit matters when none of the events belong to this partition. It bounds how much of the
    * log is read again after a crash.
    */
-  private static final long MAX_UNSAVED = 1000;
+  private static final long MAX_UNSAVED_POSITIONS = 1000;
 
   /** The delay before retrying when no node of the event store is available. */
   private static final Duration UNAVAILABLE_DELAY = Duration.ofMillis(50);
@@ -39,7 +39,7 @@ final class PartitionWorker implements AutoCloseable {
   private @Nullable Subscription subscription;
   private volatile long position = -1;
   private volatile long end;
-  private volatile int quarantined;
+  private volatile int quarantinedCount;
   private volatile @Nullable Quarantined firstQuarantined;
 
   PartitionWorker(ProjectionTask task, Partition partition, InterruptibleWaits waits) {
@@ -68,8 +68,8 @@ final class PartitionWorker implements AutoCloseable {
    * Returns the number of quarantined streams, which are suspended because one of their events
    * failed.
    */
-  int quarantined() {
-    return quarantined;
+  int quarantinedCount() {
+    return quarantinedCount;
   }
 
   /** Returns one of the quarantined streams, or null if there is none. */
@@ -168,7 +168,7 @@ final class PartitionWorker implements AutoCloseable {
     }
     boolean idle = next == position;
     position = next; // the stored checkpoint may lag if this partition had no events
-    if (idle || (writer != null && next - writer.position() >= MAX_UNSAVED)) {
+    if (idle || (writer != null && next - writer.position() >= MAX_UNSAVED_POSITIONS)) {
       save();
     }
     return relevant.size();
@@ -176,7 +176,7 @@ final class PartitionWorker implements AutoCloseable {
 
   private void updateQuarantineStatus(ReadModelWriter open) {
     firstQuarantined = open.leftOut();
-    quarantined = open.quarantined();
+    quarantinedCount = open.quarantined();
   }
 
   private void save() throws SQLException, InterruptedException {

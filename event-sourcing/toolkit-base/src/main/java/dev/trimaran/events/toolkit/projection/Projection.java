@@ -83,7 +83,7 @@ public final class Projection {
     for (String script : statements) {
       updated.addAll(SqlText.statements(script));
     }
-    List<String> tables = TableNames.created(updated);
+    List<String> tables = TableNames.createdTables(updated);
     for (String table : tables) {
       if (table.length() > TableNames.MAX_LENGTH) {
         throw new ProjectionException(
@@ -155,7 +155,7 @@ public final class Projection {
 
   /** Returns the names of the tables that the schema creates. */
   List<String> tables() {
-    return TableNames.created(schema);
+    return TableNames.createdTables(schema);
   }
 
   /**

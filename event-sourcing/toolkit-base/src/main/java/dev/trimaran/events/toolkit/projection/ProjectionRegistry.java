@@ -78,7 +78,7 @@ final class ProjectionRegistry {
    * The format version of the registry tables. A release that changes the tables must increment it
    * and migrate older tables. Tables without a stored version have format 1.
    */
-  static final int FORMAT = 1;
+  static final int FORMAT_VERSION = 1;
 
   private static final String UNIQUE_VIOLATION = "23505";
 
@@ -104,18 +104,18 @@ final class ProjectionRegistry {
         query(db, "SELECT version FROM trimaran_format ORDER BY 1 DESC", row -> row.getInt(1));
     if (format.isEmpty()) {
       try {
-        insertUnique(db, "INSERT INTO trimaran_format VALUES (?)", FORMAT);
+        insertUnique(db, "INSERT INTO trimaran_format VALUES (?)", FORMAT_VERSION);
       } catch (SQLTransientException _) {
         // another process is starting concurrently and inserts the same row
       }
-    } else if (format.getFirst() > FORMAT) {
+    } else if (format.getFirst() > FORMAT_VERSION) {
       throw new ProjectionException(
           String.format(
               Locale.ROOT,
               "the trimaran_* tables in this database have format %d, but this release supports"
                   + " formats up to %d: use the release that created them or a newer one",
               format.getFirst(),
-              FORMAT));
+              FORMAT_VERSION));
     }
   }
 
@@ -139,7 +139,7 @@ final class ProjectionRegistry {
    * @param force whether to take over even if another owner's lease has not expired
    * @return the ownership, or null if another process holds the lease
    */
-  @Nullable Ownership take(Connection db, Projection projection, String owner, boolean force)
+  @Nullable Ownership acquire(Connection db, Projection projection, String owner, boolean force)
       throws SQLException {
     long now = clock.millis();
     String name = projection.name();

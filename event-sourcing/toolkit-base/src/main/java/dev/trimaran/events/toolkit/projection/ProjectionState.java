@@ -49,7 +49,7 @@ public record ProjectionState(
               row.name(),
               row.version(),
               row.generation(),
-              Tables.of(db, row.name(), row.generation()),
+              Tables.tableNames(db, row.name(), row.generation()),
               ProjectionRegistry.lowestPosition(db, row.name()),
               ProjectionRegistry.positions(db, row.name(), row.generation()).size(),
               Quarantine.list(db, row.name(), row.generation()),

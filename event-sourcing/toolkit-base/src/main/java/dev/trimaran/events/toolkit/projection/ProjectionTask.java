@@ -12,20 +12,21 @@ import org.jspecify.annotations.Nullable;
  * events that the current generation has not applied because their stream was suspended after a
  * failure. Those events may cause side effects, and their failure does not abort the rebuild.
  *
- * @param waiting for a rebuild, a map from each suspended stream to the position of its first
- *     unapplied event; null if the task writes to the current generation
+ * @param quarantinedPositions for a rebuild, a map from each suspended stream to the position of
+ *     its first unapplied event; null if the task writes to the current generation
  */
 record ProjectionTask(
     ProjectionContext context,
     Projection projection,
     Ownership owner,
-    @Nullable Map<String, Long> waiting) {
+    @Nullable Map<String, Long> quarantinedPositions) {
 
   /**
    * Returns whether this is a rebuild and the current generation has handled, or will handle, the
    * event.
    */
-  boolean handledElsewhere(String stream, long position) {
-    return waiting != null && waiting.getOrDefault(stream, Long.MAX_VALUE) > position;
+  boolean isHandledByCurrentGeneration(String stream, long position) {
+    return quarantinedPositions != null
+        && quarantinedPositions.getOrDefault(stream, Long.MAX_VALUE) > position;
   }
 }

@@ -39,10 +39,11 @@ public final class Projector {
    * The names of all projections that were started. The copies that {@link #onQuarantine} and
    * {@link #reportingTo} return share this set.
    */
-  private final Set<String> started;
+  private final Set<String> startedProjections;
 
-  private Projector(ProjectionContext context, InstantSource clock, Set<String> started) {
-    this.started = started;
+  private Projector(
+      ProjectionContext context, InstantSource clock, Set<String> startedProjections) {
+    this.startedProjections = startedProjections;
     this.context = context;
     this.clock = clock;
     this.generations = new TableGenerations(context);
@@ -78,12 +79,14 @@ public final class Projector {
    * streams are also logged, and reported by {@link RunningProjection#failure}.
    */
   public Projector onQuarantine(BiConsumer<String, Quarantined> listener) {
-    return new Projector(context.with(context.reporter().with(listener)), clock, started);
+    return new Projector(
+        context.with(context.reporter().with(listener)), clock, startedProjections);
   }
 
   /** Returns a projector that also reports progress and failures to the given listener. */
   public Projector reportingTo(ProjectionListener listener) {
-    return new Projector(context.with(context.reporter().plusListener(listener)), clock, started);
+    return new Projector(
+        context.with(context.reporter().plusListener(listener)), clock, startedProjections);
   }
 
   // ---- running
@@ -98,7 +101,7 @@ public final class Projector {
    */
   public RunningProjection inline(Projection projection) {
     var run = new InlineRun(context, generations, projection);
-    return reporting(projection, run.start(), run::status);
+    return startReporting(projection, run.start(), run::status);
   }
 
   /**
@@ -122,19 +125,19 @@ public final class Projector {
    * updates.
    */
   public RunningProjection async(Projection projection, int workers) {
-    var run = new AsyncRun(context, generations, checked(projection), checked(workers));
-    return reporting(projection, run.start(), run::status);
+    var run = new AsyncRun(context, generations, validate(projection), validate(workers));
+    return startReporting(projection, run.start(), run::status);
   }
 
-  private RunningProjection reporting(
+  private RunningProjection startReporting(
       Projection projection, RunningProjection run, Supplier<Optional<ProjectionReport>> status) {
-    started.add(projection.name());
+    startedProjections.add(projection.name());
     return new ReportingRun(run, status, context.log()).start();
   }
 
   /** Returns whether this projector has ever started a projection with this name, in any mode. */
   public boolean hasStarted(Projection projection) {
-    return started.contains(projection.name());
+    return startedProjections.contains(projection.name());
   }
 
   /** Returns whether the projection's tables were built by an older version of its definition. */
@@ -143,7 +146,7 @@ public final class Projector {
       Ownership current = generations.find(projection);
       return current != null && current.version() < projection.version();
     } catch (SQLException e) {
-      throw failed("read the version of", projection.name(), e);
+      throw wrapFailure("read the version of", projection.name(), e);
     }
   }
 
@@ -164,7 +167,7 @@ public final class Projector {
    */
   public RunningProjection live(Projection projection) {
     var run = new LiveRun(context, projection);
-    return reporting(projection, run.start(), run::status);
+    return startReporting(projection, run.start(), run::status);
   }
 
   /**
@@ -181,9 +184,10 @@ public final class Projector {
   public void rebuild(Projection projection, int workers, Consumer<Progress> watcher)
       throws InterruptedException {
     try {
-      new Rebuild(context, clock, generations, checked(projection), watcher).run(checked(workers));
+      new Rebuild(context, clock, generations, validate(projection), watcher)
+          .run(validate(workers));
     } catch (SQLException e) {
-      throw failed("rebuild", projection.name(), e);
+      throw wrapFailure("rebuild", projection.name(), e);
     }
   }
 
@@ -191,12 +195,12 @@ public final class Projector {
    * Validates a projection before it starts. Throws if it has no handlers, or has a handler for a
    * class that the serializer does not know.
    */
-  private Projection checked(Projection projection) {
+  private Projection validate(Projection projection) {
     var unused = projection.query(context.events());
     return projection;
   }
 
-  private static int checked(int workers) {
+  private static int validate(int workers) {
     Checks.argument(
         workers >= 1 && workers <= Partition.MAX_PARTITIONS,
         "the number of workers must be between 1 and " + Partition.MAX_PARTITIONS);
@@ -228,7 +232,7 @@ public final class Projector {
     try {
       new QuarantineRetry(context, generations, projection, stream).run(skip);
     } catch (SQLException e) {
-      throw failed("retry", projection.name(), e);
+      throw wrapFailure("retry", projection.name(), e);
     }
   }
 
@@ -247,7 +251,7 @@ public final class Projector {
       generations.prepare();
       return new Outbox(context.database(), clock, projection.name()).deliver(receiver);
     } catch (SQLException e) {
-      throw failed("deliver effects of", projection.name(), e);
+      throw wrapFailure("deliver effects of", projection.name(), e);
     }
   }
 
@@ -258,7 +262,7 @@ public final class Projector {
     try {
       return preparedDatabase(database).read(ProjectionState::all);
     } catch (SQLException e) {
-      throw failed("list", "projections", e);
+      throw wrapFailure("list", "projections", e);
     }
   }
 
@@ -275,7 +279,7 @@ public final class Projector {
       return preparedDatabase.transaction(
           db -> TableGenerations.delete(db, preparedDatabase.dialect(db), projection));
     } catch (SQLException e) {
-      throw failed("reset", projection, e);
+      throw wrapFailure("reset", projection, e);
     }
   }
 
@@ -285,7 +289,8 @@ public final class Projector {
     return database;
   }
 
-  private static ProjectionException failed(String action, String projection, SQLException cause) {
+  private static ProjectionException wrapFailure(
+      String action, String projection, SQLException cause) {
     return new ProjectionException(
         "cannot %s %s: %s".formatted(action, projection, cause.getMessage()), cause);
   }

@@ -41,7 +41,7 @@ final class QuarantineRetry {
    *     quarantine
    */
   void run(boolean skip) throws SQLException {
-    Ownership owner = generations.takeByForce(projection, "retry-" + UUID.randomUUID());
+    Ownership owner = generations.acquireByForce(projection, "retry-" + UUID.randomUUID());
     var task = new ProjectionTask(context, projection, owner, null);
     try (Connection db = context.database().open()) {
       int parts = ProjectionRegistry.positions(db, owner.projection(), owner.generation()).size();

@@ -29,7 +29,7 @@ public final class ReadModel {
   /** The maximum number of executions of one statement in a JDBC batch. */
   private static final int MAX_QUEUED = 1024;
 
-  private static final String EFFECT =
+  private static final String INSERT_EFFECT =
       "INSERT INTO trimaran_outbox VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, 0, '')";
 
   private final Connection db;
@@ -75,7 +75,7 @@ public final class ReadModel {
    *     value, or as NULL if it is empty
    */
   public void update(String sql, @Nullable Object... values) throws SQLException {
-    PreparedStatement statement = prepared(sql);
+    PreparedStatement statement = prepareCached(sql);
     if (statement != queue || queued == MAX_QUEUED) {
       send();
       queue = statement;
@@ -88,7 +88,7 @@ public final class ReadModel {
   /** Runs a query. The result reflects all updates made so far. */
   public <T> List<T> query(String sql, Row<T> row, @Nullable Object... values) throws SQLException {
     send();
-    PreparedStatement statement = prepared(sql);
+    PreparedStatement statement = prepareCached(sql);
     bind(statement, values);
     return Database.rows(statement, row::of);
   }
@@ -145,7 +145,7 @@ public final class ReadModel {
   /** Executes a statement immediately and returns the number of affected rows. */
   int execute(String sql, Object... values) throws SQLException {
     send();
-    PreparedStatement statement = prepared(sql);
+    PreparedStatement statement = prepareCached(sql);
     bind(statement, values);
     return statement.executeUpdate();
   }
@@ -153,7 +153,7 @@ public final class ReadModel {
   /** Sends all queued changes to the database. */
   void flush() throws SQLException {
     for (Object[] effect : effects) {
-      update(EFFECT, effect);
+      update(INSERT_EFFECT, effect);
     }
     effects.clear();
     send();
@@ -177,7 +177,7 @@ public final class ReadModel {
     queue = null;
   }
 
-  private PreparedStatement prepared(String sql) throws SQLException {
+  private PreparedStatement prepareCached(String sql) throws SQLException {
     PreparedStatement cached = statements.get(sql);
     if (cached != null) {
       return cached;
@@ -188,12 +188,12 @@ public final class ReadModel {
       eldest.next().getValue().close();
       eldest.remove();
     }
-    PreparedStatement statement = db.prepareStatement(checked(sql(sql)));
+    PreparedStatement statement = db.prepareStatement(validate(sql(sql)));
     statements.put(sql, statement);
     return statement;
   }
 
-  private String checked(String sql) {
+  private String validate(String sql) {
     // Skip this check on H2. H2 accepts a name that is still in braces, and tables created by
     // earlier releases depend on that behavior.
     if (dialect != Dialect.H2) {

@@ -52,7 +52,7 @@ final class ReadModelWriter implements AutoCloseable {
     Ownership owner = task.owner();
     // Use the table names stored in the database instead of parsing the schema again. The release
     // that created the tables may have parsed it differently.
-    List<String> tables = Tables.of(db, owner.projection(), owner.generation());
+    List<String> tables = Tables.tableNames(db, owner.projection(), owner.generation());
     this.model = new ReadModel(db, task.context().database().dialect(db), owner, tables);
     List<Long> positions = ProjectionRegistry.positions(db, owner.projection(), owner.generation());
     if (positions.size() != partition.of()) {
@@ -90,7 +90,7 @@ final class ReadModelWriter implements AutoCloseable {
   /** Retries a failed event on its own, and quarantines its stream if every attempt fails. */
   private void retrySingleEvent(RecordedEvent event, long next, Exception first)
       throws SQLException, InterruptedException {
-    if (task.handledElsewhere(event.stream(), event.position())) {
+    if (task.isHandledByCurrentGeneration(event.stream(), event.position())) {
       throw new ProjectionException(Quarantine.describe(event, first), first);
     }
     Backoff backoff = task.context().options().poison();
@@ -129,7 +129,7 @@ final class ReadModelWriter implements AutoCloseable {
 
   /** Additional work to run in the same transaction. */
   interface TransactionStep {
-    void in(Connection db) throws SQLException;
+    void run(Connection db) throws SQLException;
   }
 
   /** Resumes applying the events of a quarantined stream. */
@@ -182,13 +182,14 @@ final class ReadModelWriter implements AutoCloseable {
     }
     for (RecordedEvent event : events) {
       if (!quarantined.containsKey(event.stream()) && !leftOut(event)) {
-        model.beginEvent(event, task.handledElsewhere(event.stream(), event.position()));
+        model.beginEvent(
+            event, task.isHandledByCurrentGeneration(event.stream(), event.position()));
         apply(event);
       }
     }
     model.flush();
     if (step != null) {
-      step.in(db);
+      step.run(db);
     }
     db.commit();
     position = next;

@@ -75,7 +75,7 @@ final class Rebuild {
 
   /** Runs the rebuild, and returns once readers use the new tables. */
   void run(int workers) throws SQLException, InterruptedException {
-    List<String> shared = TableNames.shared(projection.schema());
+    List<String> shared = TableNames.sharedObjects(projection.schema());
     if (!shared.isEmpty()) {
       throw new ProjectionException(
           """
@@ -159,7 +159,7 @@ final class Rebuild {
   /** Swaps the generations. Returns false if the swap should be retried later. */
   private boolean swap(Ownership current, Ownership next)
       throws SQLException, InterruptedException {
-    Ownership taken = generations.takeAnyVersion(projection, "rebuild-" + UUID.randomUUID());
+    Ownership taken = generations.acquireAnyVersion(projection, "rebuild-" + UUID.randomUUID());
     boolean done = false;
     try {
       if (taken.generation() != current.generation()) {
@@ -192,7 +192,7 @@ final class Rebuild {
   }
 
   private ProjectionTask task(Ownership current, Ownership next) throws SQLException {
-    return new ProjectionTask(context, projection, next, generations.waiting(current));
+    return new ProjectionTask(context, projection, next, generations.quarantinedPositions(current));
   }
 
   /** Advances each partition to its target position, in parallel. */

@@ -48,7 +48,7 @@ public final class SqlProjection {
           Pattern.UNICODE_CHARACTER_CLASS);
 
   /** A comment that looks like a misspelled directive. */
-  private static final Pattern LIKE_DIRECTIVE =
+  private static final Pattern MALFORMED_DIRECTIVE =
       SqlText.pattern("\\s*--\\s*(projection|version|on)\\b.*");
 
   /**
@@ -104,8 +104,8 @@ public final class SqlProjection {
               + " line");
     }
     Projection projection =
-        named(name)
-            .version(number(header.getOrDefault("version", "1")))
+        createProjection(name)
+            .version(parseVersion(header.getOrDefault("version", "1")))
             .schema(schema(sections.removeFirst().sql()));
     for (Map.Entry<String, List<Statement>> type : byType(sections).entrySet()) {
       projection = projection.onType(type.getKey(), (event, db) -> run(type.getValue(), event, db));
@@ -126,7 +126,7 @@ public final class SqlProjection {
     if (directive.matches()) {
       return directive;
     }
-    if (LIKE_DIRECTIVE.matcher(line).matches()) {
+    if (MALFORMED_DIRECTIVE.matcher(line).matches()) {
       throw new ProjectionException(
 """
 '%s' is not a valid directive: write '-- on TYPE, TYPE' in lowercase at the start of the \
@@ -146,7 +146,7 @@ is an ordinary comment, start it with a different word\
         .toList();
   }
 
-  private static Projection named(String name) {
+  private static Projection createProjection(String name) {
     try {
       return Projection.named(name);
     } catch (IllegalArgumentException e) {
@@ -191,7 +191,7 @@ is an ordinary comment, start it with a different word\
           "remove '%s': the projector commits each event together with its checkpoint"
               .formatted(sql));
     }
-    List<String> created = TableNames.created(List.of(sql));
+    List<String> created = TableNames.createdTables(List.of(sql));
     if (!created.isEmpty()) {
       throw new ProjectionException(
           "CREATE TABLE {%s} would run for every event: move it above the first '-- on' line"
@@ -199,7 +199,7 @@ is an ordinary comment, start it with a different word\
     }
   }
 
-  private static int number(String text) {
+  private static int parseVersion(String text) {
     try {
       return Integer.parseInt(text);
     } catch (NumberFormatException _) {
@@ -238,7 +238,7 @@ is an ordinary comment, start it with a different word\
     }
     var values = new EventValues(event);
     for (Statement statement : statements) {
-      db.update(statement.sql(), statement.names().stream().map(values::of).toArray());
+      db.update(statement.sql(), statement.names().stream().map(values::get).toArray());
     }
   }
 }

@@ -28,7 +28,7 @@ final class TableGenerations {
    * How long to wait before dropping old tables in H2. The delay protects a query that has already
    * resolved a name to an old table but has not started reading it.
    */
-  private static final Duration GRACE = Duration.ofMillis(50);
+  private static final Duration DROP_DELAY = Duration.ofMillis(50);
 
   private final ProjectionContext context;
   private volatile boolean prepared;
@@ -46,19 +46,20 @@ final class TableGenerations {
   }
 
   /**
-   * Acquires a projection like {@link ProjectionRegistry#take}, and creates the first generation if
-   * there is none.
+   * Acquires a projection like {@link ProjectionRegistry#acquire}, and creates the first generation
+   * if there is none.
    *
    * @throws ProjectionException if the tables were built by another version of the definition
    */
-  @Nullable Ownership take(Projection projection, String owner, boolean force) throws SQLException {
+  @Nullable Ownership acquire(Projection projection, String owner, boolean force)
+      throws SQLException {
     prepare();
     return context
         .database()
         .transaction(db -> {
           Ownership taken =
               ensureFirstGeneration(
-                  db, projection, context.registry().take(db, projection, owner, force));
+                  db, projection, context.registry().acquire(db, projection, owner, force));
           if (taken != null) {
             projection.requireVersion(taken.version());
             completeSwap(db, projection);
@@ -68,19 +69,20 @@ final class TableGenerations {
   }
 
   /** Acquires a projection even if another process owns it. */
-  Ownership takeByForce(Projection projection, String owner) throws SQLException {
-    return Objects.requireNonNull(take(projection, owner, true), "a forced take always succeeds");
+  Ownership acquireByForce(Projection projection, String owner) throws SQLException {
+    return Objects.requireNonNull(
+        acquire(projection, owner, true), "a forced take always succeeds");
   }
 
   /** Acquires a projection even if another process owns it or another version built its tables. */
-  Ownership takeAnyVersion(Projection projection, String owner) throws SQLException {
+  Ownership acquireAnyVersion(Projection projection, String owner) throws SQLException {
     prepare();
     return context
         .database()
         .transaction(db -> {
           Ownership taken =
               ensureFirstGeneration(
-                  db, projection, context.registry().take(db, projection, owner, true));
+                  db, projection, context.registry().acquire(db, projection, owner, true));
           return Objects.requireNonNull(taken, "a forced take always succeeds");
         });
   }
@@ -95,7 +97,7 @@ final class TableGenerations {
     int last = ProjectionRegistry.generations(db, projection.name()).stream().reduce(0, Math::max);
     var first = new Ownership(projection.name(), last + 1, projection.version(), taken.epoch());
     create(db, projection, first, 1);
-    TableNames.shared(projection.schema())
+    TableNames.sharedObjects(projection.schema())
         .forEach(name -> context.reporter().warnSharedObject(projection.name(), name));
     ProjectionRegistry.activate(db, first, projection);
     exposeToReaders(db, projection, first.generation());
@@ -137,7 +139,7 @@ final class TableGenerations {
   Ownership current(Projection projection) throws SQLException {
     Ownership stored = find(projection);
     if (stored == null) {
-      stored = takeAnyVersion(projection, "first");
+      stored = acquireAnyVersion(projection, "first");
       release(stored);
     }
     return stored;
@@ -165,7 +167,8 @@ final class TableGenerations {
       return context
           .database()
           .read(db -> {
-            for (String table : Tables.of(db, generation.projection(), generation.generation())) {
+            for (String table :
+                Tables.tableNames(db, generation.projection(), generation.generation())) {
               Dialect.execute(db, "SELECT 1 FROM " + table + " WHERE 1 = 0");
             }
             return true;
@@ -236,7 +239,7 @@ final class TableGenerations {
    * Returns, for each stream that is suspended after a failure, the position of its first unapplied
    * event.
    */
-  Map<String, Long> waiting(Ownership owner) throws SQLException {
+  Map<String, Long> quarantinedPositions(Ownership owner) throws SQLException {
     return context
         .database()
         .read(db -> Quarantine.positions(db, owner.projection(), owner.generation()));
@@ -253,7 +256,7 @@ final class TableGenerations {
         .transaction(db -> {
           int last = current.generation();
           context.database().dialect(db).lockSchema(db);
-          if (!inUse(db, current)) {
+          if (!isCurrent(db, current)) {
             throw new ProjectionException(
                 "another rebuild of " + projection.name() + " finished first");
           }
@@ -310,7 +313,7 @@ final class TableGenerations {
         });
   }
 
-  private static boolean inUse(Connection db, Ownership generation) throws SQLException {
+  private static boolean isCurrent(Connection db, Ownership generation) throws SQLException {
     Ownership active = ProjectionRegistry.find(db, generation.projection());
     return active != null && active.generation() == generation.generation();
   }
@@ -342,7 +345,7 @@ final class TableGenerations {
       throws SQLException, InterruptedException {
     try {
       if (context.database().read(db -> context.database().dialect(db).ddlCommits())) {
-        waits.sleep(GRACE);
+        waits.sleep(DROP_DELAY);
       }
       remove(projection, generation);
     } catch (SQLException e) {

@@ -33,7 +33,7 @@ final class TableNames {
    */
   private static final Pattern PLACEHOLDER = SqlText.pattern("([\"`]?)" + BRACES + "\\1");
 
-  private static final Pattern CREATED =
+  private static final Pattern CREATED_TABLE =
       SqlText.pattern(CREATE_TABLE + "[\"`]?" + BRACES + "(?!\\w)");
 
   /**
@@ -41,7 +41,7 @@ final class TableNames {
    * CREATE TRIGGER IF NOT EXISTS} with a name that is not in braces: during a rebuild that trigger
    * would already exist, so none would be created for the new tables.
    */
-  private static final Pattern SHARED =
+  private static final Pattern SHARED_OBJECT =
       SqlText.pattern(
           "(?:"
               + CREATE_TABLE
@@ -53,7 +53,7 @@ final class TableNames {
       SqlText.pattern(
           "CREATE\\s+(?:UNIQUE\\s+)?INDEX\\s+(?:" + IF_NOT_EXISTS + ")?+(?!ON\\s)(\\S+)\\s+ON\\b");
 
-  private static final Pattern BARE =
+  private static final Pattern TABLE_WITHOUT_BRACES =
       SqlText.pattern(
           "\\b(?:INTO|UPDATE(?:\\s+OR\\s+\\w+)?|(?<!DISTINCT\\s)FROM|JOIN|TRUNCATE(?:\\s+TABLE)?)\\s+"
               + "(?=(?:(?:public|main)\\.)?[\"`\\[]?(\\w++)(?![.{]))");
@@ -67,16 +67,16 @@ final class TableNames {
   private TableNames() {}
 
   /** Returns the names in braces of the tables that a schema creates, in order. */
-  static List<String> created(List<String> schema) {
-    return find(CREATED, schema);
+  static List<String> createdTables(List<String> schema) {
+    return find(CREATED_TABLE, schema);
   }
 
   /**
    * Returns the names of the tables and triggers that a schema creates without braces. All
    * generations would share those objects.
    */
-  static List<String> shared(List<String> schema) {
-    return find(SHARED, schema);
+  static List<String> sharedObjects(List<String> schema) {
+    return find(SHARED_OBJECT, schema);
   }
 
   /** Returns the names of the indexes that a schema creates. */
@@ -99,7 +99,7 @@ final class TableNames {
    */
   static String physical(String sql, List<String> tables, int generation) {
     String code = SqlText.withoutLiterals(sql);
-    for (Matcher bare = BARE.matcher(code); bare.find(); ) {
+    for (Matcher bare = TABLE_WITHOUT_BRACES.matcher(code); bare.find(); ) {
       Optional<String> table = findIgnoringCase(tables, bare.group(1));
       if (table.isPresent()) {
         throw new ProjectionException(

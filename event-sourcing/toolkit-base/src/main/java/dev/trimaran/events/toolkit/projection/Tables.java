@@ -31,7 +31,8 @@ final class Tables {
   private Tables() {}
 
   /** Returns the logical names of a generation's tables, in creation order. */
-  static List<String> of(Connection db, String projection, int generation) throws SQLException {
+  static List<String> tableNames(Connection db, String projection, int generation)
+      throws SQLException {
     return query(
         db,
         """
@@ -132,7 +133,7 @@ final class Tables {
   static void pointViews(Connection db, Dialect dialect, String projection, int generation)
       throws SQLException {
     dialect.setLockTimeout(db, SWAP_LOCK_TIMEOUT);
-    for (String table : of(db, projection, generation)) {
+    for (String table : tableNames(db, projection, generation)) {
       dialect.pointView(db, table, table + "_g" + generation);
     }
     List<String> obsolete =
@@ -168,7 +169,7 @@ final class Tables {
 
   /** Drops the tables of a generation. No view may still point to them. */
   static void drop(Connection db, String projection, int generation) throws SQLException {
-    for (String table : of(db, projection, generation).reversed()) {
+    for (String table : tableNames(db, projection, generation).reversed()) {
       Dialect.execute(db, "DROP TABLE IF EXISTS " + table + "_g" + generation);
     }
     update(

@@ -88,12 +88,12 @@ final class ViewSwap {
    * concurrently.
    */
   static void end(Connection db, Dialect dialect, String projection) throws SQLException {
-    Ownership shown = null;
-    for (Ownership current = inUse(db, projection);
-        current != null && (shown == null || current.generation() != shown.generation());
-        current = inUse(db, projection)) {
+    Ownership exposed = null;
+    for (Ownership current = currentGeneration(db, projection);
+        current != null && (exposed == null || current.generation() != exposed.generation());
+        current = currentGeneration(db, projection)) {
       Tables.pointViews(db, dialect, projection, current.generation());
-      shown = current;
+      exposed = current;
     }
   }
 
@@ -102,15 +102,16 @@ final class ViewSwap {
    * fails if it has already resolved a name to one of these views but has not started reading it.
    */
   static void clear(Connection db, String projection) throws SQLException {
-    Ownership current = inUse(db, projection);
+    Ownership current = currentGeneration(db, projection);
     if (current != null) {
-      for (String table : Tables.of(db, projection, current.generation())) {
+      for (String table : Tables.tableNames(db, projection, current.generation())) {
         Dialect.execute(db, "DROP VIEW IF EXISTS " + viewName(table));
       }
     }
   }
 
-  private static @Nullable Ownership inUse(Connection db, String projection) throws SQLException {
+  private static @Nullable Ownership currentGeneration(Connection db, String projection)
+      throws SQLException {
     Ownership stored = ProjectionRegistry.find(db, projection);
     return stored == null || stored.generation() == 0 ? null : stored;
   }

@@ -64,7 +64,7 @@ final class WaitingEvents {
       page = log.read(read);
     }
     read = read.from(page.next());
-    done = page.end() || isBeyond(page);
+    done = page.end() || reachesStopPosition(page);
     List<RecordedEvent> found =
         page.events().stream()
             .filter(event -> event.stream().equals(stream) && event.position() < until)
@@ -77,7 +77,7 @@ final class WaitingEvents {
   }
 
   /** Returns whether all events after this page are at or past the position {@link #until}. */
-  private boolean isBeyond(Page page) {
+  private boolean reachesStopPosition(Page page) {
     return read.selection() instanceof Selection.Matching
         ? page.next() >= until
         : !page.events().isEmpty() && page.events().getLast().position() >= until - 1;

@@ -21,10 +21,10 @@ final class EventTypes {
    * Creates the mapping for the given classes. A sealed interface stands for all records that
    * implement it.
    */
-  static EventTypes of(List<Class<?>> families) {
+  static EventTypes of(List<Class<?>> eventClasses) {
     var types = new EventTypes();
-    families.forEach(
-        family -> leaves(family).forEach(leaf -> types.add(leaf.getSimpleName(), leaf)));
+    eventClasses.forEach(eventClass ->
+        concreteClasses(eventClass).forEach(leaf -> types.add(leaf.getSimpleName(), leaf)));
     return types;
   }
 
@@ -61,20 +61,20 @@ final class EventTypes {
     return exact.contains(event);
   }
 
-  private static List<Class<?>> leaves(Class<?> family) {
-    if (!family.isSealed()) {
-      if (family.isInterface()) {
+  private static List<Class<?>> concreteClasses(Class<?> eventClass) {
+    if (!eventClass.isSealed()) {
+      if (eventClass.isInterface()) {
         throw new SerializationException(
-            family.getName()
+            eventClass.getName()
                 + " is not sealed: seal the interface, or register its records individually");
       }
-      return List.of(family);
+      return List.of(eventClass);
     }
-    List<Class<?>> leaves = new ArrayList<>();
-    for (Class<?> kind : family.getPermittedSubclasses()) {
-      leaves.addAll(leaves(kind));
+    List<Class<?>> concreteClasses = new ArrayList<>();
+    for (Class<?> kind : eventClass.getPermittedSubclasses()) {
+      concreteClasses.addAll(concreteClasses(kind));
     }
-    return leaves;
+    return concreteClasses;
   }
 
   /** Returns the class for a type name, or null if the name is unknown. */
@@ -95,7 +95,7 @@ final class EventTypes {
   }
 
   /** Returns the type names of a record, or of all records of a sealed interface. */
-  List<String> namesOf(Class<?> family) {
-    return leaves(family).stream().map(this::nameOf).toList();
+  List<String> namesOf(Class<?> eventClass) {
+    return concreteClasses(eventClass).stream().map(this::nameOf).toList();
   }
 }

@@ -22,15 +22,15 @@ final class ExactTree<T extends JsonNode> extends StdDeserializer<T> {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  private final Class<T> wanted;
+  private final Class<T> nodeType;
 
-  ExactTree(Class<T> wanted) {
-    super(wanted);
-    this.wanted = wanted;
+  ExactTree(Class<T> nodeType) {
+    super(nodeType);
+    this.nodeType = nodeType;
   }
 
   /** Parses a document that contains one JSON value. */
-  static JsonNode of(JsonMapper mapper, byte[] json) {
+  static JsonNode parse(JsonMapper mapper, byte[] json) {
     try (JsonParser parser = mapper.createParser(json)) {
       return parser.nextToken() == null ? NODES.missingNode() : node(parser);
     }
@@ -39,14 +39,15 @@ final class ExactTree<T extends JsonNode> extends StdDeserializer<T> {
   @Override
   public T deserialize(JsonParser parser, DeserializationContext context) {
     JsonNode node = node(parser);
-    return wanted.isInstance(node)
-        ? wanted.cast(node)
-        : context.reportInputMismatch(wanted, "%s is not of type %s", node, wanted.getSimpleName());
+    return nodeType.isInstance(node)
+        ? nodeType.cast(node)
+        : context.reportInputMismatch(
+            nodeType, "%s is not of type %s", node, nodeType.getSimpleName());
   }
 
   @Override
   public Object getNullValue(DeserializationContext context) {
-    return wanted == JsonNode.class ? NullNode.getInstance() : super.getNullValue(context);
+    return nodeType == JsonNode.class ? NullNode.getInstance() : super.getNullValue(context);
   }
 
   private static JsonNode node(JsonParser parser) {
@@ -93,8 +94,8 @@ final class ExactTree<T extends JsonNode> extends StdDeserializer<T> {
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
       parser.nextToken();
-      boolean second = name.equals(PlainTypes.KIND) && object.has(name);
-      object.set(second ? PlainTypes.OWN_KIND : name, node(parser));
+      boolean second = name.equals(PlainTypes.KIND_FIELD) && object.has(name);
+      object.set(second ? PlainTypes.KIND_COMPONENT_FIELD : name, node(parser));
     }
     return object;
   }

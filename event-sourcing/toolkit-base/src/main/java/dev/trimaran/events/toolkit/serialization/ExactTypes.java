@@ -43,7 +43,7 @@ import java.util.UUID;
 final class ExactTypes {
 
   /** The exact JDK types, in addition to enums and the {@code java.time} classes. */
-  private static final Set<Class<?>> EXACT =
+  private static final Set<Class<?>> EXACT_JDK_TYPES =
       Set.of(
           String.class,
           Boolean.class,
@@ -124,8 +124,9 @@ final class ExactTypes {
       case GenericArrayType array -> visit(array.getGenericComponentType(), location);
       case WildcardType wildcard -> visit(wildcard.getUpperBounds()[0], location);
       case TypeVariable<?> variable -> exact &= variable.getGenericDeclaration() != event;
-      case Class<?> known when known.isArray() -> visit(known.getComponentType(), location);
-      case Class<?> known when seen.add(known) -> visit(known, location);
+      case Class<?> rawClass when rawClass.isArray() ->
+          visit(rawClass.getComponentType(), location);
+      case Class<?> rawClass when seen.add(rawClass) -> visit(rawClass, location);
       default -> {}
     }
   }
@@ -135,7 +136,7 @@ final class ExactTypes {
         !INEXACT_IN_VERSION_1.contains(type) && !(type.isEnum() && hasAmbiguousConstants(type));
     if (type.isRecord()) {
       for (RecordComponent component : type.getRecordComponents()) {
-        exactInVersion1 &= !component.getName().equals(PlainTypes.KIND);
+        exactInVersion1 &= !component.getName().equals(PlainTypes.KIND_FIELD);
         visit(component.getGenericType(), type.getSimpleName() + "." + component.getName());
       }
     } else if (PlainTypes.hasKindField(type)) {
@@ -161,7 +162,7 @@ final class ExactTypes {
   private static boolean isExact(Class<?> type) {
     return type.isPrimitive()
         || type.isEnum()
-        || EXACT.contains(type)
+        || EXACT_JDK_TYPES.contains(type)
         || type.getName().startsWith("java.time.")
         || type == Optional.class
         || type == Iterable.class

@@ -186,7 +186,7 @@ final class ExactValues extends SimpleModule {
         String kind,
         TypeIdResolver resolver,
         String failure) {
-      return PlainTypes.kinds(base.getRawClass())
+      return PlainTypes.concreteTypes(base.getRawClass())
           .filter(candidate -> candidate.getSimpleName().equals(kind))
           .reduce((_, last) -> last)
           .map(candidate -> context.constructSpecializedType(base, candidate))

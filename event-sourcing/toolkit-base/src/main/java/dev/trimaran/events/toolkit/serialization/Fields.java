@@ -22,10 +22,10 @@ import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
  *
  * @param all the names of all fields, including the fields that earlier releases wrote for getters
  * @param primitives the names of the fields of primitive type, which are always written
- * @param values the names of the fields of reference type that are neither nullable nor optional.
- *     If such a field is missing from the JSON, the record gets an unexpected null
+ * @param requiredReferences the names of the fields of reference type that are neither nullable nor
+ *     optional. If such a field is missing from the JSON, the record gets an unexpected null
  */
-record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
+record Fields(Set<String> all, Set<String> primitives, Set<String> requiredReferences) {
 
   /** Returns the fields that the mapper writes for a class. */
   static Fields of(JsonMapper mapper, Class<?> type) {
@@ -49,7 +49,7 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
           }
         });
     if (type.isRecord() && !fields.all.isEmpty()) {
-      RecordNames.ofGetters(type).forEach(fields.all::add);
+      RecordNames.legacyGetterFields(type).forEach(fields.all::add);
     }
     return fields;
   }
@@ -70,7 +70,7 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
       primitives.add(name);
     } else if (!property.getType().getRawClass().getName().startsWith("java.util.Optional")
         && !mayBeNull(property.getMember().getDeclaringClass(), name)) {
-      values.add(name);
+      requiredReferences.add(name);
     }
   }
 
@@ -101,7 +101,7 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
     boolean others = !all.containsAll(present);
     Set<String> missing = without(primitives, present);
     if (missing.isEmpty() && others) {
-      missing = without(values, present);
+      missing = without(requiredReferences, present);
     }
     return missing.isEmpty() || !(others || fromOtherClass) ? null : String.join(", ", missing);
   }

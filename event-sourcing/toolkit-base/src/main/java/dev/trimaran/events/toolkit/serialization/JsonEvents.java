@@ -253,20 +253,21 @@ public final class JsonEvents implements EventSerializer {
     int version = EventMetadata.version(mapper, event.event().metadata());
     try {
       if (version >= upcasters.version(type)) {
-        Class<?> known = known(where(event), type, version);
-        if (known == null) {
+        Class<?> eventClass = eventClass(location(event), type, version);
+        if (eventClass == null) {
           return List.of();
         }
-        checkOwnEvent(event, known, null);
-        return List.of(mapper.readValue(data, known));
+        checkOwnEvent(event, eventClass, null);
+        return List.of(mapper.readValue(data, eventClass));
       }
-      if (ExactTree.of(mapper, data) instanceof ObjectNode fields) {
+      if (ExactTree.parse(mapper, data) instanceof ObjectNode fields) {
         return upcast(event, new VersionedEvent(type, version, fields));
       }
-      throw new SerializationException(where(event) + " is not a JSON object");
+      throw new SerializationException(location(event) + " is not a JSON object");
     } catch (JacksonException e) {
       throw new SerializationException(
-          "%s cannot be read as %s: %s".formatted(where(event), type, e.getOriginalMessage()), e);
+          "%s cannot be read as %s: %s".formatted(location(event), type, e.getOriginalMessage()),
+          e);
     }
   }
 
@@ -278,13 +279,13 @@ public final class JsonEvents implements EventSerializer {
   private List<Object> upcast(@Nullable RecordedEvent recorded, VersionedEvent event) {
     List<Object> upcast = new ArrayList<>();
     for (VersionedEvent current : upcasters.upcast(event)) {
-      String where = recorded == null ? "a stored value" : where(recorded);
-      Class<?> known = known(where, current.type(), current.version());
-      if (known != null) {
+      String location = recorded == null ? "a stored value" : location(recorded);
+      Class<?> eventClass = eventClass(location, current.type(), current.version());
+      if (eventClass != null) {
         if (recorded != null) {
-          checkOwnEvent(recorded, known, Set.copyOf(current.data().propertyNames()));
+          checkOwnEvent(recorded, eventClass, Set.copyOf(current.data().propertyNames()));
         }
-        upcast.add(mapper.treeToValue((JsonNode) current.data(), known));
+        upcast.add(mapper.treeToValue((JsonNode) current.data(), eventClass));
       }
     }
     return upcast;
@@ -298,9 +299,10 @@ public final class JsonEvents implements EventSerializer {
    *
    * @param present the event's fields after upcasting, or null to use the fields of the stored data
    */
-  private void checkOwnEvent(RecordedEvent event, Class<?> known, @Nullable Set<String> present) {
+  private void checkOwnEvent(
+      RecordedEvent event, Class<?> eventClass, @Nullable Set<String> present) {
     byte[] metadata = event.event().metadata();
-    if (EventMetadata.hasClass(metadata, known)) {
+    if (EventMetadata.hasClass(metadata, eventClass)) {
       return;
     }
     String writer = EventMetadata.classOf(mapper, metadata);
@@ -308,7 +310,7 @@ public final class JsonEvents implements EventSerializer {
         present == null ? Fields.present(mapper, event.event().data()) : present;
     String missing =
         fields
-            .computeIfAbsent(known, _ -> Fields.of(mapper, known))
+            .computeIfAbsent(eventClass, _ -> Fields.of(mapper, eventClass))
             .missing(presentFields, writer != null);
     if (missing != null) {
       throw new SerializationException(
@@ -318,8 +320,8 @@ same type name%s. Give your event a different name with JsonEvents.named or, if 
 older version of your event, supply the missing fields with JsonEvents.changed\
 """
               .formatted(
-                  where(event),
-                  known.getName(),
+                  location(event),
+                  eventClass.getName(),
                   missing,
                   presentFields,
                   writer == null ? "" : " (" + writer + ")"));
@@ -327,25 +329,25 @@ older version of your event, supply the missing fields with JsonEvents.changed\
   }
 
   /** Returns the class for a type, or null if events of that type are skipped. */
-  private @Nullable Class<?> known(String where, String type, int version) {
-    Class<?> known = types.classOf(type);
-    if (known == null && strict) {
+  private @Nullable Class<?> eventClass(String location, String type, int version) {
+    Class<?> eventClass = types.classOf(type);
+    if (eventClass == null && strict) {
       throw new SerializationException(
           "%s has the unknown type %s: register its class, or declare it as renamed or removed"
-              .formatted(where, type));
+              .formatted(location, type));
     }
-    if (known != null && version > upcasters.version(type)) {
+    if (eventClass != null && version > upcasters.version(type)) {
       throw new SerializationException(
           String.format(
               Locale.ROOT,
               "%s is a %s of version %d, but the latest known version is %d: it was written by a"
                   + " newer application",
-              where,
+              location,
               type,
               version,
               upcasters.version(type)));
     }
-    return known;
+    return eventClass;
   }
 
   /** Converts a value of a registered class to versioned JSON, for storing it outside an event. */
@@ -355,7 +357,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
     if (!types.isExact(value.getClass())) {
       checkRoundTrip(value, json);
     }
-    if (ExactTree.of(mapper, json) instanceof ObjectNode data) {
+    if (ExactTree.parse(mapper, json) instanceof ObjectNode data) {
       return new VersionedEvent(type, upcasters.version(type), data);
     }
     throw new SerializationException(
@@ -379,7 +381,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
     }
   }
 
-  private static String where(RecordedEvent event) {
+  private static String location(RecordedEvent event) {
     return String.format(Locale.ROOT, "event %d of %s", event.revision(), event.stream());
   }
 
@@ -396,7 +398,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
   @Override
   public List<String> typesOf(Class<?> events) {
     return types.namesOf(events).stream()
-        .flatMap(type -> upcasters.origins(type).stream())
+        .flatMap(type -> upcasters.sourceTypes(type).stream())
         .distinct()
         .toList();
   }

@@ -25,15 +25,15 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
 
   private static final long serialVersionUID = 1;
 
-  static final String KIND = "kind";
+  static final String KIND_FIELD = "kind";
 
   /**
    * The field name that a JSON tree uses for a record component called {@code kind}. Without the
-   * suffix, the component would clash with the {@link #KIND} field that names the record.
+   * suffix, the component would clash with the {@link #KIND_FIELD} field that names the record.
    */
-  static final String OWN_KIND = "kind_";
+  static final String KIND_COMPONENT_FIELD = "kind_";
 
-  @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = KIND)
+  @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = KIND_FIELD)
   private interface ByKind {}
 
   /**
@@ -78,7 +78,9 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   private static boolean sharesNameWithLaterRecord(Class<?> kind) {
     return sealedRoots(kind)
         .map(family ->
-            kinds(family).filter(candidate -> hasName(candidate, kind.getSimpleName())).toList())
+            concreteTypes(family)
+                .filter(candidate -> hasName(candidate, kind.getSimpleName()))
+                .toList())
         .anyMatch(sameName -> sameName.contains(kind) && sameName.getLast() != kind);
   }
 
@@ -98,9 +100,9 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   }
 
   /** Returns all records of a sealed type, or the type itself if it is not sealed. */
-  static Stream<Class<?>> kinds(Class<?> type) {
+  static Stream<Class<?>> concreteTypes(Class<?> type) {
     return hasKindField(type)
-        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(PlainTypes::kinds)
+        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(PlainTypes::concreteTypes)
         : Stream.of(type);
   }
 
@@ -116,8 +118,10 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
                 .getDeclaringClass()
                 .getRecordComponents()[parameter.getIndex()]
                 .getName()
-                .equals(KIND);
-    return aliases == null && isKindComponent ? List.of(PropertyName.construct(OWN_KIND)) : aliases;
+                .equals(KIND_FIELD);
+    return aliases == null && isKindComponent
+        ? List.of(PropertyName.construct(KIND_COMPONENT_FIELD))
+        : aliases;
   }
 
   // ---- enums

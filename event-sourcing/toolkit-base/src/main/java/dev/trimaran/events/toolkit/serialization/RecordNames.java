@@ -46,7 +46,7 @@ final class RecordNames extends DefaultAccessorNamingStrategy.Provider {
   }
 
   /** Returns the field names that releases before 0.3.0 derived from a record's getters. */
-  static Stream<String> ofGetters(Class<?> record) {
+  static Stream<String> legacyGetterFields(Class<?> record) {
     return Arrays.stream(record.getMethods())
         .filter(
             method -> method.getParameterCount() == 0 && method.getDeclaringClass() != Object.class)

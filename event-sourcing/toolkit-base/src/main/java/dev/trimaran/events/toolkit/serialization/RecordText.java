@@ -15,7 +15,7 @@ final class RecordText {
 
   /** Parses the text, or returns null if it does not represent a record of the given type. */
   static @Nullable Object read(Class<?> type, String text, DeserializationContext context) {
-    return PlainTypes.kinds(type)
+    return PlainTypes.concreteTypes(type)
         .filter(candidate ->
             candidate.isRecord()
                 && text.startsWith(candidate.getSimpleName() + "[")

@@ -54,7 +54,7 @@ final class RoundTripDifference {
     if (written.getClass().isArray() && written.getClass() == read.getClass()) {
       return compareArrays(location, written, read);
     }
-    boolean same = written.getClass() == read.getClass() && !hasEquality(written.getClass());
+    boolean same = written.getClass() == read.getClass() && !overridesEquals(written.getClass());
     return same && mapper.writeValueAsString(written).equals(mapper.writeValueAsString(read))
         ? null
         : describe(location, written, read);
@@ -68,7 +68,7 @@ final class RoundTripDifference {
     return value == null ? "null" : "the %s %s".formatted(value.getClass().getSimpleName(), value);
   }
 
-  private static boolean hasEquality(Class<?> type) {
+  private static boolean overridesEquals(Class<?> type) {
     try {
       return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
     } catch (NoSuchMethodException e) {

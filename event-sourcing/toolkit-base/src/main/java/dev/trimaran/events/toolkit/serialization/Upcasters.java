@@ -177,22 +177,22 @@ final class Upcasters {
   }
 
   /** Returns all types whose events can be upcast to this type, starting with the type itself. */
-  List<String> origins(String type) {
-    Set<String> origins = new LinkedHashSet<>(List.of(type));
+  List<String> sourceTypes(String type) {
+    Set<String> sourceTypes = new LinkedHashSet<>(List.of(type));
     int before;
     do {
-      before = origins.size();
+      before = sourceTypes.size();
       renamed.forEach((oldName, newName) -> {
-        if (origins.contains(newName)) {
-          origins.add(oldName);
+        if (sourceTypes.contains(newName)) {
+          sourceTypes.add(oldName);
         }
       });
       steps.forEach((from, chain) -> {
-        if (chain.stream().anyMatch(step -> step.into().stream().anyMatch(origins::contains))) {
-          origins.add(from);
+        if (chain.stream().anyMatch(step -> step.into().stream().anyMatch(sourceTypes::contains))) {
+          sourceTypes.add(from);
         }
       });
-    } while (origins.size() > before);
-    return List.copyOf(origins);
+    } while (sourceTypes.size() > before);
+    return List.copyOf(sourceTypes);
   }
 }

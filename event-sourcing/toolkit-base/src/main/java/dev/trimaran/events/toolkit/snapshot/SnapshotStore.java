@@ -28,13 +28,13 @@ import tools.jackson.databind.JsonNode;
  */
 public final class SnapshotStore {
 
-  private static final String TYPE = "Snapshot";
+  private static final String EVENT_TYPE = "Snapshot";
 
   /**
    * The format version of {@link Saved}. Snapshots with a newer format are ignored. A snapshot
    * without a format version has format 1.
    */
-  private static final int FORMAT = 1;
+  private static final int FORMAT_VERSION = 1;
 
   private static final System.Logger LOG = System.getLogger(SnapshotStore.class.getName());
 
@@ -64,7 +64,7 @@ public final class SnapshotStore {
 
   /** Returns whether a snapshot of this state is due; see {@link SnapshotPolicy#isDue}. */
   public boolean isDue(Object state, long events, long bytes) {
-    Snapshots.Kind kind = snapshots.of(state);
+    Snapshots.TypeSettings kind = snapshots.of(state);
     return kind != null && kind.policy().isDue(events, bytes);
   }
 
@@ -74,7 +74,7 @@ public final class SnapshotStore {
    * @param initial the decider's initial state, which determines the state type
    */
   public <S> @Nullable Snapshot<S> load(String stream, S initial) {
-    Snapshots.Kind kind = snapshots.of(initial);
+    Snapshots.TypeSettings kind = snapshots.of(initial);
     return kind == null ? null : load(kind, streamOf(kind.key(), stream));
   }
 
@@ -84,13 +84,13 @@ public final class SnapshotStore {
    * stream has been truncated, so that the state cannot be rebuilt from the events.
    */
   public <S> @Nullable Snapshot<S> loadFormer(String stream, S initial) {
-    Snapshots.Kind kind = snapshots.of(initial);
+    Snapshots.TypeSettings kind = snapshots.of(initial);
     String key = kind == null ? null : kind.legacyKey();
     return kind == null || key == null ? null : load(kind, streamOf(key, stream));
   }
 
   @SuppressWarnings("unchecked") // The stream contains only snapshots of this type.
-  private <S> @Nullable Snapshot<S> load(Snapshots.Kind kind, String snapshotStream) {
+  private <S> @Nullable Snapshot<S> load(Snapshots.TypeSettings kind, String snapshotStream) {
     Page newest = log.read(Read.stream(snapshotStream).backwards().atMost(1));
     if (newest.events().isEmpty() || Shredded.is(newest.events().getFirst())) {
       return null;
@@ -99,14 +99,14 @@ public final class SnapshotStore {
     try {
       byte[] data = event.event().data();
       Saved saved = PlainJson.MAPPER.readValue(data, Saved.class);
-      if (saved.format() > FORMAT) {
+      if (saved.format() > FORMAT_VERSION) {
         return logFailure(
             String.format(
                 Locale.ROOT,
                 "%s has a snapshot of format %d, but this release supports formats up to %d",
                 snapshotStream,
                 saved.format(),
-                FORMAT));
+                FORMAT_VERSION));
       }
       return new Snapshot<>(
           (S) PlainJson.MAPPER.treeToValue(saved.state(), kind.type()),
@@ -138,7 +138,7 @@ public final class SnapshotStore {
    * @return whether the snapshot was saved
    */
   public <S> boolean save(String stream, Snapshot<S> snapshot) {
-    Snapshots.Kind kind = snapshots.of(snapshot.state());
+    Snapshots.TypeSettings kind = snapshots.of(snapshot.state());
     if (kind == null) {
       return false;
     }
@@ -161,7 +161,7 @@ public final class SnapshotStore {
               snapshot.position(),
               snapshot.commands().save(),
               snapshot.commands().isComplete(),
-              FORMAT);
+              FORMAT_VERSION);
       AppendResult result = log.append(append(name, snapshot, saved));
       if (result instanceof AppendResult.Written written && isLimitDue(written)) {
         log.append(Append.limit(name, 1));
@@ -191,7 +191,7 @@ public final class SnapshotStore {
     UUID id = UUID.nameUUIDFromBytes((stream + snapshot.event()).getBytes(StandardCharsets.UTF_8));
     byte[] data = PlainJson.MAPPER.writeValueAsBytes(saved);
     byte[] metadata = Subject.metadata(snapshot.subject());
-    var event = new ProposedEvent(id, TYPE, ContentType.JSON, data, metadata, List.of());
+    var event = new ProposedEvent(id, EVENT_TYPE, ContentType.JSON, data, metadata, List.of());
     return Append.to(stream, ExpectedRevision.ANY, List.of(event));
   }
 

@@ -26,11 +26,12 @@ public final class Snapshots {
    *     mapper, which may have altered values. It is null if version 1 preserved this type exactly,
    *     because old and new snapshots then use the same key
    */
-  record Kind(Class<?> type, String key, @Nullable String legacyKey, SnapshotPolicy policy) {}
+  record TypeSettings(
+      Class<?> type, String key, @Nullable String legacyKey, SnapshotPolicy policy) {}
 
-  private final List<Kind> kinds;
+  private final List<TypeSettings> kinds;
 
-  private Snapshots(List<Kind> kinds) {
+  private Snapshots(List<TypeSettings> kinds) {
     this.kinds = List.copyOf(kinds);
   }
 
@@ -47,16 +48,16 @@ public final class Snapshots {
    *     snapshots automatically
    */
   public Snapshots and(Class<?> state, SnapshotPolicy policy, int version) {
-    List<Kind> updated = new ArrayList<>(kinds);
+    List<TypeSettings> updated = new ArrayList<>(kinds);
     String key = state.getSimpleName() + "." + StateSchema.hash(state, version);
     updated.add(
         PlainJson.wasExact(state)
-            ? new Kind(state, key, null, policy)
-            : new Kind(state, key + "." + PlainJson.VERSION, key, policy));
+            ? new TypeSettings(state, key, null, policy)
+            : new TypeSettings(state, key + "." + PlainJson.VERSION, key, policy));
     return new Snapshots(updated);
   }
 
-  @Nullable Kind of(Object state) {
+  @Nullable TypeSettings of(Object state) {
     return kinds.stream().filter(kind -> kind.type().isInstance(state)).findFirst().orElse(null);
   }
 }

@@ -54,8 +54,8 @@ final class StateSchema {
           describe(bound);
         }
       }
-      case Class<?> known when known.isArray() -> describeArray(known.getComponentType());
-      case Class<?> known -> describe(known);
+      case Class<?> rawClass when rawClass.isArray() -> describeArray(rawClass.getComponentType());
+      case Class<?> rawClass -> describe(rawClass);
       default -> description.append(type.getTypeName()).append(';');
     }
   }

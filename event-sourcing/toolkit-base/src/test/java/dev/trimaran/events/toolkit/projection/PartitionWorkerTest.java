@@ -45,7 +45,7 @@ class PartitionWorkerTest {
             bank.log, Bank.EVENTS, new Database(database), registry, Options.DEFAULT);
     Projection deposits = Projection.named("deposits").on(Deposited.class, Bank::deposit);
     var generations = new TableGenerations(context);
-    Ownership owner = generations.takeByForce(deposits, "test");
+    Ownership owner = generations.acquireByForce(deposits, "test");
 
     commits.set(0);
     try (var part =

@@ -375,7 +375,7 @@ abstract class ProjectionContract {
         Bank.BALANCES, current.generation()); // as after a swap whose answer was lost
     Ownership removed = generations.createNext(Bank.BALANCES, current, 1);
     generations.createNext(Bank.BALANCES, current, 1);
-    Ownership taken = generations.takeAnyVersion(Bank.BALANCES, "rebuild");
+    Ownership taken = generations.acquireAnyVersion(Bank.BALANCES, "rebuild");
     assertThatThrownBy(() -> generations.swap(Bank.BALANCES, taken, removed))
         .isInstanceOf(FencedException.class);
 

@@ -94,7 +94,7 @@ final class Deletions {
     RetryingCalls.CallResult<AppendEventsResponse> reply =
         calls.callWithOutcome(DELETE, request, timeout);
     AppendResult result = LogMessages.result(guard, reply.response());
-    if (result instanceof AppendResult.Refused && !reply.certain()) {
+    if (result instanceof AppendResult.Refused && !reply.certainlyNoEffect()) {
       throw new EventLogException(
           Kind.INDEFINITE,
           "%s is no longer at the expected revision, and an earlier response was lost; %s"

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of exception to throw if the request is not retried on another node
  * @param permanent whether retrying is pointless because every node would respond in the same way
- * @param certain whether the request definitely had no effect and never will
+ * @param certainlyNoEffect whether the request definitely had no effect and never will
  */
-record Failure(Kind kind, boolean permanent, boolean certain) {
+record Failure(Kind kind, boolean permanent, boolean certainlyNoEffect) {
 
   /**
    * The gRPC trailer in which the server reports that a failed request definitely wrote nothing.
    */
-  private static final Metadata.Key<String> WRITTEN =
+  private static final Metadata.Key<String> WRITTEN_TRAILER =
       Metadata.Key.of("trimaran-written", Metadata.ASCII_STRING_MARSHALLER);
 
   /**
@@ -41,13 +41,14 @@ record Failure(Kind kind, boolean permanent, boolean certain) {
           new Failure(Kind.INVALID, true, true);
       case UNAUTHENTICATED, PERMISSION_DENIED -> new Failure(Kind.DENIED, true, true);
       case OK, CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, ABORTED, INTERNAL, UNAVAILABLE, DATA_LOSS -> {
-        boolean certain = !sent || reportsNothingWritten(thrown.getTrailers());
-        yield new Failure(certain ? Kind.UNAVAILABLE : Kind.INDEFINITE, false, certain);
+        boolean certainlyNoEffect = !sent || reportsNothingWritten(thrown.getTrailers());
+        yield new Failure(
+            certainlyNoEffect ? Kind.UNAVAILABLE : Kind.INDEFINITE, false, certainlyNoEffect);
       }
     };
   }
 
   private static boolean reportsNothingWritten(@Nullable Metadata trailers) {
-    return trailers != null && "none".equals(trailers.get(WRITTEN));
+    return trailers != null && "none".equals(trailers.get(WRITTEN_TRAILER));
   }
 }

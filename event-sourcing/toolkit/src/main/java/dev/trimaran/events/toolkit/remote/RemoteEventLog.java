@@ -49,7 +49,7 @@ public final class RemoteEventLog implements EventLog {
    * The maximum duration of one long-poll request. A longer wait is split into several requests, so
    * that a failed node is detected.
    */
-  private static final Duration POLL = Duration.ofSeconds(5);
+  private static final Duration MAX_POLL_DURATION = Duration.ofSeconds(5);
 
   /** The timeout for sending a projection report. */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
@@ -67,7 +67,7 @@ public final class RemoteEventLog implements EventLog {
   private static final Method<ReadEventsRequest, ReadEventsResponse> READ =
       new Method<>(EventLogGrpc.getReadEventsMethod(), "", Duration.ZERO);
   private static final Method<AwaitEventsRequest, AwaitEventsResponse> AWAIT =
-      new Method<>(EventLogGrpc.getAwaitEventsMethod(), "", POLL);
+      new Method<>(EventLogGrpc.getAwaitEventsMethod(), "", MAX_POLL_DURATION);
 
   private final NodeChannels nodes;
   private final RetryingCalls calls;
@@ -186,11 +186,11 @@ public final class RemoteEventLog implements EventLog {
     long start = System.nanoTime();
     while (true) {
       Duration remaining = maxWait.minusNanos(System.nanoTime() - start);
-      Duration poll = remaining.compareTo(POLL) < 0 ? remaining : POLL;
+      Duration poll = remaining.compareTo(MAX_POLL_DURATION) < 0 ? remaining : MAX_POLL_DURATION;
       if (awaitOnce(position, poll.isNegative() ? Duration.ZERO : poll)) {
         return true;
       }
-      if (remaining.compareTo(POLL) <= 0) {
+      if (remaining.compareTo(MAX_POLL_DURATION) <= 0) {
         return false;
       }
     }

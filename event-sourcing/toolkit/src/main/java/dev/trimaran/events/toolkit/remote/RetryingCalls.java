@@ -37,7 +37,7 @@ final class RetryingCalls {
    */
   record Method<Q, R>(
       MethodDescriptor<Q, R> descriptor, String unknownOutcomeAdvice, Duration serverWait) {
-    boolean writes() {
+    boolean isWrite() {
       return !unknownOutcomeAdvice.isEmpty();
     }
   }
@@ -45,9 +45,9 @@ final class RetryingCalls {
   /**
    * A node's response.
    *
-   * @param certain whether it is certain that no earlier attempt took effect
+   * @param certainlyNoEffect whether it is certain that no earlier attempt took effect
    */
-  record CallResult<R>(R response, boolean certain) {}
+  record CallResult<R>(R response, boolean certainlyNoEffect) {}
 
   /**
    * Calls a method and returns only the response. Use this form if it does not matter whether an
@@ -65,7 +65,7 @@ final class RetryingCalls {
    */
   <Q, R> CallResult<R> callWithOutcome(Method<Q, R> method, Q request, Duration timeout) {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    boolean certain = true;
+    boolean certainlyNoEffect = true;
     for (int attempt = 1; ; attempt++) {
       int node = channels.current();
       var tracer = new SendTracer();
@@ -76,11 +76,11 @@ final class RetryingCalls {
                 method.descriptor(),
                 options(method, deadline).withStreamTracerFactory(tracer),
                 request);
-        return new CallResult<>(response, certain);
+        return new CallResult<>(response, certainlyNoEffect);
       } catch (StatusRuntimeException e) {
         Failure failure = Failure.of(e, tracer.isSent());
-        certain &= failure.certain();
-        Kind kind = method.writes() && !certain ? Kind.INDEFINITE : Kind.UNAVAILABLE;
+        certainlyNoEffect &= failure.certainlyNoEffect();
+        Kind kind = method.isWrite() && !certainlyNoEffect ? Kind.INDEFINITE : Kind.UNAVAILABLE;
         if (failure.permanent()) {
           throw new EventLogException(failure.kind(), text(e), e);
         }

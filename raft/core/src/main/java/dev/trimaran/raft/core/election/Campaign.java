@@ -50,7 +50,7 @@ public final class Campaign {
     // The node's vote for itself must be durable before it is counted or other votes are requested.
     // Otherwise the node could crash, restart and vote again in the same term.
     var ownVote = new Message.VoteResponse(state.term(), false, true);
-    state.sendDurable(state.self(), ownVote);
+    state.sendWhenDurable(state.self(), ownVote);
     requestVotes(state, state.term(), false, transfer);
   }
 
@@ -69,7 +69,7 @@ public final class Campaign {
       if (pre) {
         state.out().send(voter, voteRequest);
       } else {
-        state.sendDurable(voter, voteRequest);
+        state.sendWhenDurable(voter, voteRequest);
       }
     }
   }

@@ -19,9 +19,9 @@ public final class LeadershipTransfer {
 
   private LeadershipTransfer() {}
 
-  public static void requested(CoreState state, Input.TransferRequested request) {
-    Refusal failure = refusal(state, request);
-    boolean alreadyLeader = state.leading() != null && request.target().equals(state.self());
+  public static void onRequest(CoreState state, Input.TransferRequested request) {
+    Refusal failure = rejectionReason(state, request);
+    boolean alreadyLeader = state.leaderState() != null && request.target().equals(state.self());
     if (failure != null || alreadyLeader) {
       state.out().emit(new Effect.TransferEnded(request.id(), failure));
       return;
@@ -29,8 +29,9 @@ public final class LeadershipTransfer {
     state.transfer(new PendingTransfer(request.id(), request.target()));
   }
 
-  private static @Nullable Refusal refusal(CoreState state, Input.TransferRequested request) {
-    if (state.leading() == null) {
+  private static @Nullable Refusal rejectionReason(
+      CoreState state, Input.TransferRequested request) {
+    if (state.leaderState() == null) {
       return Refusal.NO_LEADER;
     }
     if (state.transfer() != null) {
@@ -47,7 +48,7 @@ public final class LeadershipTransfer {
    */
   public static void flush(CoreState state) {
     PendingTransfer transfer = state.transfer();
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     if (transfer == null || leader == null) {
       return;
     }

@@ -46,7 +46,7 @@ public final class Timeouts {
     if (!leader.tickQuorum(state.limits().electionTicks())) {
       return;
     }
-    if (!state.quorum().reached(node -> isActive(state, leader, node))) {
+    if (!state.quorum().isReachedBy(node -> isActive(state, leader, node))) {
       Transitions.follow(state, null);
       return;
     }
@@ -64,7 +64,7 @@ public final class Timeouts {
    * timeout. A lost connection does not prove that the peer has failed, but an unnecessary election
    * is safe.
    */
-  public static void unreachable(CoreState state, NodeId peer) {
+  public static void onUnreachable(CoreState state, NodeId peer) {
     switch (state.role()) {
       case Follower follower -> {
         if (peer.equals(follower.leader())) {

@@ -55,11 +55,11 @@ public final class Votes {
     if (state.role() instanceof Follower follower) {
       follower.timer().restart(state.randomTimeout());
     }
-    state.sendDurable(from, new Message.VoteResponse(state.term(), false, true));
+    state.sendWhenDurable(from, new Message.VoteResponse(state.term(), false, true));
   }
 
   private static boolean isUpToDate(CoreState state, Message.VoteRequest request) {
-    return state.has(PlantedBug.VOTE_WITHOUT_LOG_CHECK)
+    return state.hasBug(PlantedBug.VOTE_WITHOUT_LOG_CHECK)
         || state.log().isUpToDate(request.lastIndex(), request.lastTerm());
   }
 

@@ -45,7 +45,7 @@ final class Dispatch {
       case Message.SnapshotResponse m when current -> SnapshotSending.onResponse(state, from, m);
       case Message.TimeoutNow _ when current -> onTimeoutNow(state);
       case Message.ForwardedProposals m -> ProposalHandler.forwarded(state, from, m);
-      case Message.ProposalsRefused m -> ProposalHandler.refused(state, m);
+      case Message.ProposalsRefused m -> ProposalHandler.onRejected(state, m);
       case Message.ReadIndexRequest m -> LeaderReads.onRequest(state, from, m);
       case Message.ReadIndexResponse m -> FollowerReads.onResponse(state, m);
       case Message.RejoinRequest _ -> Rejoin.onRequest(state, from);
@@ -80,7 +80,7 @@ final class Dispatch {
       return;
     }
     onLeaderMessage(state, from);
-    AppendHandler.received(state, from, request);
+    AppendHandler.onRequest(state, from, request);
   }
 
   private static void onAppendResponse(
@@ -96,7 +96,7 @@ final class Dispatch {
       return;
     }
     onLeaderMessage(state, from);
-    SnapshotReceiving.received(state, from, chunk);
+    SnapshotReceiving.onChunk(state, from, chunk);
   }
 
   private static void onTimeoutNow(CoreState state) {

@@ -82,19 +82,19 @@ public final class RaftCore implements Consensus {
     switch (input) {
       case Input.Tick _ -> tick();
       case Input.Received i -> Dispatch.message(state, i.from(), i.message());
-      case Input.Proposed i -> ProposalHandler.proposed(state, i.proposals());
-      case Input.ReadRequested i -> FollowerReads.requested(state, i.id());
-      case Input.TransferRequested i -> LeadershipTransfer.requested(state, i);
-      case Input.Persisted i -> persisted(i.sequence());
+      case Input.Proposed i -> ProposalHandler.onProposed(state, i.proposals());
+      case Input.ReadRequested i -> FollowerReads.onReadRequested(state, i.id());
+      case Input.TransferRequested i -> LeadershipTransfer.onRequest(state, i);
+      case Input.Persisted i -> onPersisted(i.sequence());
       case Input.Applied i -> state.log().applied(i.index());
       case Input.SnapshotTaken i -> LogCompaction.taken(state, i);
-      case Input.SnapshotChunkRead i -> SnapshotSending.chunkRead(state, i);
-      case Input.SnapshotChunkFailed i -> SnapshotSending.chunkFailed(state, i);
-      case Input.SnapshotChunkWritten i -> SnapshotReceiving.chunkWritten(state, i);
+      case Input.SnapshotChunkRead i -> SnapshotSending.onChunkRead(state, i);
+      case Input.SnapshotChunkFailed i -> SnapshotSending.onChunkFailed(state, i);
+      case Input.SnapshotChunkWritten i -> SnapshotReceiving.onChunkWritten(state, i);
       case Input.SnapshotInstalled i -> SnapshotReceiving.installed(state, i.meta());
-      case Input.EntriesRead i -> Replication.fetched(state, i);
-      case Input.EntriesUnreadable i -> Replication.unreadable(state, i);
-      case Input.Unreachable i -> Timeouts.unreachable(state, i.peer());
+      case Input.EntriesRead i -> Replication.onEntriesRead(state, i);
+      case Input.EntriesUnreadable i -> Replication.onEntriesUnreadable(state, i);
+      case Input.Unreachable i -> Timeouts.onUnreachable(state, i.peer());
     }
   }
 
@@ -104,8 +104,8 @@ public final class RaftCore implements Consensus {
     Replication.tick(state);
   }
 
-  private void persisted(long sequence) {
-    state.persisted(sequence);
+  private void onPersisted(long sequence) {
+    state.onPersisted(sequence);
     CommitRule.advance(state);
   }
 

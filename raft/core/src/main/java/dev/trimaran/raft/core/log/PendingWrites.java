@@ -26,7 +26,7 @@ final class PendingWrites {
 
   private final ArrayDeque<Write> outstanding = new ArrayDeque<>();
 
-  void issued(long sequence, long lastIndex) {
+  void add(long sequence, long lastIndex) {
     Checks.that(
         outstanding.isEmpty() || outstanding.getLast().sequence < sequence,
         "write sequence numbers must increase");
@@ -37,7 +37,7 @@ final class PendingWrites {
    * Removes all writes up to {@code sequence}. Returns the highest log index that those writes made
    * durable, or 0 if no write was removed.
    */
-  long completed(long sequence) {
+  long removeCompleted(long sequence) {
     long index = 0;
     while (!outstanding.isEmpty() && outstanding.getFirst().sequence <= sequence) {
       index = Math.max(index, outstanding.removeFirst().lastIndex);

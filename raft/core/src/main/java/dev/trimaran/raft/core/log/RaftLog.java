@@ -251,7 +251,7 @@ public final class RaftLog {
     return entries.slice(from, to);
   }
 
-  public boolean hasUnissued() {
+  public boolean hasUnsubmittedEntries() {
     return issued < lastIndex();
   }
 
@@ -262,13 +262,13 @@ public final class RaftLog {
   public List<Entry> issue(long sequence) {
     List<Entry> batch = entries.slice(issued + 1, lastIndex());
     issued = lastIndex();
-    writes.issued(sequence, issued);
+    writes.add(sequence, issued);
     return batch;
   }
 
   /** Records that all writes up to {@code sequence} are durable. */
   public void persisted(long sequence) {
-    durable = Math.max(durable, writes.completed(sequence));
+    durable = Math.max(durable, writes.removeCompleted(sequence));
   }
 
   /** Records that a quorum has stored the log up to {@code index}. */

@@ -33,7 +33,7 @@ public final class Progress {
    * The first index of the entries that are being read from disk for this follower, or 0 if no read
    * is in progress.
    */
-  private long fetching;
+  private long diskReadIndex;
 
   /** Index of the last entry that was read from the disk and sent. */
   private long fetchedIndex = -1;
@@ -69,7 +69,7 @@ public final class Progress {
   }
 
   /** Records that a request with entries up to {@code lastIndex} was sent. */
-  public void sent(long lastIndex, long bytes) {
+  public void recordSent(long lastIndex, long bytes) {
     switch (state) {
       case PROBE -> probeSent = true;
       case REPLICATE -> {
@@ -86,7 +86,7 @@ public final class Progress {
    * Records that the follower has stored the leader's log up to {@code index}, and returns whether
    * the match index advanced.
    */
-  public boolean acknowledged(long index) {
+  public boolean recordAcknowledgment(long index) {
     inflight.freeUpTo(index);
     boolean advanced = index > match;
     match = Math.max(match, index);
@@ -105,7 +105,7 @@ public final class Progress {
    * @param lastPossibleMatch the largest index at which the logs may match
    * @return false if the rejection is stale and was ignored
    */
-  public boolean rejected(long prevIndex, long lastPossibleMatch) {
+  public boolean recordRejection(long prevIndex, long lastPossibleMatch) {
     if (state == ProgressState.SNAPSHOT || prevIndex <= match) {
       return false;
     }
@@ -126,7 +126,7 @@ public final class Progress {
     probeSent = false;
     emptyProbe = false;
     stalled = false;
-    fetching = 0;
+    diskReadIndex = 0;
     inflight.clear();
   }
 
@@ -138,29 +138,29 @@ public final class Progress {
    * read. Allowing no more than one ensures that other messages to the follower, such as
    * heartbeats, wait behind at most two batches.
    */
-  public boolean mayFetch() {
-    return fetching == 0 && isReady() && inflight.count() <= 1;
+  public boolean canReadFromDisk() {
+    return diskReadIndex == 0 && isReady() && inflight.count() <= 1;
   }
 
   /** Records that a disk read starting at {@code next} has been requested. */
-  public void fetch() {
-    fetching = next;
+  public void startDiskRead() {
+    diskReadIndex = next;
   }
 
   /**
    * Records that the disk read starting at {@code from} has finished, and returns whether its
    * entries are still needed.
    */
-  public boolean fetched(long from) {
-    boolean stillNeeded = fetching == from && next == from && isReady();
-    if (fetching == from) {
-      fetching = 0;
+  public boolean finishDiskRead(long from) {
+    boolean stillNeeded = diskReadIndex == from && next == from && isReady();
+    if (diskReadIndex == from) {
+      diskReadIndex = 0;
     }
     return stillNeeded;
   }
 
   /** Records the last entry that was read from disk and sent. */
-  public void sentFetched(long index, long term) {
+  public void recordSentFromDisk(long index, long term) {
     fetchedIndex = index;
     fetchedTerm = term;
   }
@@ -174,8 +174,8 @@ public final class Progress {
   }
 
   /** Records a failed disk read. The leader retries after the next heartbeat. */
-  public void unreadable(long from) {
-    if (fetched(from)) {
+  public void onDiskReadFailed(long from) {
+    if (finishDiskRead(from)) {
       becomeProbe(next);
       probeSent = true;
     }
@@ -250,7 +250,7 @@ public final class Progress {
     snapshotTicks = 0;
   }
 
-  public boolean isSending(long index) {
+  public boolean isSendingSnapshot(long index) {
     return state == ProgressState.SNAPSHOT && snapshotIndex == index;
   }
 

@@ -30,7 +30,7 @@ public final class Quorum {
   }
 
   /** Returns whether the given node forms a quorum on its own. */
-  public boolean isOnly(NodeId node) {
+  public boolean isSoleVoter(NodeId node) {
     return incoming.length == 1
         && incoming[0].equals(node)
         && (outgoing.length == 0 || (outgoing.length == 1 && outgoing[0].equals(node)));
@@ -43,16 +43,17 @@ public final class Quorum {
   }
 
   /** Returns whether the voters that satisfy the predicate form a quorum. */
-  public boolean reached(Predicate<NodeId> predicate) {
-    return majority(incoming, predicate) && (outgoing.length == 0 || majority(outgoing, predicate));
+  public boolean isReachedBy(Predicate<NodeId> predicate) {
+    return hasMajority(incoming, predicate)
+        && (outgoing.length == 0 || hasMajority(outgoing, predicate));
   }
 
   /** Returns the state of an election, given the votes received so far (true if granted). */
   public VoteResult tally(Map<NodeId, Boolean> votes) {
-    if (reached(voter -> Boolean.TRUE.equals(votes.get(voter)))) {
+    if (isReachedBy(voter -> Boolean.TRUE.equals(votes.get(voter)))) {
       return VoteResult.WON;
     }
-    boolean possible = reached(voter -> !Boolean.FALSE.equals(votes.get(voter)));
+    boolean possible = isReachedBy(voter -> !Boolean.FALSE.equals(votes.get(voter)));
     return possible ? VoteResult.PENDING : VoteResult.LOST;
   }
 
@@ -64,7 +65,7 @@ public final class Quorum {
     return scratch[(voters.length - 1) / 2];
   }
 
-  private static boolean majority(NodeId[] voters, Predicate<NodeId> predicate) {
+  private static boolean hasMajority(NodeId[] voters, Predicate<NodeId> predicate) {
     int count = 0;
     for (NodeId voter : voters) {
       if (predicate.test(voter)) {

@@ -22,7 +22,7 @@ public final class FollowerReads {
 
   private FollowerReads() {}
 
-  public static void requested(CoreState state, long id) {
+  public static void onReadRequested(CoreState state, long id) {
     switch (state.role()) {
       case Leader leader -> leader.reads().add(new Read(state.self(), id));
       case Follower follower -> {

@@ -23,7 +23,7 @@ public final class LeaderReads {
 
   /** Handles a follower's request for a read index. */
   public static void onRequest(CoreState state, NodeId from, Message.ReadIndexRequest request) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     if (leader == null) {
       var respond = new Message.ReadIndexResponse(state.term(), request.context(), -1);
       state.out().send(from, respond);
@@ -37,14 +37,14 @@ public final class LeaderReads {
    * each input has been handled.
    */
   public static void flush(CoreState state) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     if (leader == null || !leader.reads().canStart()) {
       return;
     }
     long commit = state.log().knownCommit();
     // A new leader's commit index may be out of date until it commits an entry of its own term.
     boolean ready =
-        commit >= leader.termStartIndex() || state.has(PlantedBug.READ_BEFORE_OWN_TERM_COMMIT);
+        commit >= leader.termStartIndex() || state.hasBug(PlantedBug.READ_BEFORE_OWN_TERM_COMMIT);
     if (!ready) {
       return;
     }
@@ -58,11 +58,11 @@ public final class LeaderReads {
 
   private static boolean canSkipRound(CoreState state, Leader leader) {
     boolean lease =
-        state.has(PlantedBug.LEASE_READ_BY_LOCAL_TICKS)
+        state.hasBug(PlantedBug.LEASE_READ_BY_LOCAL_TICKS)
             && leader.quorumTicks() < state.limits().electionTicks();
-    return state.quorum().isOnly(state.self())
+    return state.quorum().isSoleVoter(state.self())
         || lease
-        || state.has(PlantedBug.READ_WITHOUT_QUORUM);
+        || state.hasBug(PlantedBug.READ_WITHOUT_QUORUM);
   }
 
   /**
@@ -70,15 +70,15 @@ public final class LeaderReads {
    * completes the reads of that round.
    */
   public static void onEcho(CoreState state, NodeId from, long context) {
-    Leader leader = state.leading();
-    if (leader == null || !leader.reads().echo(from, context)) {
+    Leader leader = state.leaderState();
+    if (leader == null || !leader.reads().recordEcho(from, context)) {
       return;
     }
     ReadRounds reads = leader.reads();
     boolean confirmed =
         state
             .quorum()
-            .reached(node ->
+            .isReachedBy(node ->
                 node.equals(state.self())
                     || (reads.hasEchoed(node) && leader.countsTowardQuorum(node)));
     if (confirmed) {

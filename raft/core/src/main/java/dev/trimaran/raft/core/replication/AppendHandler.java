@@ -16,7 +16,7 @@ public final class AppendHandler {
    * Handles a request from the leader of the current term. Entries are acknowledged only once they
    * are durable, because the leader counts the acknowledgment toward a commit.
    */
-  public static void received(CoreState state, NodeId from, Message.AppendRequest request) {
+  public static void onRequest(CoreState state, NodeId from, Message.AppendRequest request) {
     RaftLog log = state.log();
     if (state.incomingSnapshot().isInstalling()) {
       respondDuringInstall(state, from, request);
@@ -33,13 +33,13 @@ public final class AppendHandler {
     var response =
         new Message.AppendResponse(state.term(), true, match, 0, 0, request.readContext());
     if (match <= log.durable()) {
-      state.sendAfterTerm(from, response);
+      state.sendWhenTermDurable(from, response);
       return;
     }
     if (request.entries().isEmpty()) { // answer a heartbeat without waiting for the disk
-      state.sendAfterTerm(from, response.upTo(log.durable()));
+      state.sendWhenTermDurable(from, response.upTo(log.durable()));
     }
-    state.sendDurable(from, response);
+    state.sendWhenDurable(from, response);
   }
 
   /**
@@ -53,13 +53,14 @@ public final class AppendHandler {
     if (request.prevIndex() <= committed) {
       var response =
           new Message.AppendResponse(state.term(), true, committed, 0, 0, request.readContext());
-      state.sendAfterTerm(from, response);
+      state.sendWhenTermDurable(from, response);
     }
   }
 
   private static boolean matches(CoreState state, Message.AppendRequest request) {
     RaftLog log = state.log();
-    if (state.has(PlantedBug.APPEND_WITHOUT_LOG_CHECK) && request.prevIndex() <= log.lastIndex()) {
+    if (state.hasBug(PlantedBug.APPEND_WITHOUT_LOG_CHECK)
+        && request.prevIndex() <= log.lastIndex()) {
       return true;
     }
     // Committed entries always match, because every later leader has them (Leader Completeness).
@@ -75,7 +76,7 @@ public final class AppendHandler {
    */
   private static void accept(CoreState state, Message.AppendRequest request) {
     RaftLog log = state.log();
-    boolean alwaysTruncate = state.has(PlantedBug.APPEND_WITHOUT_LOG_CHECK);
+    boolean alwaysTruncate = state.hasBug(PlantedBug.APPEND_WITHOUT_LOG_CHECK);
     for (Entry entry : request.entries()) {
       if (entry.index() <= log.lastIndex()) {
         boolean committed = entry.index() <= log.knownCommit();
@@ -99,7 +100,7 @@ public final class AppendHandler {
             hint,
             Math.max(0, log.termAt(hint)),
             request.readContext());
-    state.sendAfterTerm(from, response);
+    state.sendWhenTermDurable(from, response);
   }
 
   /**

@@ -20,10 +20,10 @@ public final class CommitRule {
    * durable index has advanced.
    */
   public static void advance(CoreState state) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     if (leader != null) {
       commit(state, leader);
-      settle(state.log(), leader);
+      releaseUncommittedBytes(state.log(), leader);
     }
   }
 
@@ -31,9 +31,9 @@ public final class CommitRule {
    * Subtracts the entries that are now committed and locally durable from the leader's count of
    * uncommitted bytes.
    */
-  private static void settle(RaftLog log, Leader leader) {
-    for (long i = leader.settled() + 1; i <= log.committed(); i++) {
-      leader.settle(i, log.entry(i).data().length);
+  private static void releaseUncommittedBytes(RaftLog log, Leader leader) {
+    for (long i = leader.releasedIndex() + 1; i <= log.committed(); i++) {
+      leader.releaseEntry(i, log.entry(i).data().length);
     }
   }
 
@@ -42,11 +42,12 @@ public final class CommitRule {
     long durable = log.durable();
     long index = state.quorum().reachedIndex(node -> leader.match(node, durable));
     boolean ownTerm =
-        index >= leader.termStartIndex() || state.has(PlantedBug.COMMIT_EARLIER_TERM_BY_COUNTING);
+        index >= leader.termStartIndex()
+            || state.hasBug(PlantedBug.COMMIT_EARLIER_TERM_BY_COUNTING);
     if (index <= log.knownCommit() || !ownTerm) {
       return;
     }
     log.commitTo(index);
-    leader.committed(index);
+    leader.onCommitted(index);
   }
 }

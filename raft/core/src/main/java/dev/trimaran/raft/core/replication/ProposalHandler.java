@@ -19,9 +19,9 @@ public final class ProposalHandler {
   private ProposalHandler() {}
 
   /** Handles proposals from this node's clients. */
-  public static void proposed(CoreState state, List<Proposal> proposals) {
+  public static void onProposed(CoreState state, List<Proposal> proposals) {
     NodeId leader = state.role().leader();
-    if (state.leading() == null && leader != null) {
+    if (state.leaderState() == null && leader != null) {
       var forward = new Message.ForwardedProposals(state.term(), proposals);
       state.out().send(leader, forward);
       return;
@@ -35,13 +35,14 @@ public final class ProposalHandler {
   }
 
   /** Handles the rejection of proposals that this node forwarded. */
-  public static void refused(CoreState state, Message.ProposalsRefused refused) {
-    var effect = new Effect.ProposalsRefused(refused.ids(), refused.why(), refused.leader());
+  public static void onRejected(CoreState state, Message.ProposalsRefused onRejected) {
+    var effect =
+        new Effect.ProposalsRefused(onRejected.ids(), onRejected.why(), onRejected.leader());
     state.out().emit(effect);
   }
 
   private static void appendOrReject(CoreState state, NodeId origin, List<Proposal> proposals) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     if (leader == null) {
       reject(state, origin, proposals, Refusal.NO_LEADER);
       return;

@@ -50,7 +50,7 @@ public final class Rejoin {
    * unless an earlier barrier for this voter is still uncommitted.
    */
   public static void onRequest(CoreState state, NodeId from) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     if (leader == null || !state.membership().current().isVoter(from)) {
       return;
     }

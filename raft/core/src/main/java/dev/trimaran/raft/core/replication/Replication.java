@@ -32,7 +32,7 @@ public final class Replication {
   }
 
   public static void tick(CoreState state) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     if (leader == null) {
       return;
     }
@@ -55,7 +55,7 @@ public final class Replication {
 
   /** Handles a response from the current term. */
   public static void onResponse(CoreState state, NodeId from, Message.AppendResponse response) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     Progress progress = leader == null ? null : leader.follower(from);
     if (progress == null) {
       return;
@@ -64,14 +64,15 @@ public final class Replication {
     RaftLog log = state.log();
     if (!response.success()) {
       long lastPossibleMatch = log.lastPossibleMatchFor(response.hintIndex(), response.hintTerm());
-      progress.rejected(response.matchIndex(), lastPossibleMatch);
+      progress.recordRejection(response.matchIndex(), lastPossibleMatch);
       return;
     }
     if (response.matchIndex() > log.lastIndex()) {
       return; // the follower acknowledged entries that are not in this log
     }
-    boolean advanced = progress.acknowledged(response.matchIndex());
-    if (progress.state() == ProgressState.SNAPSHOT && canContinue(log, progress.match() + 1)) {
+    boolean advanced = progress.recordAcknowledgment(response.matchIndex());
+    if (progress.state() == ProgressState.SNAPSHOT
+        && canSendFromMemory(log, progress.match() + 1)) {
       progress.becomeProbe(progress.match() + 1); // the snapshot is no longer needed
     }
     if (advanced) {
@@ -84,7 +85,7 @@ public final class Replication {
    * handled.
    */
   public static void flush(CoreState state) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     if (leader == null) {
       return;
     }
@@ -141,7 +142,7 @@ public final class Replication {
       if (!probing && progress.next() > log.lastIndex()) {
         return;
       }
-      if (!canContinue(log, progress.next())) {
+      if (!canSendFromMemory(log, progress.next())) {
         sendFromDisk(state, to, progress);
         return;
       }
@@ -151,7 +152,7 @@ public final class Replication {
       send(state, leader, to, new Range(prev, log.termAt(prev), batch, log.knownCommit()));
       long last = prev + batch.size();
       progress.commitSent(Math.min(log.knownCommit(), last));
-      progress.sent(last, bytes(batch));
+      progress.recordSent(last, bytes(batch));
     }
   }
 
@@ -164,9 +165,9 @@ public final class Replication {
     if (!log.isKept()) {
       progress.becomeSnapshot(log.snapshotIndex());
       requestChunk(state, to, progress);
-    } else if (progress.mayFetch()) {
+    } else if (progress.canReadFromDisk()) {
       int max = progress.isEmptyProbe() ? 0 : state.limits().maxBatchEntries();
-      progress.fetch();
+      progress.startDiskRead();
       state
           .out()
           .emit(
@@ -176,10 +177,10 @@ public final class Replication {
   }
 
   /** Sends entries that were read from disk for a follower. */
-  public static void fetched(CoreState state, Input.EntriesRead read) {
-    Leader leader = state.leading();
+  public static void onEntriesRead(CoreState state, Input.EntriesRead read) {
+    Leader leader = state.leaderState();
     Progress progress = leader == null ? null : leader.follower(read.to());
-    if (leader == null || progress == null || !progress.fetched(read.from())) {
+    if (leader == null || progress == null || !progress.finishDiskRead(read.from())) {
       return;
     }
     List<Entry> batch = read.entries();
@@ -188,16 +189,16 @@ public final class Replication {
     send(state, leader, read.to(), new Range(prev, read.prevTerm(), batch, commit));
     long last = prev + batch.size();
     progress.commitSent(Math.min(commit, last));
-    progress.sent(last, bytes(batch));
-    progress.sentFetched(last, batch.isEmpty() ? read.prevTerm() : batch.getLast().term());
+    progress.recordSent(last, bytes(batch));
+    progress.recordSentFromDisk(last, batch.isEmpty() ? read.prevTerm() : batch.getLast().term());
   }
 
   /** Handles a failure to read a follower's entries from disk. */
-  public static void unreadable(CoreState state, Input.EntriesUnreadable read) {
-    Leader leader = state.leading();
+  public static void onEntriesUnreadable(CoreState state, Input.EntriesUnreadable read) {
+    Leader leader = state.leaderState();
     Progress progress = leader == null ? null : leader.follower(read.to());
     if (progress != null) {
-      progress.unreadable(read.from());
+      progress.onDiskReadFailed(read.from());
     }
   }
 
@@ -232,7 +233,7 @@ public final class Replication {
                 leader.reads().context()));
   }
 
-  private static boolean canContinue(RaftLog log, long next) {
+  private static boolean canSendFromMemory(RaftLog log, long next) {
     return next >= log.firstIndex() && log.termAt(next - 1) != RaftLog.UNKNOWN_TERM;
   }
 

@@ -31,7 +31,7 @@ public final class Leader implements RoleState {
   private int heartbeatTicks;
   private int quorumTicks;
   private long uncommittedBytes;
-  private long settled;
+  private long releasedIndex;
 
   /**
    * Creates the state for a new term.
@@ -42,7 +42,7 @@ public final class Leader implements RoleState {
   public Leader(NodeId self, long termStartIndex) {
     this.self = self;
     this.termStartIndex = termStartIndex;
-    this.settled = termStartIndex - 1;
+    this.releasedIndex = termStartIndex - 1;
   }
 
   @Override
@@ -130,7 +130,7 @@ public final class Leader implements RoleState {
    * Records a new commit index. Each rejoining voter whose barrier is now committed counts toward
    * quorums again.
    */
-  public void committed(long index) {
+  public void onCommitted(long index) {
     barriers.values().removeIf(barrier -> barrier <= index);
   }
 
@@ -181,13 +181,13 @@ public final class Leader implements RoleState {
    * Returns the index of the last entry in this term that is both committed and durable on this
    * node, or {@code termStartIndex - 1} if there is none.
    */
-  public long settled() {
-    return settled;
+  public long releasedIndex() {
+    return releasedIndex;
   }
 
   /** Records that the entry at {@code index} is committed and locally durable. */
-  public void settle(long index, int bytes) {
-    settled = index;
+  public void releaseEntry(long index, int bytes) {
+    releasedIndex = index;
     uncommittedBytes -= bytes;
   }
 

@@ -64,7 +64,7 @@ public final class ReadRounds {
    * Records that a follower has echoed a round number. Returns true if the number belongs to the
    * round in progress and this follower had not echoed it before.
    */
-  public boolean echo(NodeId from, long echoed) {
+  public boolean recordEcho(NodeId from, long echoed) {
     return !inRound.isEmpty() && echoed == context && echoes.add(from);
   }
 

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Session<R> {
 
-  private static final int FIRST_CAPACITY = 16;
+  private static final int INITIAL_CAPACITY = 16;
 
-  private @Nullable Object[] results = new @Nullable Object[FIRST_CAPACITY];
+  private @Nullable Object[] results = new @Nullable Object[INITIAL_CAPACITY];
   private long lowest;
   private long highest;
   private long lastApplied;

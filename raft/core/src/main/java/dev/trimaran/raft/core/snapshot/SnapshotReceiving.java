@@ -16,7 +16,7 @@ public final class SnapshotReceiving {
   private SnapshotReceiving() {}
 
   /** Handles a chunk from the leader of the current term. */
-  public static void received(CoreState state, NodeId from, Message.SnapshotChunk chunk) {
+  public static void onChunk(CoreState state, NodeId from, Message.SnapshotChunk chunk) {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();
     SnapshotMeta meta = chunk.meta();
     if (incomingSnapshot.isInstalling() || state.log().isKept()) {
@@ -28,7 +28,7 @@ public final class SnapshotReceiving {
     if (isInLog(state, meta)) {
       incomingSnapshot.end();
       state.log().commitTo(Math.max(state.log().knownCommit(), meta.index()));
-      state.sendDurable(from, response(state, meta.index(), 0, true));
+      state.sendWhenDurable(from, response(state, meta.index(), 0, true));
       return;
     }
     if (!incomingSnapshot.isFor(from, state.term(), meta)) {
@@ -38,11 +38,11 @@ public final class SnapshotReceiving {
       return; // the previous chunk is still being handled and will be answered
     }
     if (chunk.offset() != incomingSnapshot.nextOffset()) {
-      state.sendAfterTerm(
+      state.sendWhenTermDurable(
           from, response(state, meta.index(), incomingSnapshot.nextOffset(), false));
       return;
     }
-    incomingSnapshot.writing(chunk.data().length, chunk.last());
+    incomingSnapshot.startWriting(chunk.data().length, chunk.last());
     state.out().emit(new Effect.WriteSnapshotChunk(meta, chunk.offset(), chunk.data()));
   }
 
@@ -56,7 +56,7 @@ public final class SnapshotReceiving {
         || (meta.index() <= log.lastIndex() && log.matches(meta.index(), meta.term()));
   }
 
-  public static void chunkWritten(CoreState state, Input.SnapshotChunkWritten written) {
+  public static void onChunkWritten(CoreState state, Input.SnapshotChunkWritten written) {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();
     SnapshotMeta meta = incomingSnapshot.meta();
     if (meta == null) {
@@ -69,10 +69,10 @@ public final class SnapshotReceiving {
     if (!isExpectedChunk) {
       return;
     }
-    incomingSnapshot.written();
+    incomingSnapshot.finishWriting();
     NodeId leader = incomingSnapshot.leader();
     if (incomingSnapshot.phase() == IncomingSnapshot.Phase.WAITING && leader != null) {
-      state.sendAfterTerm(
+      state.sendWhenTermDurable(
           leader, response(state, meta.index(), incomingSnapshot.nextOffset(), false));
     }
   }
@@ -93,7 +93,7 @@ public final class SnapshotReceiving {
       incomingSnapshot.end(); // the log has caught up, so the snapshot is not needed
       return;
     }
-    incomingSnapshot.installing();
+    incomingSnapshot.startInstalling();
     state.out().emit(new Effect.InstallSnapshot(meta));
   }
 
@@ -111,7 +111,7 @@ public final class SnapshotReceiving {
     state.log().reset(meta);
     state.membership().reset(meta.index(), meta.configuration());
     if (leader != null) {
-      state.sendAfterTerm(leader, response(state, meta.index(), 0, true));
+      state.sendWhenTermDurable(leader, response(state, meta.index(), 0, true));
     }
   }
 

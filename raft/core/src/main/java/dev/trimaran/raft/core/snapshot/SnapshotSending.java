@@ -17,7 +17,7 @@ public final class SnapshotSending {
 
   private SnapshotSending() {}
 
-  public static void chunkRead(CoreState state, Input.SnapshotChunkRead chunk) {
+  public static void onChunkRead(CoreState state, Input.SnapshotChunkRead chunk) {
     Progress progress = progressIfSending(state, chunk.to(), chunk.meta().index());
     if (progress == null || progress.snapshotOffset() != chunk.offset()) {
       return;
@@ -32,7 +32,7 @@ public final class SnapshotSending {
    * Restarts the transfer with the latest snapshot, because the snapshot that was being sent has
    * been deleted or cannot be read.
    */
-  public static void chunkFailed(CoreState state, Input.SnapshotChunkFailed failed) {
+  public static void onChunkFailed(CoreState state, Input.SnapshotChunkFailed failed) {
     Progress progress = progressIfSending(state, failed.to(), failed.snapshotIndex());
     if (progress != null) {
       progress.becomeSnapshot(state.log().snapshotIndex());
@@ -42,7 +42,7 @@ public final class SnapshotSending {
 
   /** Handles a response from the current term. */
   public static void onResponse(CoreState state, NodeId from, Message.SnapshotResponse response) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     Progress follower = leader == null ? null : leader.follower(from);
     if (follower == null) {
       return;
@@ -53,7 +53,7 @@ public final class SnapshotSending {
       return;
     }
     if (response.installed()) {
-      progress.acknowledged(response.snapshotIndex());
+      progress.recordAcknowledgment(response.snapshotIndex());
       progress.becomeProbe(progress.match() + 1);
     } else if (response.nextOffset() != progress.snapshotOffset()) {
       progress.snapshotOffset(response.nextOffset());
@@ -62,9 +62,9 @@ public final class SnapshotSending {
   }
 
   private static @Nullable Progress progressIfSending(CoreState state, NodeId to, long index) {
-    Leader leader = state.leading();
+    Leader leader = state.leaderState();
     Progress progress = leader == null ? null : leader.follower(to);
-    return progress != null && progress.isSending(index) ? progress : null;
+    return progress != null && progress.isSendingSnapshot(index) ? progress : null;
   }
 
   private static void readChunk(CoreState state, NodeId to, Progress progress) {

@@ -131,7 +131,7 @@ public final class CoreState {
   }
 
   /** Returns the leader state, or null if this node is not the leader. */
-  public @Nullable Leader leading() {
+  public @Nullable Leader leaderState() {
     return role instanceof Leader leader ? leader : null;
   }
 
@@ -143,7 +143,7 @@ public final class CoreState {
     transfer = newTransfer;
   }
 
-  public boolean has(PlantedBug bug) {
+  public boolean hasBug(PlantedBug bug) {
     return bugs.contains(bug);
   }
 
@@ -208,19 +208,19 @@ public final class CoreState {
    * earlier, a crash could make the node forget a vote or an entry that it has already confirmed to
    * another node (Raft paper, figure 2).
    */
-  public void sendDurable(NodeId to, Message message) {
-    if (has(PlantedBug.REPLY_BEFORE_PERSIST)) {
+  public void sendWhenDurable(NodeId to, Message message) {
+    if (hasBug(PlantedBug.REPLY_BEFORE_PERSIST)) {
       out.send(to, message);
       return;
     }
-    boolean unissued = hardStateChanged || log.hasUnissued();
-    out.sendAfter(unissued ? out.issued() + 1 : out.issued(), to, message);
+    boolean unissued = hardStateChanged || log.hasUnsubmittedEntries();
+    out.sendAfter(unissued ? out.lastIssuedSequence() + 1 : out.lastIssuedSequence(), to, message);
   }
 
   /** Sends a message once the current term is durable, without waiting for pending log entries. */
-  public void sendAfterTerm(NodeId to, Message message) {
+  public void sendWhenTermDurable(NodeId to, Message message) {
     if (hardStateChanged) {
-      sendDurable(to, message);
+      sendWhenDurable(to, message);
     } else {
       out.sendAfter(hardStateSequence, to, message);
     }
@@ -228,7 +228,7 @@ public final class CoreState {
 
   /** Emits a single disk write for all changes made in this step, if there are any. */
   public void issueWrite() {
-    if (!hardStateChanged && !log.hasUnissued()) {
+    if (!hardStateChanged && !log.hasUnsubmittedEntries()) {
       return;
     }
     long sequence = out.issueNext();
@@ -240,9 +240,9 @@ public final class CoreState {
     out.emit(new Effect.Persist(sequence, hardState, log.issue(sequence)));
   }
 
-  public void persisted(long sequence) {
+  public void onPersisted(long sequence) {
     log.persisted(sequence);
-    out.persisted(sequence, term);
+    out.onPersisted(sequence, term);
   }
 
   /** Checks the invariants of the state; called after every input. */

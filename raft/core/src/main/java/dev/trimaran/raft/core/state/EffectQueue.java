@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 public final class EffectQueue {
 
   /** A message that may be sent once write {@code sequence} is durable. */
-  private record Held(long sequence, NodeId to, Message message) {}
+  private record HeldMessage(long sequence, NodeId to, Message message) {}
 
   private final NodeId self;
-  private final ArrayDeque<Held> held = new ArrayDeque<>();
+  private final ArrayDeque<HeldMessage> held = new ArrayDeque<>();
   private final ArrayDeque<Message> toSelf = new ArrayDeque<>();
   private List<Effect> effects = new ArrayList<>();
-  private long issued;
+  private long lastIssuedSequence;
   private long durable;
 
   EffectQueue(NodeId self) {
@@ -54,32 +54,36 @@ public final class EffectQueue {
     if (sequence <= durable) {
       send(to, message);
     } else {
-      held.addLast(new Held(sequence, to, message));
+      held.addLast(new HeldMessage(sequence, to, message));
     }
   }
 
   /** Returns the sequence number of the latest write. */
-  long issued() {
-    return issued;
+  long lastIssuedSequence() {
+    return lastIssuedSequence;
   }
 
   boolean isAllDurable() {
-    return issued == durable;
+    return lastIssuedSequence == durable;
   }
 
   long issueNext() {
-    return ++issued;
+    return ++lastIssuedSequence;
   }
 
   /**
    * Records that all writes up to {@code sequence} are durable and sends the messages that were
    * waiting for them. Messages from a term before {@code term} are dropped.
    */
-  void persisted(long sequence, long term) {
-    Checks.that(sequence <= issued, "a durable write must have been issued", sequence, issued);
+  void onPersisted(long sequence, long term) {
+    Checks.that(
+        sequence <= lastIssuedSequence,
+        "a durable write must have been issued",
+        sequence,
+        lastIssuedSequence);
     durable = Math.max(durable, sequence);
     while (!held.isEmpty() && held.getFirst().sequence() <= durable) {
-      Held next = held.removeFirst();
+      HeldMessage next = held.removeFirst();
       if (next.message().term() >= term) {
         send(next.to(), next.message());
       }

@@ -73,17 +73,17 @@ public final class IncomingSnapshot {
     last = false;
   }
 
-  public void writing(int length, boolean isLast) {
+  public void startWriting(int length, boolean isLast) {
     phase = Phase.WRITING;
     nextOffset += length;
     last = isLast;
   }
 
-  public void written() {
+  public void finishWriting() {
     phase = last ? Phase.COMPLETE : Phase.WAITING;
   }
 
-  public void installing() {
+  public void startInstalling() {
     phase = Phase.INSTALLING;
   }
 

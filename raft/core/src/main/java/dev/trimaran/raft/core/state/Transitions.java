@@ -38,7 +38,7 @@ public final class Transitions {
    */
   public static void follow(CoreState state, @Nullable NodeId leader) {
     rejectPendingReads(state);
-    if (state.has(PlantedBug.VOTE_CLEARED_ON_STEP_DOWN)) {
+    if (state.hasBug(PlantedBug.VOTE_CLEARED_ON_STEP_DOWN)) {
       state.clearVote();
     }
     state.role(new Follower(leader, state.randomTimeout()));

@@ -22,7 +22,7 @@ class MembershipTest {
   void aConfigurationIsInForceOnceAppended() {
     assertThat(membership.appended(entry(3, JOINT))).isTrue();
     assertThat(membership.current()).isEqualTo(JOINT);
-    assertThat(membership.quorum().reached(node -> node.value() == 1 || node.value() == 4))
+    assertThat(membership.quorum().isReachedBy(node -> node.value() == 1 || node.value() == 4))
         .as("the outgoing majority is missing")
         .isFalse();
   }

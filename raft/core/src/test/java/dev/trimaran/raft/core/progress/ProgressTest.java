@@ -15,24 +15,24 @@ class ProgressTest {
   @Test
   void oneProbeAtATimeUntilItIsAnswered() {
     assertThat(progress.isReady()).isTrue();
-    progress.sent(4, 0);
+    progress.recordSent(4, 0);
     assertThat(progress.isReady()).isFalse();
-    progress.acknowledged(4);
+    progress.recordAcknowledgment(4);
     assertThat(progress.state()).isEqualTo(ProgressState.REPLICATE);
     assertThat(progress.next()).isEqualTo(5);
   }
 
   @Test
   void anAnswerShortOfTheProbeDoesNotEndProbing() {
-    progress.sent(4, 0);
-    assertThat(progress.acknowledged(2)).isTrue();
+    progress.recordSent(4, 0);
+    assertThat(progress.recordAcknowledgment(2)).isTrue();
     assertThat(progress.state()).isEqualTo(ProgressState.PROBE);
     assertThat(progress.next()).isEqualTo(5);
   }
 
   @Test
   void anUnansweredProbeIsRepeatedWithoutEntries() {
-    progress.sent(4, 0);
+    progress.recordSent(4, 0);
     progress.heartbeatTick();
     assertThat(progress.isReady()).isTrue();
     assertThat(progress.isEmptyProbe()).isTrue();
@@ -43,48 +43,48 @@ class ProgressTest {
     replicate();
     for (int i = 5; i < 8; i++) {
       assertThat(progress.isReady()).isTrue();
-      progress.sent(i, 1);
+      progress.recordSent(i, 1);
     }
     assertThat(progress.isReady()).isFalse();
-    progress.acknowledged(6);
+    progress.recordAcknowledgment(6);
     assertThat(progress.isReady()).isTrue();
   }
 
   @Test
   void thePipelineIsBoundedByBytes() {
     replicate();
-    progress.sent(5, 50);
+    progress.recordSent(5, 50);
     assertThat(progress.isReady()).isFalse();
-    progress.acknowledged(5);
+    progress.recordAcknowledgment(5);
     assertThat(progress.isReady()).isTrue();
   }
 
   @Test
   void aRefusalOfWhatIsKnownToMatchIsStale() {
     replicate();
-    progress.sent(5, 1);
-    progress.acknowledged(5);
-    assertThat(progress.rejected(5, 0)).isFalse();
+    progress.recordSent(5, 1);
+    progress.recordAcknowledgment(5);
+    assertThat(progress.recordRejection(5, 0)).isFalse();
     assertThat(progress.state()).isEqualTo(ProgressState.REPLICATE);
   }
 
   @Test
   void aRefusalOfAnotherProbeIsStale() {
-    assertThat(progress.rejected(3, 1)).isFalse();
-    assertThat(progress.rejected(4, 1)).isTrue();
+    assertThat(progress.recordRejection(3, 1)).isFalse();
+    assertThat(progress.recordRejection(4, 1)).isTrue();
     assertThat(progress.next()).isEqualTo(2);
   }
 
   @Test
   void aRefusalAlwaysMovesBack() {
-    assertThat(progress.rejected(4, 9)).isTrue();
+    assertThat(progress.recordRejection(4, 9)).isTrue();
     assertThat(progress.next()).as("never past what was refused").isEqualTo(4);
   }
 
   @Test
   void aPipelineWithoutProgressIsStalled() {
     replicate();
-    progress.sent(5, 1);
+    progress.recordSent(5, 1);
     progress.heartbeatTick();
     assertThat(progress.isStalled()).isFalse();
     progress.heartbeatTick();
@@ -95,13 +95,13 @@ class ProgressTest {
   void nothingIsSentWhileASnapshotIs() {
     progress.becomeSnapshot(9);
     assertThat(progress.isReady()).isFalse();
-    assertThat(progress.rejected(4, 1)).isFalse();
+    assertThat(progress.recordRejection(4, 1)).isFalse();
     assertThat(progress.snapshotTick(2)).isFalse();
     assertThat(progress.snapshotTick(2)).as("the chunk is taken for lost").isTrue();
   }
 
   private void replicate() {
-    progress.sent(4, 0);
-    progress.acknowledged(4);
+    progress.recordSent(4, 0);
+    progress.recordAcknowledgment(4);
   }
 }

@@ -58,7 +58,7 @@ public record ApiLimits(
    * is a quarter of the process's off-heap limit. A reply that would exceed the budget is replaced
    * by the error {@code too many requests}.
    */
-  static long replyBytes() {
+  static long maxPendingReplyBytes() {
     return Runtime.getRuntime().maxMemory() / 4;
   }
 

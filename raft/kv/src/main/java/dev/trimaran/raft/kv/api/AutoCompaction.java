@@ -15,7 +15,7 @@ import java.util.Deque;
  */
 final class AutoCompaction {
 
-  /** Returned by {@link #due} when there is nothing to compact. */
+  /** Returned by {@link #dueRevision} when there is nothing to compact. */
   static final long NOTHING = 0;
 
   private static final Duration REVISION_MODE_INTERVAL = Duration.ofMinutes(5);
@@ -25,7 +25,7 @@ final class AutoCompaction {
    * The number of times the current revision is sampled between two compactions. Sampling delays
    * the compaction of a revision by at most one tenth of the compaction interval.
    */
-  private static final int SAMPLES = 10;
+  private static final int SAMPLES_PER_INTERVAL = 10;
 
   private record Sample(long at, long revision) {}
 
@@ -39,10 +39,10 @@ final class AutoCompaction {
   private long revisionOnePeriodAgo = NOTHING;
 
   /**
-   * The target revision of the latest compaction that became due. {@link #due} keeps returning this
-   * revision until the store has been compacted up to it.
+   * The target revision of the latest compaction that became due. {@link #dueRevision} keeps
+   * returning this revision until the store has been compacted up to it.
    */
-  private long requested = NOTHING;
+  private long requestedRevision = NOTHING;
 
   AutoCompaction(HistoryRetention retention, long now) {
     this.retention = retention;
@@ -62,11 +62,11 @@ final class AutoCompaction {
    * @param isLeader whether this node is the leader; only the leader compacts, and a new leader
    *     performs any overdue compaction
    */
-  long due(long now, long revision, long compacted, boolean isLeader) {
+  long dueRevision(long now, long revision, long compacted, boolean isLeader) {
     if (retention instanceof HistoryRetention.All || now - nextSample < 0) {
       return NOTHING;
     }
-    nextSample = now + intervalNanos / SAMPLES;
+    nextSample = now + intervalNanos / SAMPLES_PER_INTERVAL;
     long target =
         switch (retention) {
           case HistoryRetention.All _ -> NOTHING;
@@ -77,11 +77,11 @@ final class AutoCompaction {
       return NOTHING;
     }
     long compactedUpTo = Math.max(NOTHING, compacted);
-    if (requested <= compactedUpTo && now - nextCompaction >= 0 && target > compactedUpTo) {
+    if (requestedRevision <= compactedUpTo && now - nextCompaction >= 0 && target > compactedUpTo) {
       nextCompaction = now + intervalNanos;
-      requested = target;
+      requestedRevision = target;
     }
-    return requested > compactedUpTo ? requested : NOTHING;
+    return requestedRevision > compactedUpTo ? requestedRevision : NOTHING;
   }
 
   private long sample(long now, long revision, long periodNanos) {

@@ -50,7 +50,7 @@ final class BlockingCall<R> {
       call.observer.setOnCancelHandler(() -> call.abort(Status.CANCELLED));
       call.observer.setOnReadyHandler(call::wakeUp);
       Runnable leaderLost = () -> call.abort(Statuses.asStatus(KvError.NO_LEADER));
-      if (LeaderGuard.required()) {
+      if (LeaderGuard.isLeaderRequired()) {
         leader.watch(leaderLost);
       }
       Thread.startVirtualThread(() -> {

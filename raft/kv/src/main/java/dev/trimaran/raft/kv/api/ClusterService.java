@@ -41,7 +41,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
       }
       MemberListResponse.Builder response =
           MemberListResponse.newBuilder().setHeader(services.headers().at(0));
-      members.now().forEach(response::addMembers);
+      members.currentMembers().forEach(response::addMembers);
       observer.onNext(response.build());
       observer.onCompleted();
     });

@@ -48,7 +48,7 @@ public final class KvApi implements AutoCloseable {
     hub.onCatchUpWanted(catchUp::wake);
     LeaderMonitor leader = new LeaderMonitor(node, limits, clock.nanoTime());
     LeaderLeases leases = new LeaderLeases(services, clock);
-    machine.leases().listen(leases);
+    machine.leases().setListener(leases);
     node.onRoleChange(leases::roleChanged);
     node.onAsk(leases::answer);
     watches = new WatchService(services, hub, leader, clock);
@@ -61,7 +61,8 @@ public final class KvApi implements AutoCloseable {
     BlockingCall.Starter calls = new BlockingCall.Starter(hub, leader);
     definitions =
         List.of(
-            ServerInterceptors.intercept(kv, guard, new ReplyMemory(ApiLimits.replyBytes())),
+            ServerInterceptors.intercept(
+                kv, guard, new ReplyMemory(ApiLimits.maxPendingReplyBytes())),
             ServerInterceptors.intercept(watches, guard),
             ServerInterceptors.intercept(leaseService, guard),
             ServerInterceptors.intercept(new ClusterService(services, membership), guard),
@@ -82,7 +83,8 @@ public final class KvApi implements AutoCloseable {
     KvReader reader = services.reader();
     boolean isLeader =
         services.node().view().role() == Role.LEADER && services.alarmError() == null;
-    long revision = compaction.due(now, reader.revision(), reader.compactedRevision(), isLeader);
+    long revision =
+        compaction.dueRevision(now, reader.revision(), reader.compactedRevision(), isLeader);
     if (revision != AutoCompaction.NOTHING) {
       LOG.info("automatic compaction: removing history before revision {}", revision);
       services

@@ -25,7 +25,7 @@ final class KvService extends KVGrpc.KVImplBase {
    * The maximum number of keys in a range read that counts as short. Short reads run directly on
    * the calling thread or in the read-index callback. Longer reads run on a virtual thread.
    */
-  private static final int SHORT_RANGE = 64;
+  private static final int MAX_SHORT_RANGE_KEYS = 64;
 
   private final ServiceContext services;
   private final Quota quota;
@@ -64,7 +64,7 @@ final class KvService extends KVGrpc.KVImplBase {
   private static boolean isLong(RangeRequest request) {
     return !request.getRangeEnd().isEmpty()
         && !request.getCountOnly()
-        && (request.getLimit() <= 0 || request.getLimit() > SHORT_RANGE);
+        && (request.getLimit() <= 0 || request.getLimit() > MAX_SHORT_RANGE_KEYS);
   }
 
   /**
@@ -152,7 +152,7 @@ final class KvService extends KVGrpc.KVImplBase {
           request.getSuccessList().stream().anyMatch(o -> isLong(o.getRequestRange()))
               || request.getFailureList().stream().anyMatch(o -> isLong(o.getRequestRange()));
       Runnable read = () -> reply(observer, () -> readTxn(request));
-      read(RequestChecks.serializable(request), isLong, read, observer);
+      read(RequestChecks.isSerializable(request), isLong, read, observer);
       return;
     }
     services
@@ -192,7 +192,9 @@ final class KvService extends KVGrpc.KVImplBase {
     KvError reason = error;
     if (reason == null) {
       reason =
-          services.proposals().tooLarge(bytes) ? KvError.REQUEST_TOO_LARGE : services.alarmError();
+          services.proposals().isTooLarge(bytes)
+              ? KvError.REQUEST_TOO_LARGE
+              : services.alarmError();
     }
     if (reason == null) {
       return false;

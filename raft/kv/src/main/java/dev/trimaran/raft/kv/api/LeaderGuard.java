@@ -27,7 +27,7 @@ final class LeaderGuard implements ServerInterceptor {
     this.leader = leader;
   }
 
-  static boolean required() {
+  static boolean isLeaderRequired() {
     return REQUIRED.get();
   }
 
@@ -38,7 +38,7 @@ final class LeaderGuard implements ServerInterceptor {
       return next.startCall(call, headers);
     }
     boolean unary = call.getMethodDescriptor().getType().serverSendsOneMessage();
-    if (unary ? leader.leaderless() : leader.lost()) {
+    if (unary ? leader.isLeaderless() : leader.isLeaderLost()) {
       call.close(Statuses.asStatus(KvError.NO_LEADER), new Metadata());
       return new ServerCall.Listener<>() {};
     }

@@ -57,7 +57,7 @@ final class LeaderLeases implements LeaseTable.Listener {
   synchronized void roleChanged(View view) {
     if (view.role() != Role.LEADER) {
       leases.demote();
-    } else if (!leases.primary()) {
+    } else if (!leases.isPrimary()) {
       long extra = services.limits().electionTimeout().toNanos();
       leases.promote(clock.nanoTime(), services.reader()::leases, extra);
     }
@@ -79,7 +79,7 @@ final class LeaderLeases implements LeaseTable.Listener {
    */
   void tick() {
     roleChanged(services.node().view());
-    if (!leases.primary() || services.alarmError() != null) {
+    if (!leases.isPrimary() || services.alarmError() != null) {
       return;
     }
     long now = clock.nanoTime();
@@ -103,8 +103,8 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /** Returns the IDs of all leases. On the leader, they are sorted by expiry time. */
-  List<Long> all() {
-    return leases.primary()
+  List<Long> leaseIds() {
+    return leases.isPrimary()
         ? leases.idsByExpiry()
         : services.reader().leases().stream().map(LeaseTable.Lease::id).toList();
   }
@@ -205,7 +205,7 @@ final class LeaderLeases implements LeaseTable.Listener {
    * Serves the request from the local lease clock, or returns null if this node is not the leader.
    */
   private @Nullable LeaseTimeToLiveResponse localState(byte kind, LeaseTimeToLiveRequest request) {
-    if (!leases.primary()) {
+    if (!leases.isPrimary()) {
       return null;
     }
     long id = request.getID();

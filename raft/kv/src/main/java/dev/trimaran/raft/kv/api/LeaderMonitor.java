@@ -19,9 +19,9 @@ final class LeaderMonitor {
 
   private final RaftNode node;
   private final long electionNanos;
-  private final Set<Runnable> streams = ConcurrentHashMap.newKeySet();
+  private final Set<Runnable> callbacks = ConcurrentHashMap.newKeySet();
   private long lastSeen;
-  private volatile boolean lost;
+  private volatile boolean isLeaderLost;
 
   LeaderMonitor(RaftNode node, ApiLimits limits, long now) {
     this.node = node;
@@ -29,24 +29,24 @@ final class LeaderMonitor {
     this.lastSeen = now;
   }
 
-  boolean leaderless() {
+  boolean isLeaderless() {
     return node.view().leader() == null;
   }
 
   /** Returns whether this node has had no leader for so long that streams must be closed. */
-  boolean lost() {
-    return lost;
+  boolean isLeaderLost() {
+    return isLeaderLost;
   }
 
   /**
    * Registers a callback that runs once this node has had no leader for three election timeouts.
    */
   void watch(Runnable callback) {
-    streams.add(callback);
+    callbacks.add(callback);
   }
 
   void unwatch(Runnable callback) {
-    streams.remove(callback);
+    callbacks.remove(callback);
   }
 
   /**
@@ -54,13 +54,13 @@ final class LeaderMonitor {
    * election timeout.
    */
   void tick(long now) {
-    if (!leaderless()) {
+    if (!isLeaderless()) {
       lastSeen = now;
     }
-    lost = now - lastSeen >= LEADERLESS_ELECTION_TIMEOUTS * electionNanos;
-    if (lost) {
-      for (Runnable callback : streams) {
-        streams.remove(callback);
+    isLeaderLost = now - lastSeen >= LEADERLESS_ELECTION_TIMEOUTS * electionNanos;
+    if (isLeaderLost) {
+      for (Runnable callback : callbacks) {
+        callbacks.remove(callback);
         callback.run();
       }
     }

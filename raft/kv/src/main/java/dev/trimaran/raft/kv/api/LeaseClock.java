@@ -22,23 +22,23 @@ import java.util.function.Supplier;
  */
 final class LeaseClock {
 
-  private static final long SECOND = 1_000_000_000L;
-  private static final long MAX_SECONDS = Long.MAX_VALUE / 4 / SECOND;
+  private static final long NANOS_PER_SECOND = 1_000_000_000L;
+  private static final long MAX_SECONDS = Long.MAX_VALUE / 4 / NANOS_PER_SECOND;
 
   /** The interval between checkpoints of a long-lived lease. */
-  static final long CHECKPOINT_NANOS = 300 * SECOND;
+  static final long CHECKPOINT_INTERVAL_NANOS = 300 * NANOS_PER_SECOND;
 
   /** How long to wait for an expired lease to be revoked before reporting it as expired again. */
-  private static final long RETRY_NANOS = 3 * SECOND;
+  private static final long RETRY_NANOS = 3 * NANOS_PER_SECOND;
 
   /** The timers of one lease. A renewal updates them in place. */
-  private static final class Running {
+  private static final class LeaseTimers {
     private final long id;
     private final long ttlSeconds;
     private long expiry;
     private long checkpoint;
 
-    Running(long id, long ttlSeconds, long expiry, long checkpoint) {
+    LeaseTimers(long id, long ttlSeconds, long expiry, long checkpoint) {
       this.id = id;
       this.ttlSeconds = ttlSeconds;
       this.expiry = expiry;
@@ -52,17 +52,17 @@ final class LeaseClock {
    */
   private record Due(long id, long at) {}
 
-  private final Map<Long, Running> running = new HashMap<>();
+  private final Map<Long, LeaseTimers> running = new HashMap<>();
   private final PriorityQueue<Due> expiries = queue();
   private final PriorityQueue<Due> checkpoints = queue();
-  private boolean primary;
+  private boolean isPrimary;
 
   private static PriorityQueue<Due> queue() {
     return new PriorityQueue<>((a, b) -> Long.signum(a.at() - b.at()));
   }
 
-  synchronized boolean primary() {
-    return primary;
+  synchronized boolean isPrimary() {
+    return isPrimary;
   }
 
   /**
@@ -74,13 +74,13 @@ final class LeaseClock {
    */
   synchronized void promote(long now, Supplier<List<Lease>> leases, long extraNanos) {
     demote();
-    primary = true;
+    isPrimary = true;
     leases.get().forEach(lease -> start(lease, now, extraNanos));
   }
 
   /** Stops the timers of all leases when this node is no longer the leader. */
   synchronized void demote() {
-    primary = false;
+    isPrimary = false;
     running.clear();
     expiries.clear();
     checkpoints.clear();
@@ -88,7 +88,7 @@ final class LeaseClock {
 
   /** Starts the timer of a newly granted lease. */
   synchronized void granted(Lease lease, long now) {
-    if (primary && !running.containsKey(lease.id())) {
+    if (isPrimary && !running.containsKey(lease.id())) {
       start(lease, now, 0);
     }
   }
@@ -99,8 +99,8 @@ final class LeaseClock {
 
   private void start(Lease lease, long now, long extraNanos) {
     long seconds = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
-    Running started =
-        new Running(
+    LeaseTimers started =
+        new LeaseTimers(
             lease.id(), lease.ttlSeconds(), now + nanos(seconds) + extraNanos, checkpointAt(now));
     running.put(lease.id(), started);
     expiries.add(new Due(lease.id(), started.expiry));
@@ -108,11 +108,11 @@ final class LeaseClock {
   }
 
   private static long checkpointAt(long now) {
-    return now + CHECKPOINT_NANOS;
+    return now + CHECKPOINT_INTERVAL_NANOS;
   }
 
-  private void scheduleCheckpoint(Running lease, long now) {
-    if (lease.expiry - now > CHECKPOINT_NANOS) {
+  private void scheduleCheckpoint(LeaseTimers lease, long now) {
+    if (lease.expiry - now > CHECKPOINT_INTERVAL_NANOS) {
       lease.checkpoint = checkpointAt(now);
       checkpoints.add(new Due(lease.id, lease.checkpoint));
     }
@@ -120,7 +120,7 @@ final class LeaseClock {
 
   /** Converts seconds to nanoseconds. To avoid overflow, the result is capped at about 73 years. */
   private static long nanos(long seconds) {
-    return Math.min(seconds, MAX_SECONDS) * SECOND;
+    return Math.min(seconds, MAX_SECONDS) * NANOS_PER_SECOND;
   }
 
   /**
@@ -128,7 +128,7 @@ final class LeaseClock {
    * expired.
    */
   synchronized OptionalLong renew(long id, long now) {
-    Running lease = running.get(id);
+    LeaseTimers lease = running.get(id);
     if (lease == null || lease.expiry - now <= 0) {
       return OptionalLong.empty();
     }
@@ -139,11 +139,11 @@ final class LeaseClock {
 
   /** Returns the remaining TTL in whole seconds (at least 0), or empty if the lease is unknown. */
   synchronized OptionalLong remainingSeconds(long id, long now) {
-    Running lease = running.get(id);
+    LeaseTimers lease = running.get(id);
     return lease == null
         ? OptionalLong.empty()
         : OptionalLong.of(
-            Math.max(0, (lease.expiry - now) / SECOND)
+            Math.max(0, (lease.expiry - now) / NANOS_PER_SECOND)
                 + Math.max(0, lease.ttlSeconds - MAX_SECONDS));
   }
 
@@ -151,7 +151,7 @@ final class LeaseClock {
   synchronized List<Long> idsByExpiry() {
     return running.values().stream()
         .sorted(
-            Comparator.<Running>comparingLong(lease -> lease.expiry)
+            Comparator.<LeaseTimers>comparingLong(lease -> lease.expiry)
                 .thenComparingLong(lease -> lease.id))
         .map(lease -> lease.id)
         .toList();
@@ -165,7 +165,7 @@ final class LeaseClock {
     List<Long> ids = new ArrayList<>();
     while (ids.size() < limit && !expiries.isEmpty() && expiries.peek().at() - now <= 0) {
       long id = expiries.remove().id();
-      Running lease = running.get(id);
+      LeaseTimers lease = running.get(id);
       if (lease == null) {
         continue;
       }
@@ -185,14 +185,14 @@ final class LeaseClock {
     List<LeaseCheckpoint> due = new ArrayList<>();
     while (due.size() < limit && !checkpoints.isEmpty() && checkpoints.peek().at() - now <= 0) {
       Due next = checkpoints.remove();
-      Running lease = running.get(next.id());
+      LeaseTimers lease = running.get(next.id());
       if (lease == null || lease.checkpoint != next.at()) {
         continue;
       }
       due.add(
           LeaseCheckpoint.newBuilder()
               .setID(lease.id)
-              .setRemainingTTL(Math.max(1, Math.ceilDiv(lease.expiry - now, SECOND)))
+              .setRemainingTTL(Math.max(1, Math.ceilDiv(lease.expiry - now, NANOS_PER_SECOND)))
               .build());
       scheduleCheckpoint(lease, now);
     }

@@ -125,7 +125,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     LeaseLeasesResponse.Builder response =
         LeaseLeasesResponse.newBuilder()
             .setHeader(services.headers().at(services.reader().revision()));
-    leases.all().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+    leases.leaseIds().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
     observer.onNext(response.build());
     observer.onCompleted();
   }
@@ -144,7 +144,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         };
     call.setOnCancelHandler(onClosed);
     call.setOnCloseHandler(onClosed);
-    if (LeaderGuard.required()) {
+    if (LeaderGuard.isLeaderRequired()) {
       leader.watch(onLeaderLost);
     }
     return stream;

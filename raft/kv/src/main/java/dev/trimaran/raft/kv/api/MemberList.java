@@ -37,7 +37,7 @@ public final class MemberList {
   }
 
   /** Returns all members, sorted by ID. */
-  public List<Member> now() {
+  public List<Member> currentMembers() {
     Map<Long, Member> published = new HashMap<>();
     reader.members().forEach(member -> published.put(member.getID(), member));
     return initial.stream().map(member -> published.getOrDefault(member.getID(), member)).toList();

@@ -25,7 +25,7 @@ final class Proposer {
   }
 
   /** Returns whether a request of the given size is too large to be replicated. */
-  boolean tooLarge(int requestBytes) {
+  boolean isTooLarge(int requestBytes) {
     return requestBytes > limits.maxRequestBytes() - ENVELOPE_BYTES;
   }
 

@@ -66,11 +66,11 @@ final class Quota {
   }
 
   private boolean admits(long bytes) {
-    if (services.reader().overQuota(bytes)) {
+    if (services.reader().wouldExceedQuota(bytes)) {
       raiseAlarm();
       return false;
     }
-    return !services.reader().noSpace();
+    return !services.reader().hasNoSpaceAlarm();
   }
 
   /**
@@ -78,7 +78,7 @@ final class Quota {
    * because writes that were accepted by other nodes are replicated here without a quota check.
    */
   void tick() {
-    if (services.reader().overQuota(0)) {
+    if (services.reader().wouldExceedQuota(0)) {
       raiseAlarm();
     }
   }
@@ -88,7 +88,7 @@ final class Quota {
    * compaction would stay active even after the compaction had freed enough space.
    */
   private void raiseAlarm() {
-    boolean shouldRaise = services.reader().isCompacted() && !services.reader().noSpace();
+    boolean shouldRaise = services.reader().isCompacted() && !services.reader().hasNoSpaceAlarm();
     if (!shouldRaise || !alarmPending.compareAndSet(false, true)) {
       return;
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ReplyMemory implements ServerInterceptor {
 
   /** Replies below this size are not counted against the limit. */
-  private static final int LARGE = 64 << 10;
+  private static final int LARGE_REPLY_BYTES = 64 << 10;
 
   private static final long RELEASED = -1;
 
@@ -39,7 +39,7 @@ final class ReplyMemory implements ServerInterceptor {
     if (!call.getMethodDescriptor().getType().serverSendsOneMessage()) {
       return next.startCall(call, headers); // streams are limited by flow control
     }
-    var counted = new Counted<>(call);
+    var counted = new CountedCall<>(call);
     return new SimpleForwardingServerCallListener<>(next.startCall(counted, headers)) {
       @Override
       public void onComplete() {
@@ -64,7 +64,7 @@ final class ReplyMemory implements ServerInterceptor {
     return false;
   }
 
-  private final class Counted<Q, R> extends SimpleForwardingServerCall<Q, R> {
+  private final class CountedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
     /**
      * The number of bytes reserved for this reply, or {@link #RELEASED} once the reply has been
@@ -74,19 +74,19 @@ final class ReplyMemory implements ServerInterceptor {
 
     private boolean rejected;
 
-    Counted(ServerCall<Q, R> call) {
+    CountedCall(ServerCall<Q, R> call) {
       super(call);
     }
 
     @Override
     public void sendMessage(R message) {
       int bytes = message instanceof MessageLite reply ? reply.getSerializedSize() : 0;
-      if (bytes >= LARGE && !tryReserve(bytes)) {
+      if (bytes >= LARGE_REPLY_BYTES && !tryReserve(bytes)) {
         rejected = true;
         delegate().close(Statuses.asStatus(KvError.TOO_MANY_REQUESTS), new Metadata());
         return;
       }
-      if (bytes >= LARGE && !replyBytes.compareAndSet(0, bytes)) {
+      if (bytes >= LARGE_REPLY_BYTES && !replyBytes.compareAndSet(0, bytes)) {
         reservedBytes.addAndGet(-bytes); // the client cancelled before there was a reply
       }
       super.sendMessage(message);

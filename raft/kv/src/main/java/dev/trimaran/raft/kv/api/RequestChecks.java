@@ -101,7 +101,7 @@ final class RequestChecks {
    * Returns whether every range in a read-only transaction requests a serializable read. Such a
    * transaction can be served from this node's state without contacting the leader.
    */
-  static boolean serializable(TxnRequest request) {
+  static boolean isSerializable(TxnRequest request) {
     return request.getSuccessList().stream().allMatch(o -> o.getRequestRange().getSerializable())
         && request.getFailureList().stream().allMatch(o -> o.getRequestRange().getSerializable());
   }

@@ -22,6 +22,6 @@ record ServiceContext(
    * reject the request with the returned error.
    */
   @Nullable KvError alarmError() {
-    return reader.corrupt() ? KvError.CORRUPT : null;
+    return reader.hasCorruptAlarm() ? KvError.CORRUPT : null;
   }
 }

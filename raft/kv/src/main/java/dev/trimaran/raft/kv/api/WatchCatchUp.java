@@ -13,7 +13,7 @@ final class WatchCatchUp {
    * The number of changes to process in one call to {@link WatchHub#catchUp}. Other threads can
    * acquire the hub's lock between calls.
    */
-  private static final int SLICE = 1_000;
+  private static final int CHANGES_PER_SLICE = 1_000;
 
   private final WatchHub hub;
   private final AtomicInteger requests = new AtomicInteger();
@@ -33,7 +33,7 @@ final class WatchCatchUp {
     int seen;
     do {
       seen = requests.get();
-      while (hub.catchUp(SLICE)) {
+      while (hub.catchUp(CHANGES_PER_SLICE)) {
         Thread.yield();
       }
     } while (!requests.compareAndSet(seen, 0));

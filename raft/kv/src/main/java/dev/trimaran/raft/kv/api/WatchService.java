@@ -17,7 +17,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
    * The number of bytes that may be buffered in a stream. Above this limit, the stream's watches
    * stop receiving new events and must catch up later.
    */
-  private static final int READY_BYTES = 256 << 10;
+  private static final int MAX_BUFFERED_BYTES = 256 << 10;
 
   private final ServiceContext services;
   private final WatchHub hub;
@@ -36,7 +36,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
   public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> observer) {
     ServerCallStreamObserver<WatchResponse> call =
         (ServerCallStreamObserver<WatchResponse>) observer;
-    call.setOnReadyThreshold(READY_BYTES);
+    call.setOnReadyThreshold(MAX_BUFFERED_BYTES);
     WatchStream stream = new WatchStream(services, hub, call, clock.nanoTime());
     Runnable onLeaderLost = stream::closeWithNoLeader;
     streams.add(stream);
@@ -49,7 +49,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
         };
     call.setOnCancelHandler(onClosed);
     call.setOnCloseHandler(onClosed);
-    if (LeaderGuard.required()) {
+    if (LeaderGuard.isLeaderRequired()) {
       leader.watch(onLeaderLost);
     }
     return stream;

@@ -37,7 +37,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   /** The watch ID in replies that do not belong to any watch. */
   private static final long NO_WATCH = -1;
 
-  private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+  private static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
   private static final String EMPTY_RANGE = "mvcc: watcher range is empty";
   private static final String DUPLICATE_ID = "mvcc: duplicate watch ID provided on the WatchStream";
 
@@ -131,7 +131,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
    * means that there is no upper bound.
    */
   private static KeySpan span(WatchCreateRequest request) {
-    ByteString key = request.getKey().isEmpty() ? ZERO : request.getKey();
+    ByteString key = request.getKey().isEmpty() ? ZERO_BYTE : request.getKey();
     return KeySpan.of(key.toByteArray(), request.getRangeEnd().toByteArray());
   }
 
@@ -140,9 +140,9 @@ final class WatchStream implements StreamObserver<WatchRequest> {
       return KvError.COMPACTED.text(); // etcd returns the same error since version 3.4.38.
     }
     ByteString end = request.getRangeEnd();
-    ByteString key = request.getKey().isEmpty() ? ZERO : request.getKey();
+    ByteString key = request.getKey().isEmpty() ? ZERO_BYTE : request.getKey();
     if (!end.isEmpty()
-        && !end.equals(ZERO)
+        && !end.equals(ZERO_BYTE)
         && ByteString.unsignedLexicographicalComparator().compare(key, end) >= 0) {
       return EMPTY_RANGE;
     }

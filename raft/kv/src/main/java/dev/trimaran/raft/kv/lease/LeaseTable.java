@@ -57,7 +57,7 @@ public final class LeaseTable {
   private volatile Listener listener = NO_LISTENER;
 
   /** Sets the listener for granted and revoked leases. */
-  public void listen(Listener next) {
+  public void setListener(Listener next) {
     listener = next;
   }
 
@@ -112,7 +112,7 @@ public final class LeaseTable {
   }
 
   /** Moves a key from lease {@code from} to lease {@code to}. The ID 0 means no lease. */
-  public void moved(byte[] key, long from, long to) {
+  public void moveKey(byte[] key, long from, long to) {
     if (from == to) {
       return;
     }

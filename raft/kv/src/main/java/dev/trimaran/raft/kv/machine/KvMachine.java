@@ -106,13 +106,13 @@ public final class KvMachine implements StateMachine {
   // ---- writes that are subject to the quota
 
   private KvResult put(PutRequest request) {
-    return reader.noSpace()
+    return reader.hasNoSpaceAlarm()
         ? rejected(KvCommand.PUT, KvError.NO_SPACE)
         : checkQuota(KvCommand.PUT, writes.put(request));
   }
 
   private KvResult txn(TxnRequest request) {
-    return reader.noSpace() && Writes.puts(request)
+    return reader.hasNoSpaceAlarm() && Writes.containsPut(request)
         ? rejected(KvCommand.TXN, KvError.NO_SPACE)
         : checkQuota(KvCommand.TXN, writes.txn(request));
   }
@@ -141,7 +141,7 @@ public final class KvMachine implements StateMachine {
 
   private KvResult grant(LeaseGrantRequest request) {
     byte kind = KvCommand.LEASE_GRANT;
-    if (reader.noSpace()) {
+    if (reader.hasNoSpaceAlarm()) {
       return rejected(kind, KvError.NO_SPACE);
     }
     if (leases.contains(request.getID())) {
@@ -254,7 +254,7 @@ public final class KvMachine implements StateMachine {
   @Override
   public void batchApplied(long index) {
     store.publish();
-    watches.published();
+    watches.onPublished();
     store.compactSome(limits.compactedPerBatch());
   }
 
@@ -265,7 +265,7 @@ public final class KvMachine implements StateMachine {
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
-    store.exclusively(() -> KvSnapshot.restore(snapshot, store, leases, membersAndAlarms));
-    watches.restored();
+    store.runExclusively(() -> KvSnapshot.restore(snapshot, store, leases, membersAndAlarms));
+    watches.onRestored();
   }
 }

@@ -151,7 +151,7 @@ public final class KvReader {
     public boolean visit(Version newest) {
       for (Version v = newest; v != null; v = v.previous()) {
         boolean isCompactedVersion = v.modRevision() <= compacted;
-        if (v.modRevision() <= upTo && !(isCompactedVersion && v.tombstone())) {
+        if (v.modRevision() <= upTo && !(isCompactedVersion && v.isTombstone())) {
           add(v);
         }
         if (isCompactedVersion) {
@@ -205,7 +205,7 @@ public final class KvReader {
   }
 
   /** Returns whether writes are rejected because a member has raised the NOSPACE alarm. */
-  public boolean noSpace() {
+  public boolean hasNoSpaceAlarm() {
     return isRaised(AlarmType.NOSPACE);
   }
 
@@ -213,7 +213,7 @@ public final class KvReader {
    * Returns whether reads and writes are rejected because of the CORRUPT alarm, which means that
    * nodes may have different data.
    */
-  public boolean corrupt() {
+  public boolean hasCorruptAlarm() {
     return isRaised(AlarmType.CORRUPT);
   }
 
@@ -228,7 +228,7 @@ public final class KvReader {
   }
 
   /** Returns whether adding {@code bytes} would exceed the quota. */
-  public boolean overQuota(long bytes) {
+  public boolean wouldExceedQuota(long bytes) {
     return store.sizeBytes() + bytes > limits.quotaBytes();
   }
 }

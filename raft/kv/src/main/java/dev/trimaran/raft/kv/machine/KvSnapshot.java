@@ -46,13 +46,14 @@ final class KvSnapshot implements StateMachine.Snapshot {
     this.pin = store.pin(Math.max(compacted, 0));
     this.keys = store.newest();
     try {
-      writeHead(leases, membersAndAlarms);
+      writeHeader(leases, membersAndAlarms);
     } catch (IOException e) {
       throw new UncheckedIOException("writing to an in-memory buffer failed", e);
     }
   }
 
-  private void writeHead(LeaseTable leases, MembersAndAlarms membersAndAlarms) throws IOException {
+  private void writeHeader(LeaseTable leases, MembersAndAlarms membersAndAlarms)
+      throws IOException {
     out.writeInt(FORMAT);
     out.writeLong(revision);
     out.writeLong(compacted);
@@ -96,7 +97,7 @@ final class KvSnapshot implements StateMachine.Snapshot {
     List<Version> versions = new ArrayList<>(1);
     for (Version v = newest; v != null; v = v.previous()) {
       boolean isCompactedVersion = v.modRevision() <= compacted;
-      if (v.modRevision() <= revision && !(isCompactedVersion && v.tombstone())) {
+      if (v.modRevision() <= revision && !(isCompactedVersion && v.isTombstone())) {
         versions.add(v);
       }
       if (isCompactedVersion) {
@@ -163,7 +164,7 @@ final class KvSnapshot implements StateMachine.Snapshot {
     for (int versions = in.readInt(); versions != END; versions = in.readInt()) {
       readKey(in, versions, store, leases);
     }
-    store.restored(revision, compacted);
+    store.finishRestore(revision, compacted);
   }
 
   private static void readKey(DataInputStream in, int versions, MvccStore store, LeaseTable leases)
@@ -176,7 +177,7 @@ final class KvSnapshot implements StateMachine.Snapshot {
       boolean live = length != END;
       store.restore(key, live ? readBytes(in, length) : null, numbers);
       if (remaining == 1 && live && numbers[4] != 0) {
-        leases.moved(key, 0, numbers[4]);
+        leases.moveKey(key, 0, numbers[4]);
       }
     }
   }

@@ -38,7 +38,7 @@ final class Compactor {
     completedRevision = -1;
   }
 
-  boolean pending(long upTo) {
+  boolean hasPendingWork(long upTo) {
     return upTo > completedRevision;
   }
 
@@ -71,7 +71,7 @@ final class Compactor {
       bytes.addAndGet(-freed.bytes());
     }
     kept.dropPrevious();
-    if (kept.tombstone()) {
+    if (kept.isTombstone()) {
       bytes.addAndGet(-kept.bytes());
       if (after == null) {
         index.remove(key, Objects.requireNonNull(newest));

@@ -22,16 +22,16 @@ public record KeySpan(byte[] key, byte @Nullable [] end) {
     if (rangeEnd.length == 0) {
       return new KeySpan(key, null);
     }
-    boolean open = rangeEnd.length == 1 && rangeEnd[0] == 0;
-    return new KeySpan(key, open ? NO_END : rangeEnd);
+    boolean isUnbounded = rangeEnd.length == 1 && rangeEnd[0] == 0;
+    return new KeySpan(key, isUnbounded ? NO_END : rangeEnd);
   }
 
-  public boolean single() {
+  public boolean isSingleKey() {
     return end == null;
   }
 
   /** Returns whether this span has no upper bound. */
-  public boolean open() {
+  public boolean isUnbounded() {
     byte[] last = end;
     return last != null && last.length == 0;
   }

@@ -28,7 +28,7 @@ public final class MvccStore {
   public static final long FIRST_REVISION = 1;
 
   /** The number of keys that a scan visits before it lets a waiting compaction acquire the lock. */
-  private static final int SLICE = 1024;
+  private static final int SCAN_SLICE_KEYS = 1024;
 
   /**
    * The maximum time that {@link #compactSome} waits for readers to release the lock. After this
@@ -39,7 +39,7 @@ public final class MvccStore {
   private final ConcurrentNavigableMap<byte[], Version> index =
       new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
   private final RevisionLog log = new RevisionLog();
-  private final ReentrantReadWriteLock compacting = new ReentrantReadWriteLock();
+  private final ReentrantReadWriteLock compactionLock = new ReentrantReadWriteLock();
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong liveKeys = new AtomicLong();
   private final KvCounters counters = new KvCounters();
@@ -58,7 +58,7 @@ public final class MvccStore {
   private volatile long compacted = -1;
 
   /** The number of times that the store's contents have been replaced by a snapshot. */
-  private volatile long era;
+  private volatile long restoreCount;
 
   // ---- methods that any thread may call
 
@@ -95,22 +95,22 @@ public final class MvccStore {
    */
   public <R> R read(LongFunction<R> reading) {
     while (true) {
-      compacting.readLock().lock();
+      compactionLock.readLock().lock();
       try {
-        long eraAtStart = era;
+        long restoreCountAtStart = restoreCount;
         R result = reading.apply(published);
-        if (era == eraAtStart) {
+        if (restoreCount == restoreCountAtStart) {
           return result;
         }
       } finally {
-        compacting.readLock().unlock();
+        compactionLock.readLock().unlock();
       }
     }
   }
 
   /** Returns the number of times that the store's contents have been replaced by a snapshot. */
-  public long era() {
-    return era;
+  public long restoreCount() {
+    return restoreCount;
   }
 
   /** A callback that receives the versions found by a scan. */
@@ -126,9 +126,9 @@ public final class MvccStore {
    * are skipped.
    */
   public void scan(KeySpan span, long revision, Visitor visitor) {
-    if (span.single()) {
+    if (span.isSingleKey()) {
       Version only = Version.atOrBefore(index.get(span.key()), revision);
-      if (only != null && !only.tombstone()) {
+      if (only != null && !only.isTombstone()) {
         visitor.visit(only);
       }
       return;
@@ -137,12 +137,12 @@ public final class MvccStore {
     Pins.Pin pin = null;
     try {
       for (Version newest : span.within(index).values()) {
-        if (++visited % SLICE == 0) {
+        if (++visited % SCAN_SLICE_KEYS == 0) {
           pin = pin == null ? pins.add(revision) : pin;
           yieldToCompaction();
         }
         Version version = Version.atOrBefore(newest, revision);
-        if (version != null && !version.tombstone() && !visitor.visit(version)) {
+        if (version != null && !version.isTombstone() && !visitor.visit(version)) {
           return;
         }
       }
@@ -158,9 +158,9 @@ public final class MvccStore {
    * pin.
    */
   private void yieldToCompaction() {
-    if (compacting.hasQueuedThreads() && compacting.getReadHoldCount() == 1) {
-      compacting.readLock().unlock();
-      compacting.readLock().lock();
+    if (compactionLock.hasQueuedThreads() && compactionLock.getReadHoldCount() == 1) {
+      compactionLock.readLock().unlock();
+      compactionLock.readLock().lock();
     }
   }
 
@@ -245,14 +245,14 @@ public final class MvccStore {
       // Recompute the bound, because a scan may have added a pin before it released the lock.
       compactor.compact(freeableRevision(), limit);
     } finally {
-      compacting.writeLock().unlock();
+      compactionLock.writeLock().unlock();
     }
     return !isCompacted();
   }
 
   private boolean lockForCompaction() {
     try {
-      return compacting.writeLock().tryLock(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+      return compactionLock.writeLock().tryLock(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -268,7 +268,7 @@ public final class MvccStore {
    * call this method.
    */
   public boolean isCompacted() {
-    return !compactor.pending(freeableRevision());
+    return !compactor.hasPendingWork(freeableRevision());
   }
 
   /**
@@ -281,23 +281,23 @@ public final class MvccStore {
 
   /** An action that replaces the store's contents with a snapshot. */
   @FunctionalInterface
-  public interface Restoring {
+  public interface RestoreAction {
     void run() throws java.io.IOException;
   }
 
   /** Runs {@code restoring} with all readers locked out. */
-  public void exclusively(Restoring restoring) throws java.io.IOException {
-    compacting.writeLock().lock();
+  public void runExclusively(RestoreAction restoring) throws java.io.IOException {
+    compactionLock.writeLock().lock();
     try {
       restoring.run();
     } finally {
-      compacting.writeLock().unlock();
+      compactionLock.writeLock().unlock();
     }
   }
 
   /** Removes all data in preparation for restoring a snapshot. */
   public void clear() {
-    era++;
+    restoreCount++;
     index.clear();
     log.dropBefore(log.end());
     compactor.reset();
@@ -309,7 +309,7 @@ public final class MvccStore {
 
   /**
    * Restores one version. The versions of a key must be restored from oldest to newest. Call {@link
-   * #restored} after the last version.
+   * #finishRestore} after the last version.
    */
   public void restore(byte[] key, byte @Nullable [] value, long[] numbers) {
     Version before = index.get(key);
@@ -321,7 +321,7 @@ public final class MvccStore {
   }
 
   /** Completes a restore by rebuilding the revision log. */
-  public void restored(long revision, long compactedRevision) {
+  public void finishRestore(long revision, long compactedRevision) {
     current = revision;
     compacted = compactedRevision;
     var all = new java.util.ArrayList<Version>();
@@ -348,8 +348,8 @@ public final class MvccStore {
 
   private void index(Version version) {
     Version before = index.put(version.key(), version);
-    boolean existed = before != null && !before.tombstone();
-    if (existed == version.tombstone()) {
+    boolean existed = before != null && !before.isTombstone();
+    if (existed == version.isTombstone()) {
       liveKeys.addAndGet(existed ? -1 : 1);
     }
   }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RevisionLog {
 
-  private static final int CHUNK = 4096;
+  private static final int CHUNK_SIZE = 4096;
 
   /**
    * The fixed-size arrays (chunks) that store the log, starting with the chunk that contains {@link
@@ -20,14 +20,14 @@ final class RevisionLog {
    */
   private record Chunks(long first, @Nullable Version[][] arrays) {}
 
-  private volatile Chunks chunks = new Chunks(0, new Version[1][CHUNK]);
+  private volatile Chunks chunks = new Chunks(0, new Version[1][CHUNK_SIZE]);
   private volatile long start;
   private volatile long end;
 
   void append(Version version) {
     long at = end;
     Chunks current = chunks;
-    int chunk = Math.toIntExact(at / CHUNK - current.first);
+    int chunk = Math.toIntExact(at / CHUNK_SIZE - current.first);
     if (chunk == current.arrays.length) {
       @Nullable Version[][] grown = java.util.Arrays.copyOf(current.arrays, Math.max(4, chunk * 2));
       for (int i = chunk; i < grown.length; i++) {
@@ -36,9 +36,9 @@ final class RevisionLog {
       current = new Chunks(current.first, grown);
     }
     if (current.arrays[chunk].length == 0) {
-      current.arrays[chunk] = new Version[CHUNK];
+      current.arrays[chunk] = new Version[CHUNK_SIZE];
     }
-    current.arrays[chunk][(int) (at % CHUNK)] = version;
+    current.arrays[chunk][(int) (at % CHUNK_SIZE)] = version;
     chunks = current;
     end = at + 1;
   }
@@ -56,7 +56,8 @@ final class RevisionLog {
   Version get(long position) {
     Chunks current = chunks;
     Version version =
-        current.arrays[(int) (position / CHUNK - current.first)][(int) (position % CHUNK)];
+        current
+            .arrays[(int) (position / CHUNK_SIZE - current.first)][(int) (position % CHUNK_SIZE)];
     return Objects.requireNonNull(version, "the position must be inside the log");
   }
 
@@ -80,7 +81,8 @@ final class RevisionLog {
     Checks.that(position >= start && position <= end, "the new start must be within the log");
     start = position;
     Chunks current = chunks;
-    int droppedChunks = Math.toIntExact(Math.min(position / CHUNK, end / CHUNK) - current.first);
+    int droppedChunks =
+        Math.toIntExact(Math.min(position / CHUNK_SIZE, end / CHUNK_SIZE) - current.first);
     if (droppedChunks > 0) {
       int remaining = current.arrays.length - droppedChunks;
       @Nullable Version[][] rest = new Version[Math.max(1, remaining)][];

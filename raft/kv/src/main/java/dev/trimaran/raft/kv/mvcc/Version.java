@@ -38,7 +38,7 @@ public final class Version {
     return value;
   }
 
-  public boolean tombstone() {
+  public boolean isTombstone() {
     return value == null;
   }
 
@@ -79,10 +79,10 @@ public final class Version {
 
   /** Returns the number of bytes that count toward the quota. */
   public long bytes() {
-    return (long) key.length + (value == null ? 0 : value.length) + OVERHEAD;
+    return (long) key.length + (value == null ? 0 : value.length) + OVERHEAD_BYTES;
   }
 
-  private static final int OVERHEAD = 96;
+  private static final int OVERHEAD_BYTES = 96;
 
   /** Returns the newest version at or before {@code revision}, which may be a tombstone. */
   static @Nullable Version atOrBefore(@Nullable Version newest, long revision) {

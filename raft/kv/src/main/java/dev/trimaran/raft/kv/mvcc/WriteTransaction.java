@@ -36,13 +36,13 @@ public final class WriteTransaction implements AutoCloseable {
   /** Returns the live version of a key as this transaction sees it, or null. */
   public @Nullable Version get(byte[] key) {
     Version newest = store.newest(key);
-    return newest == null || newest.tombstone() ? null : newest;
+    return newest == null || newest.isTombstone() ? null : newest;
   }
 
   public void put(byte[] key, byte[] value, long lease) {
     Version before = store.newest(key);
     Lineage lineage =
-        before == null || before.tombstone()
+        before == null || before.isTombstone()
             ? new Lineage(main, 1, lease)
             : new Lineage(before.createRevision(), before.count() + 1, lease);
     byte[] shared = before == null ? key : before.key();

@@ -235,7 +235,7 @@ public final class Writes {
             : put.getValue().toByteArray();
     transaction.put(key, value, lease);
     store.counters().add(Counter.PUTS, 1);
-    leases.moved(key, before == null ? 0 : before.lease(), lease);
+    leases.moveKey(key, before == null ? 0 : before.lease(), lease);
     var response = PutResponse.newBuilder();
     if (put.getPrevKv() && before != null) {
       response.setPrevKv(Ranges.keyValue(before, true));
@@ -252,7 +252,7 @@ public final class Writes {
     var response = DeleteRangeResponse.newBuilder().setDeleted(victims.size());
     for (Version victim : victims) {
       transaction.delete(victim);
-      leases.moved(victim.key(), victim.lease(), 0);
+      leases.moveKey(victim.key(), victim.lease(), 0);
       if (request.getPrevKv()) {
         response.addPrevKvs(Ranges.keyValue(victim, true));
       }
@@ -267,28 +267,29 @@ public final class Writes {
   /**
    * Returns whether a transaction, including its nested transactions, contains no put or delete.
    */
-  public static boolean readOnly(TxnRequest request) {
-    return readOnly(request.getSuccessList()) && readOnly(request.getFailureList());
+  public static boolean isReadOnly(TxnRequest request) {
+    return isReadOnly(request.getSuccessList()) && isReadOnly(request.getFailureList());
   }
 
   /**
    * Returns whether any branch of a transaction contains a put, even a branch that is not taken.
    */
-  public static boolean puts(TxnRequest request) {
-    return puts(request.getSuccessList()) || puts(request.getFailureList());
+  public static boolean containsPut(TxnRequest request) {
+    return containsPut(request.getSuccessList()) || containsPut(request.getFailureList());
   }
 
-  private static boolean puts(List<RequestOp> ops) {
+  private static boolean containsPut(List<RequestOp> ops) {
     return ops.stream()
-        .anyMatch(op -> op.hasRequestPut() || (op.hasRequestTxn() && puts(op.getRequestTxn())));
+        .anyMatch(
+            op -> op.hasRequestPut() || (op.hasRequestTxn() && containsPut(op.getRequestTxn())));
   }
 
-  private static boolean readOnly(List<RequestOp> ops) {
+  private static boolean isReadOnly(List<RequestOp> ops) {
     for (RequestOp op : ops) {
       boolean reads =
           switch (op.getRequestCase()) {
             case REQUEST_RANGE, REQUEST_NOT_SET -> true;
-            case REQUEST_TXN -> readOnly(op.getRequestTxn());
+            case REQUEST_TXN -> isReadOnly(op.getRequestTxn());
             case REQUEST_PUT, REQUEST_DELETE_RANGE -> false;
           };
       if (!reads) {

@@ -42,11 +42,11 @@ final class Change {
   private Event build(boolean previous) {
     var event =
         Event.newBuilder()
-            .setType(version.tombstone() ? EventType.DELETE : EventType.PUT)
+            .setType(version.isTombstone() ? EventType.DELETE : EventType.PUT)
             .setKv(Ranges.keyValue(version, true));
     Version before = beforeItsRevision();
     boolean wanted = previous && version.modRevision() > compacted;
-    if (wanted && before != null && !before.tombstone()) {
+    if (wanted && before != null && !before.isTombstone()) {
       event.setPrevKv(Ranges.keyValue(before, true));
     }
     return event.build();

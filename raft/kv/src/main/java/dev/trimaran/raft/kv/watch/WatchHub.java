@@ -22,7 +22,7 @@ public final class WatchHub {
    * The maximum number of watches that catch up in the same slice. Each change is read only once
    * for all these watches.
    */
-  private static final int SLICE_WATCHES = 256;
+  private static final int MAX_WATCHES_PER_SLICE = 256;
 
   /**
    * The target size of the keys and values in one slice, in bytes. A slice can be larger, because
@@ -58,10 +58,10 @@ public final class WatchHub {
   private long sentRevision = MvccStore.FIRST_REVISION;
 
   /**
-   * The number of snapshot restores ({@link MvccStore#era}) that this hub has processed. The value
-   * lags behind the store's count between a restore and the call to {@link #restored}.
+   * The number of snapshot restores ({@link MvccStore#restoreCount}) that this hub has processed.
+   * The value lags behind the store's count between a restore and the call to {@link #onRestored}.
    */
-  private long era;
+  private long restoreCount;
 
   /** The total number of bytes collected by the watches of the current slice. */
   private long sliceBytes;
@@ -153,7 +153,7 @@ public final class WatchHub {
    * Sends the events of the latest batch of commands to the synced watches. Called after the store
    * has published the batch.
    */
-  public void published() {
+  public void onPublished() {
     lock.lock();
     try {
       long end = store.publishedEnd();
@@ -189,7 +189,7 @@ public final class WatchHub {
       return;
     }
     watch.next = watch.gathered.getFirst().getKv().getModRevision();
-    watch.drop();
+    watch.discardGathered();
     synced.remove(watch);
     unsynced.add(watch);
     catchUpWanted.run();
@@ -199,7 +199,7 @@ public final class WatchHub {
    * Marks every watch as unsynced after a snapshot has replaced the whole state. Each watch then
    * looks up its position in the new revision log.
    */
-  public void restored() {
+  public void onRestored() {
     lock.lock();
     try {
       for (Watcher watch : List.copyOf(synced.all())) {
@@ -209,7 +209,7 @@ public final class WatchHub {
       }
       sentPosition = store.publishedEnd();
       sentRevision = store.revision();
-      era = store.era();
+      restoreCount = store.restoreCount();
     } finally {
       lock.unlock();
     }
@@ -228,7 +228,7 @@ public final class WatchHub {
     lock.lock();
     try {
       return store.<Boolean>read(_ -> {
-        if (store.era() != era) {
+        if (store.restoreCount() != restoreCount) {
           return false; // a restore is in progress, and restored() will reposition the watches
         }
         for (Watcher watch : unsynced.all()) {
@@ -289,7 +289,7 @@ public final class WatchHub {
       if (watch.next >= first.next && watch.next <= last && watch.sink.ready()) {
         watch.inSlice = true;
         slice.add(watch);
-        if (slice.size() == SLICE_WATCHES) {
+        if (slice.size() == MAX_WATCHES_PER_SLICE) {
           break;
         }
       }
@@ -307,7 +307,7 @@ public final class WatchHub {
     for (Watcher watch : slice) {
       watch.inSlice = false;
       if (sent > SLICE_BYTES * MAX_SLICE_OVERSHOOT && watch.gatheredBytes > 0) {
-        watch.drop();
+        watch.discardGathered();
         continue;
       }
       sent += watch.gatheredBytes;

@@ -23,7 +23,7 @@ final class WatchIndex {
     if (!all.add(watch)) {
       return;
     }
-    if (watch.spec.span().single()) {
+    if (watch.spec.span().isSingleKey()) {
       byKey.computeIfAbsent(key(watch), _ -> new LinkedHashSet<>(2)).add(watch);
     } else {
       bySpan.add(watch);
@@ -34,7 +34,7 @@ final class WatchIndex {
     if (!all.remove(watch)) {
       return;
     }
-    if (watch.spec.span().single()) {
+    if (watch.spec.span().isSingleKey()) {
       byKey.computeIfPresent(
           key(watch),
           (_, same) -> {

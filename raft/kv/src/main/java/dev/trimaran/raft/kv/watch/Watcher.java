@@ -35,7 +35,7 @@ public final class Watcher {
 
   /** Collects a change if it passes this watch's filters, and returns whether it did. */
   boolean gather(Change change) {
-    boolean filtered = change.version.tombstone() ? spec.noDelete() : spec.noPut();
+    boolean filtered = change.version.isTombstone() ? spec.noDelete() : spec.noPut();
     if (change.version.modRevision() < next || filtered) {
       return false;
     }
@@ -45,7 +45,7 @@ public final class Watcher {
   }
 
   /** Discards the collected events, which will be read again later. */
-  void drop() {
+  void discardGathered() {
     gathered.clear();
     gatheredBytes = 0;
   }

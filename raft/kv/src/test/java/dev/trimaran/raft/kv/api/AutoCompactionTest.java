@@ -26,7 +26,7 @@ class AutoCompactionTest {
     long compacted = -1;
     for (long second = 0; second <= minutes * 60L; second++) {
       long now = (second - 1) * SECOND;
-      long due = compaction.due(now, second + 1, compacted, leads.test(second));
+      long due = compaction.dueRevision(now, second + 1, compacted, leads.test(second));
       if (due != AutoCompaction.NOTHING) {
         cuts.add(second + ":" + due);
         compacted = succeeds.test(second) ? due : compacted;

@@ -278,7 +278,7 @@ class KvServiceTest {
     try (ApiFixture small = new ApiFixture(new KvLimits(4_000, 10, 100))) {
       small.node.propose(KvCommand.put(put("key", "x".repeat(5_000)))).join();
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-      while (!small.machine.reader().noSpace() && System.nanoTime() - end < 0) {
+      while (!small.machine.reader().hasNoSpaceAlarm() && System.nanoTime() - end < 0) {
         Thread.onSpinWait();
       }
       assertThat(small.machine.reader().alarms())

@@ -32,7 +32,7 @@ public final class MemberFile {
 
   private static final String DIRECTORY = "member";
   private static final String PATH = DIRECTORY + "/known";
-  private static final String TEMPORARY = DIRECTORY + "/writing.tmp";
+  private static final String TEMPORARY_PATH = DIRECTORY + "/writing.tmp";
   private static final long MAGIC = 0x5452494d4d425231L; // "TRIMMBR1"
   private static final int VERSION = 1;
   private static final int FIXED_BYTES = 64;
@@ -126,7 +126,7 @@ public final class MemberFile {
     }
     writing = true;
     try {
-      DiskFile file = disk.open(TEMPORARY, Disk.IoQueue.BULK);
+      DiskFile file = disk.open(TEMPORARY_PATH, Disk.IoQueue.BULK);
       file.truncate(0, this::checkFailure);
       file.write(
           0, encode(save.content()), failure -> loop.execute(() -> onWritten(file, save, failure)));
@@ -150,7 +150,7 @@ public final class MemberFile {
     if (!(failure instanceof DiskFullException)) {
       onFailure.accept(failure);
     } else {
-      disk.delete(TEMPORARY, Disk.IoQueue.BULK, _ -> loop.execute(() -> writing = false));
+      disk.delete(TEMPORARY_PATH, Disk.IoQueue.BULK, _ -> loop.execute(() -> writing = false));
     }
   }
 
@@ -169,7 +169,7 @@ public final class MemberFile {
       onFailure.accept(failure);
       return;
     }
-    disk.rename(TEMPORARY, PATH, Disk.IoQueue.BULK, this::checkFailure);
+    disk.rename(TEMPORARY_PATH, PATH, Disk.IoQueue.BULK, this::checkFailure);
     disk.syncDirectory(
         DIRECTORY,
         Disk.IoQueue.BULK,
@@ -195,17 +195,19 @@ public final class MemberFile {
 
   private ByteBuffer encode(MemberRecord content) {
     ByteBuffer bytes =
-        ByteBuffer.allocate(FIXED_BYTES + 2 * Long.BYTES * content.known().size())
+        ByteBuffer.allocate(FIXED_BYTES + 2 * Long.BYTES * content.peerStorageIds().size())
             .putLong(MAGIC)
             .putInt(VERSION)
             .putInt(0)
             .putLong(identity.clusterId())
             .putLong(identity.group())
             .putLong(identity.node().value())
-            .putLong(content.storage())
+            .putLong(content.storageId())
             .putLong(content.state().ordinal())
-            .putLong(content.known().size());
-    content.known().forEach((node, storage) -> bytes.putLong(node.value()).putLong(storage));
+            .putLong(content.peerStorageIds().size());
+    content
+        .peerStorageIds()
+        .forEach((node, storage) -> bytes.putLong(node.value()).putLong(storage));
     bytes.flip();
     return bytes.putInt(12, crc(bytes));
   }
@@ -237,12 +239,12 @@ public final class MemberFile {
     if (!owner.equals(identity)) {
       throw new WrongDirectoryException(file, owner, identity);
     }
-    Map<NodeId, Long> known = new TreeMap<>();
+    Map<NodeId, Long> peerStorageIds = new TreeMap<>();
     bytes.position(FIXED_BYTES);
     for (long i = 0; i < count; i++) {
-      known.put(new NodeId(bytes.getLong()), bytes.getLong());
+      peerStorageIds.put(new NodeId(bytes.getLong()), bytes.getLong());
     }
-    return new MemberRecord(bytes.getLong(40), MemberState.values()[(int) state], known);
+    return new MemberRecord(bytes.getLong(40), MemberState.values()[(int) state], peerStorageIds);
   }
 
   private static DamagedFileException damaged(String description) {

@@ -9,16 +9,16 @@ import java.util.concurrent.atomic.AtomicLongArray;
 public final class SyncTimes {
 
   /** The upper bounds of the buckets, in microseconds. The last bucket has no upper bound. */
-  private static final long[] BOUNDS = {
+  private static final long[] BOUNDS_MICROS = {
     50, 100, 200, 400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 102_400, 409_600, 1_638_400
   };
 
-  private final AtomicLongArray counts = new AtomicLongArray(BOUNDS.length + 1);
+  private final AtomicLongArray counts = new AtomicLongArray(BOUNDS_MICROS.length + 1);
   private volatile long totalNanos;
 
   /** Returns the upper bounds of all buckets except the last, in microseconds. */
   public static long[] boundsMicros() {
-    return BOUNDS.clone();
+    return BOUNDS_MICROS.clone();
   }
 
   /** Records one sync. Must not be called concurrently. */
@@ -26,7 +26,7 @@ public final class SyncTimes {
   public void record(long nanos) {
     totalNanos += nanos;
     int bucket = 0;
-    while (bucket < BOUNDS.length && nanos > BOUNDS[bucket] * 1_000) {
+    while (bucket < BOUNDS_MICROS.length && nanos > BOUNDS_MICROS[bucket] * 1_000) {
       bucket++;
     }
     counts.lazySet(bucket, counts.get(bucket) + 1);

@@ -30,9 +30,9 @@ final class Format {
   static final int CHUNK_HEADER_BYTES = 9;
   static final int MAX_META_BYTES = 64 << 10;
 
-  static final byte SESSIONS = 1;
-  static final byte MACHINE = 2;
-  static final byte END = 3;
+  static final byte SESSIONS_CHUNK = 1;
+  static final byte STATE_MACHINE_CHUNK = 2;
+  static final byte END_CHUNK = 3;
 
   private Format() {}
 
@@ -78,7 +78,7 @@ final class Format {
   }
 
   static ByteBuffer end(long chunks) {
-    return chunk(END, ByteBuffer.allocate(Long.BYTES).putLong(chunks).array());
+    return chunk(END_CHUNK, ByteBuffer.allocate(Long.BYTES).putLong(chunks).array());
   }
 
   static int crc(byte kind, byte[] data) {

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads a snapshot file and verifies its checksums. All methods block. */
 public final class SnapshotReader implements Closeable {
 
-  private static final int WINDOW_BYTES = 1 << 20;
+  private static final int BUFFER_BYTES = 1 << 20;
 
   private final DiskFile file;
   private final long size;
   private final SnapshotMeta meta;
   private final byte[] sessions;
-  private ByteBuffer window = ByteBuffer.allocate(0);
+  private ByteBuffer buffer = ByteBuffer.allocate(0);
   private long position;
   private long chunks;
   private boolean ended;
@@ -35,9 +35,9 @@ public final class SnapshotReader implements Closeable {
     this.file = file;
     this.size = file.size();
     this.meta = header(fullName, identity);
-    byte[] first = chunk(Format.SESSIONS);
+    byte[] first = chunk(Format.SESSIONS_CHUNK);
     if (first == null) {
-      throw damage("it has no session table");
+      throw damagedFileError("it has no session table");
     }
     this.sessions = first;
   }
@@ -77,7 +77,7 @@ public final class SnapshotReader implements Closeable {
 
   /** Reads and verifies the rest of the file. */
   public void verify() throws IOException {
-    while (chunk(Format.MACHINE) != null) {
+    while (chunk(Format.STATE_MACHINE_CHUNK) != null) {
       // skip the data; each chunk is verified
     }
   }
@@ -90,20 +90,20 @@ public final class SnapshotReader implements Closeable {
   private SnapshotMeta header(String fullName, StorageIdentity identity) throws IOException {
     ByteBuffer head = ByteBuffer.wrap(readBytes(Format.HEADER_BYTES));
     if (head.getLong() != Format.MAGIC) {
-      throw damage("it does not have a snapshot header");
+      throw damagedFileError("it does not have a snapshot header");
     }
     int version = head.getInt();
     var found = new StorageIdentity(head.getLong(), head.getLong(), identity.node());
     int length = head.getInt();
     if (length < 0 || length > Format.MAX_META_BYTES) {
-      throw damage("its header is unreadable");
+      throw damagedFileError("its header is unreadable");
     }
     byte[] encoded = readBytes(length);
     CRC32C crc = new CRC32C();
     crc.update(head.array());
     crc.update(encoded);
     if (ByteBuffer.wrap(readBytes(Integer.BYTES)).getInt() != (int) crc.getValue()) {
-      throw damage("the checksum of its header does not match");
+      throw damagedFileError("the checksum of its header does not match");
     }
     if (version != Format.VERSION) {
       throw new OtherReleaseException(fullName, version, Format.VERSION);
@@ -114,7 +114,7 @@ public final class SnapshotReader implements Closeable {
     try {
       return FrameCodec.decodeMeta(encoded);
     } catch (MalformedFrameException e) {
-      throw damage(e.getMessage());
+      throw damagedFileError(e.getMessage());
     }
   }
 
@@ -127,23 +127,23 @@ public final class SnapshotReader implements Closeable {
     byte found = head.get();
     int length = head.getInt();
     if (length < 0 || length > size - position) {
-      throw damage("a chunk is longer than the file");
+      throw damagedFileError("a chunk is longer than the file");
     }
     byte[] data = readBytes(length);
     if (head.getInt() != Format.crc(found, data)) {
-      throw damage("the checksum of a chunk does not match");
+      throw damagedFileError("the checksum of a chunk does not match");
     }
     if (found == kind) {
       chunks++;
       return data;
     }
     boolean valid =
-        found == Format.END
+        found == Format.END_CHUNK
             && length == Long.BYTES
             && ByteBuffer.wrap(data).getLong() == chunks
             && position == size;
     if (!valid) {
-      throw damage("a chunk is out of place");
+      throw damagedFileError("a chunk is out of place");
     }
     ended = true;
     return null;
@@ -151,16 +151,16 @@ public final class SnapshotReader implements Closeable {
 
   private byte[] readBytes(int length) throws IOException {
     if (length > size - position) {
-      throw damage("the file ends early");
+      throw damagedFileError("the file ends early");
     }
     byte[] bytes = new byte[length];
     int done = 0;
     while (done < length) {
-      if (!window.hasRemaining()) {
+      if (!buffer.hasRemaining()) {
         refill();
       }
-      int part = Math.min(length - done, window.remaining());
-      window.get(bytes, done, part);
+      int part = Math.min(length - done, buffer.remaining());
+      buffer.get(bytes, done, part);
       done += part;
       position += part;
     }
@@ -168,21 +168,21 @@ public final class SnapshotReader implements Closeable {
   }
 
   private void refill() throws IOException {
-    int wanted = (int) Math.min(WINDOW_BYTES, size - position);
-    window = ByteBuffer.allocate(wanted);
+    int wanted = (int) Math.min(BUFFER_BYTES, size - position);
+    buffer = ByteBuffer.allocate(wanted);
     int read;
     try {
-      read = file.read(position, window);
+      read = file.read(position, buffer);
     } catch (IOException e) {
-      throw damage("it cannot be read: " + e.getMessage());
+      throw damagedFileError("it cannot be read: " + e.getMessage());
     }
     if (read < wanted) {
-      throw damage("the file cannot be read to its end");
+      throw damagedFileError("the file cannot be read to its end");
     }
-    window.flip();
+    buffer.flip();
   }
 
-  private DamagedFileException damage(@Nullable String description) {
+  private DamagedFileException damagedFileError(@Nullable String description) {
     return new DamagedFileException(
         file.path(), position, description == null ? "unreadable" : description);
   }
@@ -203,7 +203,7 @@ public final class SnapshotReader implements Closeable {
         return 0;
       }
       while (!data.hasRemaining()) {
-        byte[] next = chunk(Format.MACHINE);
+        byte[] next = chunk(Format.STATE_MACHINE_CHUNK);
         if (next == null) {
           return -1;
         }

@@ -56,11 +56,11 @@ public final class SnapshotStore {
   /** A stored snapshot. */
   public record Stored(SnapshotMeta meta, String path) {}
 
-  private static final String WRITING = Format.DIRECTORY + "/writing.tmp";
-  private static final String PENDING = Format.DIRECTORY + "/pending.tmp";
+  private static final String LOCAL_TEMPORARY_PATH = Format.DIRECTORY + "/writing.tmp";
+  private static final String RECEIVED_TEMPORARY_PATH = Format.DIRECTORY + "/pending.tmp";
 
   /** The number of snapshot bytes to write between syncs. */
-  private static final long SYNC_BYTES = 8L << 20;
+  private static final long SYNC_INTERVAL_BYTES = 8L << 20;
 
   /**
    * The number of snapshots to keep. The second newest snapshot is kept because a follower may
@@ -112,14 +112,14 @@ public final class SnapshotStore {
       listener.taken(latest.meta());
       return;
     }
-    DiskFile file = openEmpty(WRITING, listener::onAbandoned);
+    DiskFile file = openEmpty(LOCAL_TEMPORARY_PATH, listener::onAbandoned);
     if (file == null) {
       machine.close();
       return;
     }
-    Writing writing = new Writing(meta, file, machine);
+    SnapshotWrite writing = new SnapshotWrite(meta, file, machine);
     ByteBuffer header = Format.header(identity, meta);
-    ByteBuffer table = Format.chunk(Format.SESSIONS, sessions);
+    ByteBuffer table = Format.chunk(Format.SESSIONS_CHUNK, sessions);
     long tableAt = header.remaining();
     long end = tableAt + table.remaining();
     append(
@@ -129,14 +129,14 @@ public final class SnapshotStore {
         () -> append(writing, tableAt, table, () -> writeNext(writing, end, 1)));
   }
 
-  private record Writing(SnapshotMeta meta, DiskFile file, ChunkSource machine) {}
+  private record SnapshotWrite(SnapshotMeta meta, DiskFile file, ChunkSource machine) {}
 
   /**
    * Appends bytes to the snapshot file that is being written. If the disk is full, the snapshot is
    * abandoned; no data is lost, because the log still has the entries. Any other failure stops the
    * node.
    */
-  private void append(Writing writing, long position, ByteBuffer bytes, Runnable callback) {
+  private void append(SnapshotWrite writing, long position, ByteBuffer bytes, Runnable callback) {
     writing
         .file()
         .write(
@@ -154,20 +154,23 @@ public final class SnapshotStore {
                 }));
   }
 
-  private void abandon(Writing writing, IOException cause) {
+  private void abandon(SnapshotWrite writing, IOException cause) {
     writing.machine().close();
     writing.file().close();
-    disk.delete(WRITING, Disk.IoQueue.BULK, _ -> loop.execute(() -> listener.onAbandoned(cause)));
+    disk.delete(
+        LOCAL_TEMPORARY_PATH,
+        Disk.IoQueue.BULK,
+        _ -> loop.execute(() -> listener.onAbandoned(cause)));
   }
 
-  private void writeNext(Writing writing, long position, long chunks) {
+  private void writeNext(SnapshotWrite writing, long position, long chunks) {
     byte[] data = writing.machine().next();
     boolean last = data.length == 0;
-    ByteBuffer chunk = last ? Format.end(chunks) : Format.chunk(Format.MACHINE, data);
+    ByteBuffer chunk = last ? Format.end(chunks) : Format.chunk(Format.STATE_MACHINE_CHUNK, data);
     long next = position + chunk.remaining();
     // Sync every few megabytes. A single large sync at the end would keep the disk busy for a long
     // time and delay syncs of the write-ahead log.
-    boolean syncNow = !last && position / SYNC_BYTES != next / SYNC_BYTES;
+    boolean syncNow = !last && position / SYNC_INTERVAL_BYTES != next / SYNC_INTERVAL_BYTES;
     append(
         writing,
         position,
@@ -177,7 +180,7 @@ public final class SnapshotStore {
             writing.machine().close();
             publish(
                 writing.file(),
-                WRITING,
+                LOCAL_TEMPORARY_PATH,
                 writing.meta(),
                 published -> listener.taken(published.meta()));
           } else if (syncNow) {
@@ -230,7 +233,10 @@ public final class SnapshotStore {
     }
     if (pending == null) {
       Consumer<IOException> retryLater = _ -> retryTask = () -> writeChunk(meta, offset, data);
-      pending = offset == 0 ? openEmpty(PENDING, retryLater) : tryOpen(PENDING, retryLater);
+      pending =
+          offset == 0
+              ? openEmpty(RECEIVED_TEMPORARY_PATH, retryLater)
+              : tryOpen(RECEIVED_TEMPORARY_PATH, retryLater);
     }
     DiskFile file = pending;
     if (file == null) {
@@ -283,7 +289,7 @@ public final class SnapshotStore {
   /** Verifies all checksums of a received snapshot, and then renames it to its final name. */
   private void verify(DiskFile file, SnapshotMeta meta) {
     retryTask = null;
-    try (SnapshotReader reader = SnapshotReader.open(disk, PENDING, identity)) {
+    try (SnapshotReader reader = SnapshotReader.open(disk, RECEIVED_TEMPORARY_PATH, identity)) {
       reader.verify();
       Checks.that(
           reader.meta().equals(meta), "a received snapshot must match its announced metadata");
@@ -294,7 +300,11 @@ public final class SnapshotStore {
       listener.failed(e);
       return;
     }
-    publish(file, PENDING, meta, stored -> listener.received(stored.meta(), stored.path()));
+    publish(
+        file,
+        RECEIVED_TEMPORARY_PATH,
+        meta,
+        stored -> listener.received(stored.meta(), stored.path()));
   }
 
   /**

@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
  */
 final class BatchEncoder {
 
-  private static final byte[] NOTHING = new byte[0];
+  private static final byte[] EMPTY_PAYLOAD = new byte[0];
   private static final int INITIAL_BYTES = 64 << 10;
   private static final int MAX_RETAINED_BYTES = 8 << 20;
 
@@ -56,7 +56,7 @@ final class BatchEncoder {
 
   void hardState(HardState state) {
     long vote = state.vote() == null ? 0 : state.vote().value();
-    frame(Layout.HARD_STATE, 0, vote, state.term(), NOTHING);
+    frame(Layout.HARD_STATE, 0, vote, state.term(), EMPTY_PAYLOAD);
   }
 
   void entry(Entry entry) {
@@ -64,7 +64,7 @@ final class BatchEncoder {
   }
 
   void reset(SnapshotMeta meta) {
-    frame(Layout.RESET, 0, meta.index(), meta.term(), NOTHING);
+    frame(Layout.RESET, 0, meta.index(), meta.term(), EMPTY_PAYLOAD);
   }
 
   void index(long lastIndex, byte[] pairs) {
@@ -93,16 +93,17 @@ final class BatchEncoder {
     while (buffer.position() < end) {
       buffer.put((byte) 0);
     }
-    buffer.putInt(batchStart + Layout.BATCH_LENGTH, end - batchStart - Layout.BATCH_HEADER_BYTES);
-    buffer.putInt(batchStart + Layout.BATCH_COUNT, count);
+    buffer.putInt(
+        batchStart + Layout.BATCH_LENGTH_OFFSET, end - batchStart - Layout.BATCH_HEADER_BYTES);
+    buffer.putInt(batchStart + Layout.BATCH_COUNT_OFFSET, count);
     crc.reset();
-    crc.update(bytes, batchStart, Layout.BATCH_CRC);
+    crc.update(bytes, batchStart, Layout.BATCH_CRC_OFFSET);
     crc.update(
         bytes,
         batchStart + Layout.BATCH_HEADER_BYTES,
         end - batchStart - Layout.BATCH_HEADER_BYTES);
     int value = (int) crc.getValue();
-    buffer.putInt(batchStart + Layout.BATCH_CRC, value);
+    buffer.putInt(batchStart + Layout.BATCH_CRC_OFFSET, value);
     return value;
   }
 
@@ -128,9 +129,12 @@ final class BatchEncoder {
         .putLong(term)
         .put(payload);
     crc.reset();
-    crc.update(bytes, start, Layout.FRAME_CRC);
-    crc.update(bytes, start + Layout.FRAME_INDEX, buffer.position() - start - Layout.FRAME_INDEX);
-    buffer.putInt(start + Layout.FRAME_CRC, (int) crc.getValue());
+    crc.update(bytes, start, Layout.FRAME_CRC_OFFSET);
+    crc.update(
+        bytes,
+        start + Layout.FRAME_INDEX_OFFSET,
+        buffer.position() - start - Layout.FRAME_INDEX_OFFSET);
+    buffer.putInt(start + Layout.FRAME_CRC_OFFSET, (int) crc.getValue());
     count++;
   }
 

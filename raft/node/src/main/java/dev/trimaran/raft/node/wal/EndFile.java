@@ -37,7 +37,7 @@ final class EndFile {
   private static final long MAGIC = 0x5452494d454e4431L; // "TRIMEND1"
   private static final int VERSION = 1;
   private static final int CRC_OFFSET = 12;
-  private static final int BYTES = 56;
+  private static final int FILE_BYTES = 56;
 
   private final Disk disk;
   private final StorageIdentity identity;
@@ -63,7 +63,7 @@ final class EndFile {
     if (!disk.exists(PATH)) {
       return null;
     }
-    ByteBuffer bytes = ByteBuffer.allocate(BYTES);
+    ByteBuffer bytes = ByteBuffer.allocate(FILE_BYTES);
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);
     try {
       file.read(0, bytes);
@@ -72,7 +72,7 @@ final class EndFile {
     } finally {
       file.close();
     }
-    if (bytes.flip().remaining() < BYTES) {
+    if (bytes.flip().remaining() < FILE_BYTES) {
       return null;
     }
     End end = new End(bytes.getLong(40), bytes.getLong(48));
@@ -118,7 +118,7 @@ final class EndFile {
 
   private static ByteBuffer encode(StorageIdentity identity, End end) {
     ByteBuffer bytes =
-        ByteBuffer.allocate(BYTES)
+        ByteBuffer.allocate(FILE_BYTES)
             .putLong(MAGIC)
             .putInt(VERSION)
             .putInt(0)

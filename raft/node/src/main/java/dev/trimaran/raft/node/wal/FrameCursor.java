@@ -25,11 +25,11 @@ final class FrameCursor {
 
   private final DiskFile file;
   private final long salt;
-  private final ByteBuffer window;
+  private final ByteBuffer buffer;
   private final int readAheadBytes;
   private final CRC32C crc = new CRC32C();
-  private long windowStart;
-  private int windowLength;
+  private long bufferStart;
+  private int bufferLength;
   private long position;
   private long batchEnd;
   private int length;
@@ -38,13 +38,13 @@ final class FrameCursor {
    * Creates a cursor.
    *
    * @param salt the random number with which every batch in this segment starts
-   * @param window a read buffer, which the caller must not touch while the cursor is in use
+   * @param buffer a read buffer, which the caller must not touch while the cursor is in use
    * @param readAheadBytes the read-ahead size in bytes
    */
-  FrameCursor(DiskFile file, long salt, byte[] window, int readAheadBytes) {
+  FrameCursor(DiskFile file, long salt, byte[] buffer, int readAheadBytes) {
     this.file = file;
     this.salt = salt;
-    this.window = ByteBuffer.wrap(window);
+    this.buffer = ByteBuffer.wrap(buffer);
     this.readAheadBytes = readAheadBytes;
   }
 
@@ -69,16 +69,17 @@ final class FrameCursor {
         continue;
       }
       int at = ensureBuffered(Layout.FRAME_HEADER_BYTES);
-      int payload = window.getInt(at + Layout.FRAME_LENGTH);
+      int payload = buffer.getInt(at + Layout.FRAME_LENGTH_OFFSET);
       long end = position + Layout.FRAME_HEADER_BYTES + payload;
-      byte kind = window.get(at);
+      byte kind = buffer.get(at);
       if (payload < 0 || end > batchEnd || kind > Layout.INDEX || kind < 0) {
-        throw damaged("the frame of entry " + index + " or of an earlier entry is invalid");
+        throw damagedFileError(
+            "the frame of entry " + index + " or of an earlier entry is invalid");
       }
       if (kind == Layout.ENTRY) {
-        long found = window.getLong(at + Layout.FRAME_INDEX);
+        long found = buffer.getLong(at + Layout.FRAME_INDEX_OFFSET);
         if (found != index) {
-          throw damaged("found entry " + found + " instead of entry " + index);
+          throw damagedFileError("found entry " + found + " instead of entry " + index);
         }
         length = (int) (end - position);
         return;
@@ -99,49 +100,51 @@ final class FrameCursor {
    */
   Entry entry() throws IOException {
     int at = ensureBuffered(Layout.FRAME_HEADER_BYTES);
-    int stored = window.getInt(at + Layout.FRAME_CRC);
-    int kind = window.get(at + Layout.FRAME_ENTRY_KIND);
-    long index = window.getLong(at + Layout.FRAME_INDEX);
-    long term = window.getLong(at + Layout.FRAME_TERM);
+    int stored = buffer.getInt(at + Layout.FRAME_CRC_OFFSET);
+    int kind = buffer.get(at + Layout.FRAME_ENTRY_KIND_OFFSET);
+    long index = buffer.getLong(at + Layout.FRAME_INDEX_OFFSET);
+    long term = buffer.getLong(at + Layout.FRAME_TERM_OFFSET);
     crc.reset();
-    crc.update(window.array(), at, Layout.FRAME_CRC);
+    crc.update(buffer.array(), at, Layout.FRAME_CRC_OFFSET);
     crc.update(
-        window.array(), at + Layout.FRAME_INDEX, Layout.FRAME_HEADER_BYTES - Layout.FRAME_INDEX);
+        buffer.array(),
+        at + Layout.FRAME_INDEX_OFFSET,
+        Layout.FRAME_HEADER_BYTES - Layout.FRAME_INDEX_OFFSET);
     byte[] data = data(at);
     crc.update(data);
     if ((int) crc.getValue() != stored) {
-      throw damaged("the checksum of entry " + index + " does not match");
+      throw damagedFileError("the checksum of entry " + index + " does not match");
     }
     if (kind < 0 || kind >= KINDS.length) {
-      throw damaged("entry " + index + " has the unknown kind " + kind);
+      throw damagedFileError("entry " + index + " has the unknown kind " + kind);
     }
     return new Entry(index, term, KINDS[kind], data);
   }
 
   private byte[] data(int at) throws IOException {
     byte[] data = new byte[dataBytes()];
-    int buffered = Math.min(data.length, windowLength - at - Layout.FRAME_HEADER_BYTES);
-    System.arraycopy(window.array(), at + Layout.FRAME_HEADER_BYTES, data, 0, buffered);
+    int buffered = Math.min(data.length, bufferLength - at - Layout.FRAME_HEADER_BYTES);
+    System.arraycopy(buffer.array(), at + Layout.FRAME_HEADER_BYTES, data, 0, buffered);
     if (buffered < data.length) {
       ByteBuffer rest = ByteBuffer.wrap(data).position(buffered);
       read(position + Layout.FRAME_HEADER_BYTES + buffered, rest);
       if (rest.hasRemaining()) {
-        throw damaged("the file ends within an entry");
+        throw damagedFileError("the file ends within an entry");
       }
     }
     return data;
   }
 
   private byte kind() throws IOException {
-    return window.get(ensureBuffered(1));
+    return buffer.get(ensureBuffered(1));
   }
 
   private void nextBatch() throws IOException {
     position = batchEnd;
     int at = ensureBuffered(Layout.BATCH_HEADER_BYTES);
-    int bytes = window.getInt(at + Layout.BATCH_LENGTH);
-    if (window.getLong(at) != salt || bytes <= 0 || bytes % Layout.ALIGNMENT != 0) {
-      throw damaged("a batch header is missing or invalid");
+    int bytes = buffer.getInt(at + Layout.BATCH_LENGTH_OFFSET);
+    if (buffer.getLong(at) != salt || bytes <= 0 || bytes % Layout.ALIGNMENT != 0) {
+      throw damagedFileError("a batch header is missing or invalid");
     }
     position += Layout.BATCH_HEADER_BYTES;
     batchEnd = position + bytes;
@@ -152,16 +155,16 @@ final class FrameCursor {
    * returns their offset in the buffer.
    */
   private int ensureBuffered(int needed) throws IOException {
-    if (position < windowStart || position + needed > windowStart + windowLength) {
-      int wanted = Math.min(window.capacity(), Math.max(needed, readAheadBytes));
-      windowLength = 0; // in case the read fails
-      windowLength = fill(wanted, needed);
-      windowStart = position;
-      if (windowLength < needed) {
-        throw damaged("the file ends too early");
+    if (position < bufferStart || position + needed > bufferStart + bufferLength) {
+      int wanted = Math.min(buffer.capacity(), Math.max(needed, readAheadBytes));
+      bufferLength = 0; // in case the read fails
+      bufferLength = fill(wanted, needed);
+      bufferStart = position;
+      if (bufferLength < needed) {
+        throw damagedFileError("the file ends too early");
       }
     }
-    return (int) (position - windowStart);
+    return (int) (position - bufferStart);
   }
 
   /**
@@ -170,14 +173,14 @@ final class FrameCursor {
    */
   private int fill(int wanted, int needed) throws IOException {
     try {
-      return read(position, window.clear().limit(wanted));
+      return read(position, buffer.clear().limit(wanted));
     } catch (DamagedFileException e) {
       if (wanted == needed) {
         throw e;
       }
-      return read(position, window.clear().limit(needed));
+      return read(position, buffer.clear().limit(needed));
     } finally {
-      window.clear();
+      buffer.clear();
     }
   }
 
@@ -188,13 +191,13 @@ final class FrameCursor {
     } catch (ClosedChannelException | InterruptedIOException e) {
       throw e;
     } catch (IOException e) {
-      DamagedFileException damage = damaged("it cannot be read: " + e.getMessage());
+      DamagedFileException damage = damagedFileError("it cannot be read: " + e.getMessage());
       damage.initCause(e);
       throw damage;
     }
   }
 
-  private DamagedFileException damaged(String description) {
+  private DamagedFileException damagedFileError(String description) {
     return new DamagedFileException(file.path(), position, description, REMEDY);
   }
 }

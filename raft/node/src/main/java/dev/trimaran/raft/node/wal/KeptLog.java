@@ -35,23 +35,23 @@ public final class KeptLog {
    */
   record Location(long number, long last, long salt, @Nullable EntryBlock block) {}
 
-  private record Recent(long salt, OffsetIndex index) {}
+  private record CachedIndex(long salt, OffsetIndex index) {}
 
   /**
    * The number of recently sealed segments whose indexes stay in memory, because their index files
    * may not be written yet.
    */
-  private static final int RECENT = 4;
+  private static final int MAX_CACHED_INDEXES = 4;
 
   private final List<Span> fullSegments = new ArrayList<>();
   private final List<EntryPosition> positions = new ArrayList<>();
-  private final Map<Long, Recent> recent =
+  private final Map<Long, CachedIndex> recent =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Recent> eldest) {
-          return size() > RECENT;
+        protected boolean removeEldestEntry(Map.Entry<Long, CachedIndex> eldest) {
+          return size() > MAX_CACHED_INDEXES;
         }
       };
   private long number;
@@ -77,7 +77,7 @@ public final class KeptLog {
    */
   synchronized void add(SegmentSeal seal) {
     if (seal.firstIndex() > 0) {
-      cut(seal.firstIndex());
+      truncateFrom(seal.firstIndex());
       fullSegments.add(new Span(seal.number(), seal.firstIndex(), seal.lastIndex()));
     }
   }
@@ -95,16 +95,16 @@ public final class KeptLog {
    * @param newPositions the batch's additions to the sparse index
    * @param lastIndex the new last index of the log
    */
-  synchronized void durable(List<EntryPosition> newPositions, long lastIndex) {
+  synchronized void onBatchDurable(List<EntryPosition> newPositions, long lastIndex) {
     for (EntryPosition sample : newPositions) {
-      cut(sample.index());
+      truncateFrom(sample.index());
       positions.add(sample);
     }
     last = lastIndex;
   }
 
   /** Returns the log index of the first live entry in the active segment, or 0 if there is none. */
-  synchronized long currentFirst() {
+  synchronized long activeFirstIndex() {
     return positions.isEmpty() ? 0 : positions.getFirst().index();
   }
 
@@ -113,7 +113,7 @@ public final class KeptLog {
     OffsetIndex index = new OffsetIndex(positions);
     if (!positions.isEmpty()) {
       fullSegments.add(new Span(number, positions.getFirst().index(), last));
-      recent.put(number, new Recent(salt, index));
+      recent.put(number, new CachedIndex(salt, index));
       positions.clear();
     }
     return index;
@@ -121,7 +121,7 @@ public final class KeptLog {
 
   /** Returns the sparse index of a recently sealed segment, or null if it is no longer cached. */
   synchronized @Nullable OffsetIndex recent(long segment, long segmentSalt) {
-    Recent found = recent.get(segment);
+    CachedIndex found = recent.get(segment);
     return found != null && found.salt() == segmentSalt ? found.index() : null;
   }
 
@@ -193,7 +193,7 @@ public final class KeptLog {
    * Removes the entry at {@code index} and all later entries from the mapping, because a new leader
    * has overwritten them (Raft paper, section 5.3).
    */
-  private void cut(long index) {
+  private void truncateFrom(long index) {
     while (!positions.isEmpty() && positions.getLast().index() >= index) {
       positions.removeLast();
     }
@@ -201,9 +201,9 @@ public final class KeptLog {
       return; // the overwritten entries are all in the active segment
     }
     while (!fullSegments.isEmpty() && fullSegments.getLast().last() >= index) {
-      Span cut = fullSegments.removeLast();
-      if (cut.first() < index) {
-        fullSegments.add(new Span(cut.number(), cut.first(), index - 1));
+      Span truncateFrom = fullSegments.removeLast();
+      if (truncateFrom.first() < index) {
+        fullSegments.add(new Span(truncateFrom.number(), truncateFrom.first(), index - 1));
       }
     }
   }

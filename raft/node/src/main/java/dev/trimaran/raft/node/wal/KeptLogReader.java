@@ -29,20 +29,20 @@ public final class KeptLogReader {
    */
   private static final int SINGLE_ENTRY_BYTES = 20 << 10;
 
-  private static final int WINDOW_BYTES = 64 << 10;
+  private static final int BUFFER_BYTES = 64 << 10;
   private static final int MAX_POOLED_BUFFERS = 16;
 
   /**
    * The maximum number of attempts per read. Retries are needed because interrupting one reading
    * thread closes the file channel for all other readers too.
    */
-  private static final int ATTEMPTS = 5;
+  private static final int MAX_ATTEMPTS = 5;
 
   private final Disk disk;
   private final GroupLog logger;
   private final KeptLog log;
   private final SegmentFiles files;
-  private final ArrayBlockingQueue<byte[]> windows = new ArrayBlockingQueue<>(MAX_POOLED_BUFFERS);
+  private final ArrayBlockingQueue<byte[]> buffers = new ArrayBlockingQueue<>(MAX_POOLED_BUFFERS);
   private volatile LongConsumer onDamage = segment -> {};
 
   public KeptLogReader(Disk disk, StorageIdentity identity, KeptLog log) {
@@ -75,7 +75,7 @@ public final class KeptLogReader {
     Checks.argument(from > 0 && last >= from, "the range must not be empty");
     Checks.argument(maxEntries > 0, "maxEntries must be positive");
     Page page = new Page(last, maxEntries, maxBytes);
-    try (ReadState reading = new ReadState(maxEntries == 1 ? SINGLE_ENTRY_BYTES : WINDOW_BYTES)) {
+    try (ReadState reading = new ReadState(maxEntries == 1 ? SINGLE_ENTRY_BYTES : BUFFER_BYTES)) {
       for (long index = from; index <= last && !page.isFull(); index = from + page.count()) {
         KeptLog.Location location = log.locate(index);
         if (location == null) {
@@ -97,7 +97,7 @@ public final class KeptLogReader {
       throws IOException {
     Page page = new Page(last, maxEntries, maxBytes);
     KeptLog.Location segment = new KeptLog.Location(number, last, 0, null);
-    try (ReadState reading = new ReadState(WINDOW_BYTES)) {
+    try (ReadState reading = new ReadState(BUFFER_BYTES)) {
       for (long index = from; index <= last && !page.isFull(); index = from + page.count()) {
         read(reading, segment, index, page);
       }
@@ -133,7 +133,7 @@ public final class KeptLogReader {
           interrupted.initCause(e);
           throw interrupted;
         }
-        if (attempt == ATTEMPTS) {
+        if (attempt == MAX_ATTEMPTS) {
           throw e;
         }
       }
@@ -179,14 +179,14 @@ public final class KeptLogReader {
 
   /** The state of one read: its buffer and its open segment. */
   private final class ReadState implements AutoCloseable {
-    private final byte[] window;
+    private final byte[] buffer;
     private final int readAheadBytes;
     private SegmentFiles.@Nullable CachedSegment segment;
     private @Nullable FrameCursor cursor;
 
     ReadState(int readAheadBytes) {
-      byte[] kept = windows.poll();
-      this.window = kept == null ? new byte[WINDOW_BYTES] : kept;
+      byte[] pooled = buffers.poll();
+      this.buffer = pooled == null ? new byte[BUFFER_BYTES] : pooled;
       this.readAheadBytes = readAheadBytes;
     }
 
@@ -196,7 +196,7 @@ public final class KeptLogReader {
       EntryBlock block = cachedBlock == null ? files.block(opened, from) : cachedBlock;
       FrameCursor frames = cursor;
       if (frames == null) {
-        frames = new FrameCursor(opened.file(), opened.salt(), window, readAheadBytes);
+        frames = new FrameCursor(opened.file(), opened.salt(), buffer, readAheadBytes);
         cursor = frames;
       }
       frames.seek(block.start());
@@ -247,7 +247,7 @@ public final class KeptLogReader {
     @Override
     public void close() {
       releaseSegment();
-      windows.offer(window);
+      buffers.offer(buffer);
     }
   }
 }

@@ -28,21 +28,21 @@ final class Layout {
   // The batch header: the segment's random salt u64, sequence number u64, sequence number of the
   // last durable batch u64, length u32, frame count u32, previous batch's CRC u32, CRC u32.
   static final int BATCH_HEADER_BYTES = 40;
-  static final int BATCH_SEQUENCE = 8;
-  static final int BATCH_DURABLE = 16;
-  static final int BATCH_LENGTH = 24;
-  static final int BATCH_COUNT = 28;
-  static final int BATCH_PREVIOUS_CRC = 32;
-  static final int BATCH_CRC = 36;
+  static final int BATCH_SEQUENCE_OFFSET = 8;
+  static final int BATCH_DURABLE_OFFSET = 16;
+  static final int BATCH_LENGTH_OFFSET = 24;
+  static final int BATCH_COUNT_OFFSET = 28;
+  static final int BATCH_PREVIOUS_CRC_OFFSET = 32;
+  static final int BATCH_CRC_OFFSET = 36;
 
   // The frame header: frame kind u8, entry kind u8, reserved u16, length u32, CRC u32, index u64,
   // term u64.
   static final int FRAME_HEADER_BYTES = 28;
-  static final int FRAME_ENTRY_KIND = 1;
-  static final int FRAME_LENGTH = 4;
-  static final int FRAME_CRC = 8;
-  static final int FRAME_INDEX = 12;
-  static final int FRAME_TERM = 20;
+  static final int FRAME_ENTRY_KIND_OFFSET = 1;
+  static final int FRAME_LENGTH_OFFSET = 4;
+  static final int FRAME_CRC_OFFSET = 8;
+  static final int FRAME_INDEX_OFFSET = 12;
+  static final int FRAME_TERM_OFFSET = 20;
 
   static final byte HARD_STATE = 1;
   static final byte ENTRY = 2;
@@ -64,7 +64,7 @@ final class Layout {
    */
   static final int POSITION_STEP_BYTES = 16 << 10;
 
-  private static final String TEMPORARY = ".tmp";
+  private static final String TEMPORARY_SUFFIX = ".tmp";
 
   private Layout() {}
 
@@ -86,7 +86,7 @@ final class Layout {
    * random {@code salt} of the new segment, so each attempt uses a different name.
    */
   static String temporary(String path, long salt) {
-    return path + String.format(Locale.ROOT, ".%016x", salt) + TEMPORARY;
+    return path + String.format(Locale.ROOT, ".%016x", salt) + TEMPORARY_SUFFIX;
   }
 
   /** Returns whether a file is a temporary file left over from an unfinished rewrite. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class PreallocatedSegments {
 
   private static final int CHUNK_BYTES = 1 << 20;
-  private static final String PREFIX = "spare-";
+  private static final String SPARE_PREFIX = "spare-";
 
   private final Disk disk;
   private final WalConfig config;
@@ -64,16 +64,16 @@ final class PreallocatedSegments {
   void open(long nextNumber) throws IOException {
     number = nextNumber;
     for (String name : disk.list(Layout.DIRECTORY)) {
-      if (name.startsWith(PREFIX)) {
+      if (name.startsWith(SPARE_PREFIX)) {
         dropped.add(Layout.DIRECTORY + "/" + name);
       } else if (Layout.isLeftover(name)) {
         disk.delete(Layout.DIRECTORY + "/" + name, Disk.IoQueue.BULK, failure -> {});
       }
     }
-    prepareUnlessEarly();
+    prepareUnlessSecondSegment();
   }
 
-  private void prepareUnlessEarly() {
+  private void prepareUnlessSecondSegment() {
     boolean early = number == 2 && config.bytesOf(1) < config.segmentBytes();
     if (!early) {
       prepare();
@@ -96,7 +96,7 @@ final class PreallocatedSegments {
     }
     ready = null;
     number++;
-    prepareUnlessEarly();
+    prepareUnlessSecondSegment();
     return file;
   }
 
@@ -119,7 +119,8 @@ final class PreallocatedSegments {
     String path = Layout.path(segment);
     boolean isFullSize = config.bytesOf(segment) == config.segmentBytes();
     if (isFullSize && dropped.size() < config.spareSegments()) {
-      String spare = Layout.DIRECTORY + "/" + PREFIX + String.format(Locale.ROOT, "%016x", segment);
+      String spare =
+          Layout.DIRECTORY + "/" + SPARE_PREFIX + String.format(Locale.ROOT, "%016x", segment);
       dropped.add(spare);
       disk.rename(path, spare, Disk.IoQueue.BULK, this::dropped);
     } else {
@@ -152,7 +153,7 @@ final class PreallocatedSegments {
     String path = Layout.path(number);
     String spare = dropped.poll();
     if (spare != null) {
-      disk.rename(spare, path, Disk.IoQueue.BULK, failure -> onLoop(this::renamed, failure));
+      disk.rename(spare, path, Disk.IoQueue.BULK, failure -> onLoop(this::onFileInPlace, failure));
       return;
     }
     try {
@@ -183,7 +184,7 @@ final class PreallocatedSegments {
     }
   }
 
-  private void renamed(@Nullable IOException failure) {
+  private void onFileInPlace(@Nullable IOException failure) {
     if (failure != null) {
       // The spare segment could not be reused, so try another or create a new file.
       preparing = false;
@@ -191,13 +192,13 @@ final class PreallocatedSegments {
       return;
     }
     disk.syncDirectory(
-        Layout.DIRECTORY, Disk.IoQueue.BULK, synced -> onLoop(this::prepared, synced));
+        Layout.DIRECTORY, Disk.IoQueue.BULK, synced -> onLoop(this::onPrepared, synced));
   }
 
   private void fill(DiskFile file, long from) {
     int length = (int) Math.min(CHUNK_BYTES, config.bytesOf(number) - from);
     if (length == 0) {
-      file.sync(failure -> onLoop(f -> filled(file, f), failure));
+      file.sync(failure -> onLoop(f -> onFilled(file, f), failure));
       return;
     }
     file.writeZeros(
@@ -209,25 +210,25 @@ final class PreallocatedSegments {
                   if (f == null) {
                     fill(file, from + length);
                   } else {
-                    filled(file, f);
+                    onFilled(file, f);
                   }
                 },
                 failure));
   }
 
-  private void filled(DiskFile file, @Nullable IOException failure) {
+  private void onFilled(DiskFile file, @Nullable IOException failure) {
     file.close();
     if (failure == null) {
-      renamed(null);
+      onFileInPlace(null);
     } else {
       disk.delete(Layout.path(number), Disk.IoQueue.BULK, deleted -> {});
-      failed(failure);
+      handleFailure(failure);
     }
   }
 
-  private void prepared(@Nullable IOException failure) {
+  private void onPrepared(@Nullable IOException failure) {
     if (failure != null) {
-      failed(failure);
+      handleFailure(failure);
       return;
     }
     try {
@@ -240,7 +241,7 @@ final class PreallocatedSegments {
     }
   }
 
-  private void failed(IOException failure) {
+  private void handleFailure(IOException failure) {
     if (failure instanceof DiskFullException) {
       postpone();
     } else {

@@ -34,7 +34,7 @@ public final class Recovery {
   record Reindexed(SegmentSeal seal, OffsetIndex index) {}
 
   /** The number of bytes to read when only a segment's header or seal is needed. */
-  private static final int SMALL_BYTES = 32 << 10;
+  private static final int SEAL_READ_BYTES = 32 << 10;
 
   private final Disk disk;
   private final StorageIdentity identity;
@@ -50,7 +50,7 @@ public final class Recovery {
    * The path of a segment file whose header is neither valid nor all zeros, or null if there is no
    * such file.
    */
-  private @Nullable String unreadable;
+  private @Nullable String damagedHeaderPath;
 
   private Recovery(Disk disk, StorageIdentity identity, @Nullable KeptLog kept) {
     this.disk = disk;
@@ -119,8 +119,8 @@ public final class Recovery {
       }
       applyContinuation(segment.header());
     }
-    if (unreadable != null && (used.isEmpty() || replay.sealed())) {
-      throw damage(unreadable, 0, "the header of the segment is unreadable");
+    if (damagedHeaderPath != null && (used.isEmpty() || replay.sealed())) {
+      throw damagedFileError(damagedHeaderPath, 0, "the header of the segment is unreadable");
     } // If the last segment is not sealed, the damaged file was never used.
     DamagedFileException truncation = truncation(used);
     long last = sealPosition == Layout.SEGMENT_HEADER_BYTES ? 0 : sealPosition;
@@ -143,11 +143,11 @@ public final class Recovery {
     }
     boolean missing = used.isEmpty() || used.getLast().header().number() < end.segment();
     return missing
-        ? damage(
+        ? damagedFileError(
             Layout.path(end.segment()),
             0,
             "it is missing or empty, but previously contained entries")
-        : damage(
+        : damagedFileError(
             used.getLast().path(),
             endPosition,
             "synced data at and after this offset is no longer readable");
@@ -200,10 +200,11 @@ public final class Recovery {
     checkContinuity(segment, first);
     DiskFile file = disk.open(segment.path(), Disk.IoQueue.LOG);
     try {
-      SegmentReader reader = new SegmentReader(file, SMALL_BYTES);
+      SegmentReader reader = new SegmentReader(file, SEAL_READ_BYTES);
       SegmentReader.Batch batch = reader.batch(seal.position(), seal.salt());
       if (batch == null || batch.sequence() != seal.sequence() || batch.crc() != seal.crc()) {
-        throw damage(segment.path(), seal.position(), "the seal of the segment is unreadable");
+        throw damagedFileError(
+            segment.path(), seal.position(), "the seal of the segment is unreadable");
       }
     } finally {
       file.close();
@@ -228,7 +229,7 @@ public final class Recovery {
   }
 
   private Reindexed sealOf(KeptLog log, OpenSegment segment) {
-    long first = log.currentFirst();
+    long first = log.activeFirstIndex();
     long last = first == 0 ? 0 : log.lastIndex();
     SegmentSeal seal =
         new SegmentSeal(
@@ -258,13 +259,14 @@ public final class Recovery {
         continue;
       }
       if (unused != null) {
-        throw damage(unused, 0, "it has no readable header, although a later segment is in use");
+        throw damagedFileError(
+            unused, 0, "it has no readable header, although a later segment is in use");
       }
       if (used.isEmpty() && kept != null && number > 1) {
-        throw damage(Layout.path(1), 0, "it is missing");
+        throw damagedFileError(Layout.path(1), 0, "it is missing");
       }
       if (!used.isEmpty() && used.getLast().header().number() + 1 != number) {
-        throw damage(path, 0, "the segment before it is missing");
+        throw damagedFileError(path, 0, "the segment before it is missing");
       }
       used.add(new UsedSegment(header, path));
     }
@@ -278,7 +280,7 @@ public final class Recovery {
       return switch (SegmentHeader.kind(sector)) {
         case BLANK -> null;
         case DAMAGED -> {
-          unreadable = unreadable == null ? path : unreadable;
+          damagedHeaderPath = damagedHeaderPath == null ? path : damagedHeaderPath;
           yield null;
         }
         case VALID -> {
@@ -344,7 +346,7 @@ public final class Recovery {
       sequence = header.firstSequence();
       lastCrc = header.previousCrc();
     } else if (header.firstSequence() != sequence || header.previousCrc() != lastCrc) {
-      throw damage(segment.path(), 0, "it does not continue the segment before it");
+      throw damagedFileError(segment.path(), 0, "it does not continue the segment before it");
     }
   }
 
@@ -364,10 +366,11 @@ public final class Recovery {
         throw new OtherReleaseException(disk.describe(segment.path()), error);
       }
       if (error != null) {
-        throw damage(segment.path(), position, error);
+        throw damagedFileError(segment.path(), position, error);
       }
       if (kept != null) {
-        kept.durable(replay.indexSampler().take(batch.end()), replay.indexSampler().lastIndex());
+        kept.onBatchDurable(
+            replay.indexSampler().take(batch.end()), replay.indexSampler().lastIndex());
       }
       sealPosition = position;
       sequence++;
@@ -381,16 +384,18 @@ public final class Recovery {
   private void tail(UsedSegment segment, SegmentReader reader, long position, boolean last)
       throws IOException {
     if (segment.header().continuation() != null) {
-      throw damage(segment.path(), position, "a batch of a rewritten segment is unreadable");
+      throw damagedFileError(
+          segment.path(), position, "a batch of a rewritten segment is unreadable");
     }
     // A segment is sealed and synced before the next segment is started. An unreadable batch in any
     // segment but the last therefore cannot be a torn write.
     if (!last) {
-      throw damage(segment.path(), position, "a batch is unreadable, and a segment follows");
+      throw damagedFileError(
+          segment.path(), position, "a batch is unreadable, and a segment follows");
     }
     long proofOffset = reader.findProofOfDurability(position, segment.header().salt(), sequence);
     if (proofOffset >= 0) {
-      throw damage(
+      throw damagedFileError(
           segment.path(),
           position,
           "a batch is unreadable, but the batch at offset "
@@ -409,7 +414,8 @@ public final class Recovery {
     }
   }
 
-  private static DamagedFileException damage(String file, long offset, String description) {
+  private static DamagedFileException damagedFileError(
+      String file, long offset, String description) {
     return new DamagedFileException(file, offset, description);
   }
 }

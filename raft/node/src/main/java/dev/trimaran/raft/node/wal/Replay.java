@@ -92,19 +92,19 @@ final class Replay {
     long origin = end - frames.limit();
     while (frames.remaining() >= Layout.FRAME_HEADER_BYTES && frames.get(frames.position()) != 0) {
       int start = frames.position();
-      int length = frames.getInt(start + Layout.FRAME_LENGTH);
+      int length = frames.getInt(start + Layout.FRAME_LENGTH_OFFSET);
       int next = start + Layout.FRAME_HEADER_BYTES + length;
       if (length < 0 || next > frames.limit()) {
         return "a frame is longer than its batch";
       }
       crc.reset();
-      crc.update(frames.duplicate().limit(start + Layout.FRAME_CRC));
-      crc.update(frames.duplicate().position(start + Layout.FRAME_INDEX).limit(next));
-      if ((int) crc.getValue() != frames.getInt(start + Layout.FRAME_CRC)) {
+      crc.update(frames.duplicate().limit(start + Layout.FRAME_CRC_OFFSET));
+      crc.update(frames.duplicate().position(start + Layout.FRAME_INDEX_OFFSET).limit(next));
+      if ((int) crc.getValue() != frames.getInt(start + Layout.FRAME_CRC_OFFSET)) {
         return "the checksum of a frame does not match";
       }
       if (frames.get(start) == Layout.ENTRY) {
-        indexSampler.record(frames.getLong(start + Layout.FRAME_INDEX), origin + start);
+        indexSampler.record(frames.getLong(start + Layout.FRAME_INDEX_OFFSET), origin + start);
       }
       String error = frame(frames, start, length);
       if (error != null) {
@@ -116,8 +116,8 @@ final class Replay {
   }
 
   private @Nullable String frame(ByteBuffer frames, int start, int length) {
-    long index = frames.getLong(start + Layout.FRAME_INDEX);
-    long term = frames.getLong(start + Layout.FRAME_TERM);
+    long index = frames.getLong(start + Layout.FRAME_INDEX_OFFSET);
+    long term = frames.getLong(start + Layout.FRAME_TERM_OFFSET);
     switch (frames.get(start)) {
       case Layout.HARD_STATE ->
           hardState = new HardState(term, index == 0 ? null : new NodeId(index));
@@ -127,7 +127,7 @@ final class Replay {
       }
       case Layout.INDEX -> sealed = true;
       case Layout.ENTRY -> {
-        int kind = frames.get(start + Layout.FRAME_ENTRY_KIND);
+        int kind = frames.get(start + Layout.FRAME_ENTRY_KIND_OFFSET);
         if (kind < 0 || kind >= KINDS.length) {
           fromNewerRelease = true;
           return "an entry of the unknown kind " + kind;

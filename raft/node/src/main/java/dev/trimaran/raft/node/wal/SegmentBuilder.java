@@ -89,7 +89,7 @@ final class SegmentBuilder {
    * Returns the summary of the segment for its index file. The argument must be the bytes returned
    * by {@link #seal}.
    */
-  SegmentSeal sealed(ByteBuffer seal) {
+  SegmentSeal summary(ByteBuffer seal) {
     long at = position - seal.remaining();
     return new SegmentSeal(
         header.number(), header.salt(), first, last, state, at, sequence - 1, lastCrc);

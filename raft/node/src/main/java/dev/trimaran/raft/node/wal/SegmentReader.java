@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentReader {
 
-  private static final int WINDOW_BYTES = 4 << 20;
+  private static final int BUFFER_BYTES = 4 << 20;
 
   /** A batch with a valid checksum: its header fields and its frames. */
   record Batch(long sequence, long durable, int crc, ByteBuffer frames, long end) {}
@@ -23,11 +23,11 @@ final class SegmentReader {
   private final int readAheadBytes;
   private final long size;
   private final CRC32C crc = new CRC32C();
-  private ByteBuffer window = ByteBuffer.allocate(0);
-  private long windowStart;
+  private ByteBuffer buffer = ByteBuffer.allocate(0);
+  private long bufferStart;
 
   SegmentReader(DiskFile file) throws IOException {
-    this(file, WINDOW_BYTES);
+    this(file, BUFFER_BYTES);
   }
 
   /** Creates a reader with a read-ahead of {@code readAheadBytes} bytes. */
@@ -60,23 +60,23 @@ final class SegmentReader {
     }
     ByteBuffer header = view(position, Layout.BATCH_HEADER_BYTES);
     int start = header.position();
-    long length = Integer.toUnsignedLong(header.getInt(start + Layout.BATCH_LENGTH));
+    long length = Integer.toUnsignedLong(header.getInt(start + Layout.BATCH_LENGTH_OFFSET));
     long end = position + Layout.BATCH_HEADER_BYTES + length;
     if (header.getLong(start) != salt || end > size || length % Layout.ALIGNMENT != 0) {
       return null;
     }
     ByteBuffer batchBytes = view(position, (int) (end - position));
     start = batchBytes.position();
-    int stored = batchBytes.getInt(start + Layout.BATCH_CRC);
+    int stored = batchBytes.getInt(start + Layout.BATCH_CRC_OFFSET);
     crc.reset();
-    crc.update(batchBytes.duplicate().limit(start + Layout.BATCH_CRC));
+    crc.update(batchBytes.duplicate().limit(start + Layout.BATCH_CRC_OFFSET));
     crc.update(batchBytes.duplicate().position(start + Layout.BATCH_HEADER_BYTES));
     if ((int) crc.getValue() != stored) {
       return null;
     }
     return new Batch(
-        batchBytes.getLong(start + Layout.BATCH_SEQUENCE),
-        batchBytes.getLong(start + Layout.BATCH_DURABLE),
+        batchBytes.getLong(start + Layout.BATCH_SEQUENCE_OFFSET),
+        batchBytes.getLong(start + Layout.BATCH_DURABLE_OFFSET),
         stored,
         batchBytes.duplicate().position(start + Layout.BATCH_HEADER_BYTES),
         end);
@@ -94,7 +94,7 @@ final class SegmentReader {
    */
   int previousCrc(long position) throws IOException {
     ByteBuffer header = view(position, Layout.BATCH_HEADER_BYTES);
-    return header.getInt(header.position() + Layout.BATCH_PREVIOUS_CRC);
+    return header.getInt(header.position() + Layout.BATCH_PREVIOUS_CRC_OFFSET);
   }
 
   /**
@@ -107,12 +107,12 @@ final class SegmentReader {
   long findProofOfDurability(long position, long salt, long sequence) throws IOException {
     for (long at = position; at + Layout.BATCH_HEADER_BYTES <= size; ) {
       view(at, Layout.BATCH_HEADER_BYTES);
-      int i = (int) (at - windowStart);
-      int end = window.limit() - Layout.BATCH_HEADER_BYTES;
-      while (i <= end && window.getLong(i) != salt) {
+      int i = (int) (at - bufferStart);
+      int end = buffer.limit() - Layout.BATCH_HEADER_BYTES;
+      while (i <= end && buffer.getLong(i) != salt) {
         i += Layout.ALIGNMENT;
       }
-      at = windowStart + i;
+      at = bufferStart + i;
       Batch batch = i <= end ? batch(at, salt) : null;
       if (batch != null && batch.durable() >= sequence) {
         return at;
@@ -124,7 +124,7 @@ final class SegmentReader {
 
   private int read(long position) throws IOException {
     try {
-      return file.read(position, window);
+      return file.read(position, buffer);
     } catch (IOException e) {
       String description = "it cannot be read: " + e.getMessage();
       throw new DamagedFileException(file.path(), position, description);
@@ -133,20 +133,20 @@ final class SegmentReader {
 
   /** Returns a view of {@code length} bytes at {@code position}, reading them if necessary. */
   private ByteBuffer view(long position, int length) throws IOException {
-    if (position < windowStart || position + length > windowStart + window.limit()) {
+    if (position < bufferStart || position + length > bufferStart + buffer.limit()) {
       long wanted = Math.min(Math.max(readAheadBytes, length), size - position);
-      if (window.capacity() < wanted) {
-        window = ByteBuffer.allocate((int) wanted);
+      if (buffer.capacity() < wanted) {
+        buffer = ByteBuffer.allocate((int) wanted);
       }
-      window.clear().limit((int) Math.min(window.capacity(), size - position));
+      buffer.clear().limit((int) Math.min(buffer.capacity(), size - position));
       int read = read(position);
-      window.flip();
-      windowStart = position;
+      buffer.flip();
+      bufferStart = position;
       if (read < length) {
         throw new IOException("short read of " + file.path() + " at " + position);
       }
     }
-    int start = (int) (position - windowStart);
-    return window.duplicate().position(start).limit(start + length);
+    int start = (int) (position - bufferStart);
+    return buffer.duplicate().position(start).limit(start + length);
   }
 }

@@ -36,7 +36,7 @@ final class SegmentReplacement {
    * The maximum number of batch writes that may be pending before a blocking rewrite waits for the
    * disk.
    */
-  private static final int WRITES_AHEAD = 2;
+  private static final int MAX_PENDING_WRITES = 2;
 
   private final SegmentRewriter.Context context;
   private final Disk disk;
@@ -106,10 +106,10 @@ final class SegmentReplacement {
   /**
    * Adds the next entry.
    *
-   * @param isNew whether the entry differs from the one in the old file
+   * @param isChanged whether the entry differs from the one in the old file
    */
-  void add(Entry entry, boolean isNew) throws IOException {
-    changed |= isNew;
+  void add(Entry entry, boolean isChanged) throws IOException {
+    changed |= isChanged;
     if (builder.isFull(entry)) {
       write(builder.take());
     }
@@ -132,12 +132,12 @@ final class SegmentReplacement {
       ByteBuffer last = builder.take();
       write(last);
       ByteBuffer end = builder.seal();
-      SegmentSeal sealed = builder.sealed(end);
+      SegmentSeal sealed = builder.summary(end);
       ByteBuffer positions =
           new IndexFile(disk, context.identity()).encode(sealed, builder.index());
       write(end);
       DiskFile index = disk.open(indexTemporary, Disk.IoQueue.BULK);
-      index.write(0, positions, failure -> written(index, failure));
+      index.write(0, positions, failure -> onWritten(index, failure));
       submitted = true;
     } finally {
       if (!submitted) {
@@ -169,14 +169,14 @@ final class SegmentReplacement {
           write.complete(null);
         });
     writes.add(write);
-    while (blocking && writes.size() > WRITES_AHEAD) {
+    while (blocking && writes.size() > MAX_PENDING_WRITES) {
       writes.remove().join();
     }
   }
 
   // The following steps run in order on a disk thread.
 
-  private void written(DiskFile index, @Nullable IOException failure) {
+  private void onWritten(DiskFile index, @Nullable IOException failure) {
     IOException cause = writeFailure == null ? failure : writeFailure;
     if (cause != null) {
       index.close();
@@ -218,12 +218,12 @@ final class SegmentReplacement {
           if (failure != null) {
             failAndStop(failure);
           } else {
-            renamed();
+            onRenamed();
           }
         });
   }
 
-  private void renamed() {
+  private void onRenamed() {
     files.detach(old);
     files.release(old);
     IOException failure = writeFailure;

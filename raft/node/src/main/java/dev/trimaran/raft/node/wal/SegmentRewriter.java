@@ -29,8 +29,8 @@ import java.util.function.UnaryOperator;
  */
 public final class SegmentRewriter {
 
-  private static final byte[] NOTHING = new byte[0];
-  private static final NavigableMap<Long, Entry> NOTHING_LOST = Collections.emptyNavigableMap();
+  private static final byte[] EMPTY_DATA = new byte[0];
+  private static final NavigableMap<Long, Entry> NO_REPLACEMENTS = Collections.emptyNavigableMap();
   private static final int PAGE_ENTRIES = 1000;
   private static final int PAGE_BYTES = 1 << 20;
 
@@ -41,7 +41,7 @@ public final class SegmentRewriter {
    * @param last the index of the last live entry
    * @param bytes the size of the file
    */
-  public record Full(long number, long first, long last, long bytes) {}
+  public record FullSegmentInfo(long number, long first, long last, long bytes) {}
 
   /**
    * The parts of the node that a rewrite uses.
@@ -63,15 +63,15 @@ public final class SegmentRewriter {
   }
 
   /** Returns the full segments that end at or before {@code applied}. This method blocks. */
-  public List<Full> segments(long applied) throws IOException {
+  public List<FullSegmentInfo> segments(long applied) throws IOException {
     Disk disk = context.world().disk();
-    List<Full> segments = new ArrayList<>();
+    List<FullSegmentInfo> segments = new ArrayList<>();
     for (KeptLog.Span span : log.spans(applied)) {
       String path = Layout.path(span.number());
       if (disk.exists(path)) { // a missing segment is reported when it is read
         DiskFile file = disk.open(path, Disk.IoQueue.BULK);
         try {
-          segments.add(new Full(span.number(), span.first(), span.last(), file.size()));
+          segments.add(new FullSegmentInfo(span.number(), span.first(), span.last(), file.size()));
         } finally {
           file.close();
         }
@@ -94,13 +94,13 @@ public final class SegmentRewriter {
    * @return the size of the new file
    */
   public long rewrite(long number, long applied, UnaryOperator<Entry> rewriter) throws IOException {
-    return await(begin(number, applied, new Changes(rewriter, NOTHING_LOST), true));
+    return await(begin(number, applied, new Changes(rewriter, NO_REPLACEMENTS), true));
   }
 
   /** Works like {@link #rewrite}, but does not wait for the disk. */
   public CompletableFuture<Long> start(long number, long applied, UnaryOperator<Entry> rewriter)
       throws IOException {
-    return begin(number, applied, new Changes(rewriter, NOTHING_LOST), false);
+    return begin(number, applied, new Changes(rewriter, NO_REPLACEMENTS), false);
   }
 
   /**
@@ -208,7 +208,7 @@ public final class SegmentRewriter {
   private static Entry placeholder(Entry entry) {
     return entry.data().length == 0
         ? entry
-        : new Entry(entry.index(), entry.term(), entry.kind(), NOTHING);
+        : new Entry(entry.index(), entry.term(), entry.kind(), EMPTY_DATA);
   }
 
   private Entry rewritten(Entry entry, UnaryOperator<Entry> rewriter) {

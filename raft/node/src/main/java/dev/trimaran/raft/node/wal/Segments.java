@@ -58,7 +58,7 @@ final class Segments {
    * The update to apply when a batch becomes durable: the entry positions to add to the segment's
    * sparse index, and the new last index of the log.
    */
-  record Durable(List<EntryPosition> positions, long lastIndex) {}
+  record IndexUpdate(List<EntryPosition> positions, long lastIndex) {}
 
   Segments(
       World world,
@@ -171,17 +171,17 @@ final class Segments {
   /**
    * Advances the write position, and returns the index update to apply once the write is durable.
    */
-  Durable advance(int bytes) {
+  IndexUpdate advance(int bytes) {
     position += bytes;
     if (position > config.bytesOf(number) / 4) {
       preallocated.prepareSoon();
     }
-    return new Durable(indexSampler.take(position), indexSampler.lastIndex());
+    return new IndexUpdate(indexSampler.take(position), indexSampler.lastIndex());
   }
 
-  void durable(Durable update) {
+  void onBatchDurable(IndexUpdate update) {
     if (kept != null) {
-      kept.durable(update.positions(), update.lastIndex());
+      kept.onBatchDurable(update.positions(), update.lastIndex());
     }
     if (last != null) {
       sealed.add(last);
@@ -198,7 +198,7 @@ final class Segments {
     if (log == null) {
       return;
     }
-    long first = log.currentFirst();
+    long first = log.activeFirstIndex();
     long last = first == 0 ? 0 : log.lastIndex();
     indexes.write(
         new SegmentSeal(number, salt, first, last, state, position, sequence, crc), log.seal());

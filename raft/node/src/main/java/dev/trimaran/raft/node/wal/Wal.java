@@ -156,7 +156,7 @@ public final class Wal {
   }
 
   /** Returns whether everything that was appended is durable. */
-  public boolean idle() {
+  public boolean isIdle() {
     return !writing && queue.isEmpty();
   }
 
@@ -179,7 +179,7 @@ public final class Wal {
   }
 
   /** Returns whether new proposals should be rejected because the disk is nearly full. */
-  public boolean lowOnSpace() {
+  public boolean isLowOnSpace() {
     return preallocated.blocked() || segments.lowOnSpace();
   }
 
@@ -315,7 +315,7 @@ public final class Wal {
     writing = true;
     long position = segments.position();
     long number = segments.nextNumber() - 1;
-    Segments.Durable positions = segments.advance(encoder.encodedBytes());
+    Segments.IndexUpdate positions = segments.advance(encoder.encodedBytes());
     long started = clock.nanoTime();
     file.write(position, encoder.encoded(), this::checkFailure);
     file.sync(failure ->
@@ -324,9 +324,9 @@ public final class Wal {
             fail(failure);
           } else {
             syncTimes.record(clock.nanoTime() - started);
-            segments.durable(positions);
+            segments.onBatchDurable(positions);
             durable = new EndFile.End(number, sequence);
-            synced(onDurable, containsReset);
+            onSynced(onDurable, containsReset);
           }
         }));
     if (acknowledgeEarly) {
@@ -335,7 +335,7 @@ public final class Wal {
     }
   }
 
-  private void synced(List<Runnable> onDurable, boolean containsReset) {
+  private void onSynced(List<Runnable> onDurable, boolean containsReset) {
     if (failed) {
       return;
     }

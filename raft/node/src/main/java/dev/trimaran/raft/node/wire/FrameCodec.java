@@ -29,24 +29,24 @@ public final class FrameCodec {
   private static final int ENTRIES_FOUND = 9;
   private static final int START_CHECK = 10;
   private static final int START_CHECK_REPLY = 11;
-  private static final int COUNT_AT = 2;
+  private static final int COUNT_OFFSET = 2;
   private static final int MAX_MESSAGES = 0xffff;
-  private static final int SMALL_BYTES = 256;
-  private static final int FRAME_BYTES = 1 << 20;
+  private static final int BASE_CAPACITY_BYTES = 256;
+  private static final int TARGET_FRAME_BYTES = 1 << 20;
 
-  private static final int STORAGE_AT = 12;
+  private static final int STORAGE_ID_OFFSET = 12;
 
   private final long group;
-  private volatile long storage;
+  private volatile long storageId;
 
   /**
    * Creates a codec for one group.
    *
-   * @param storage the storage ID of this node's data directory
+   * @param storageId the storage ID of this node's data directory
    */
-  public FrameCodec(long group, long storage) {
+  public FrameCodec(long group, long storageId) {
     this.group = group;
-    this.storage = storage;
+    this.storageId = storageId;
   }
 
   /**
@@ -54,13 +54,13 @@ public final class FrameCodec {
    *
    * @param frame a buffer in which the frame starts at index 0
    */
-  public static long storage(ByteBuffer frame) {
-    return frame.getLong(STORAGE_AT);
+  public static long storageId(ByteBuffer frame) {
+    return frame.getLong(STORAGE_ID_OFFSET);
   }
 
   /** Changes this node's storage ID. */
-  public void storage(long newStorage) {
-    storage = newStorage;
+  public void storageId(long newStorage) {
+    storageId = newStorage;
   }
 
   /** Encodes messages in order, starting a new frame after about 1 MiB. */
@@ -70,12 +70,12 @@ public final class FrameCodec {
     int count = 0;
     for (Message message : messages) {
       if (out == null) {
-        out = header(MESSAGES, SMALL_BYTES + size(message));
+        out = header(MESSAGES, BASE_CAPACITY_BYTES + size(message));
         count = 0;
       }
       MessageEncoder.encode(message, out);
-      out.u16At(COUNT_AT, ++count);
-      if (out.size() >= FRAME_BYTES || count == MAX_MESSAGES) {
+      out.u16At(COUNT_OFFSET, ++count);
+      if (out.size() >= TARGET_FRAME_BYTES || count == MAX_MESSAGES) {
         frames.add(out.toBuffer());
         out = null;
       }
@@ -88,7 +88,7 @@ public final class FrameCodec {
 
   /** Encodes a request. */
   public ByteBuffer encode(Frame.Ask ask) {
-    return header(ASK, SMALL_BYTES + ask.question().length)
+    return header(ASK, BASE_CAPACITY_BYTES + ask.question().length)
         .i64(ask.id())
         .bytes(ask.question())
         .toBuffer();
@@ -96,7 +96,8 @@ public final class FrameCodec {
 
   /** Encodes the response to a request. */
   public ByteBuffer encode(Frame.Answer answer) {
-    return header(answer.failed() ? FAILED_ANSWER : ANSWER, SMALL_BYTES + answer.answer().length)
+    return header(
+            answer.failed() ? FAILED_ANSWER : ANSWER, BASE_CAPACITY_BYTES + answer.answer().length)
         .i64(answer.id())
         .bytes(answer.answer())
         .toBuffer();
@@ -104,7 +105,7 @@ public final class FrameCodec {
 
   /** Encodes a request for entries. */
   public ByteBuffer encode(Frame.EntriesWanted wanted) {
-    return header(ENTRIES_WANTED, SMALL_BYTES)
+    return header(ENTRIES_WANTED, BASE_CAPACITY_BYTES)
         .i64(wanted.id())
         .i64(wanted.first())
         .i64(wanted.last())
@@ -114,7 +115,7 @@ public final class FrameCodec {
   /** Encodes the response to a request for entries. */
   public ByteBuffer encode(Frame.EntriesFound found) {
     WireEncoder out =
-        header(ENTRIES_FOUND, SMALL_BYTES + size(found.entries()))
+        header(ENTRIES_FOUND, BASE_CAPACITY_BYTES + size(found.entries()))
             .i64(found.id())
             .i64(found.first());
     MessageEncoder.entries(found.entries(), out);
@@ -123,12 +124,12 @@ public final class FrameCodec {
 
   /** Encodes the handshake of a node that has not been admitted yet. */
   public ByteBuffer encode(Frame.Handshake handshake) {
-    return header(HANDSHAKE, SMALL_BYTES).flag(handshake.rejoining()).toBuffer();
+    return header(HANDSHAKE, BASE_CAPACITY_BYTES).flag(handshake.rejoining()).toBuffer();
   }
 
   /** Encodes the response to a handshake. */
   public ByteBuffer encode(Frame.HandshakeResponse response) {
-    return header(HANDSHAKE_RESPONSE, SMALL_BYTES)
+    return header(HANDSHAKE_RESPONSE, BASE_CAPACITY_BYTES)
         .i64(response.storageId())
         .flag(response.refused())
         .flag(response.newborn())
@@ -137,7 +138,7 @@ public final class FrameCodec {
 
   /** Encodes a startup check, which a node sends to find out whether it has lost data. */
   public ByteBuffer encode(Frame.StartCheck found) {
-    return header(START_CHECK, SMALL_BYTES)
+    return header(START_CHECK, BASE_CAPACITY_BYTES)
         .i64(found.startId())
         .i64(found.term())
         .i64(found.lastIndex())
@@ -146,7 +147,7 @@ public final class FrameCodec {
 
   /** Encodes the response to a startup check. */
   public ByteBuffer encode(Frame.StartCheckReply startCheckReply) {
-    return header(START_CHECK_REPLY, SMALL_BYTES)
+    return header(START_CHECK_REPLY, BASE_CAPACITY_BYTES)
         .i64(startCheckReply.startId())
         .flag(startCheckReply.hasLostData())
         .toBuffer();
@@ -192,7 +193,7 @@ public final class FrameCodec {
 
   /** Encodes snapshot metadata for the header of a snapshot file. */
   public static byte[] encodeMeta(SnapshotMeta meta) {
-    WireEncoder out = new WireEncoder(SMALL_BYTES);
+    WireEncoder out = new WireEncoder(BASE_CAPACITY_BYTES);
     MessageEncoder.meta(meta, out);
     ByteBuffer done = out.toBuffer();
     byte[] bytes = new byte[done.remaining()];
@@ -240,19 +241,19 @@ public final class FrameCodec {
           Message.ProposalsRefused _,
           Message.ReadIndexRequest _,
           Message.ReadIndexResponse _ ->
-          SMALL_BYTES;
+          BASE_CAPACITY_BYTES;
     };
   }
 
   private static int size(List<Entry> entries) {
     int bytes = 0;
     for (Entry entry : entries) {
-      bytes += MessageEncoder.ENTRY_BYTES + entry.data().length;
+      bytes += MessageEncoder.ENTRY_HEADER_BYTES + entry.data().length;
     }
     return bytes;
   }
 
   private WireEncoder header(int kind, int capacity) {
-    return new WireEncoder(capacity).u8(VERSION).u8(kind).u16(0).i64(group).i64(storage);
+    return new WireEncoder(capacity).u8(VERSION).u8(kind).u16(0).i64(group).i64(storageId);
   }
 }

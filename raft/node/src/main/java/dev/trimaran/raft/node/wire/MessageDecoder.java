@@ -68,7 +68,7 @@ final class MessageDecoder {
   }
 
   static List<Entry> entries(long first, WireDecoder in) throws MalformedFrameException {
-    int count = in.count(MessageEncoder.ENTRY_BYTES);
+    int count = in.count(MessageEncoder.ENTRY_HEADER_BYTES);
     List<Entry> entries = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       int kind = in.u8();

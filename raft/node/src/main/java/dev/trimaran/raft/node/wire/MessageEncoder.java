@@ -40,47 +40,49 @@ final class MessageEncoder {
   static final int REJOIN_RESPONSE = 13;
 
   /** The size of an entry without its data: kind u8, term u64, length u32. */
-  static final int ENTRY_BYTES = 13;
+  static final int ENTRY_HEADER_BYTES = 13;
 
   private MessageEncoder() {}
 
   static void encode(Message message, WireEncoder out) {
     switch (message) {
       case VoteRequest m ->
-          head(VOTE_REQUEST, m, out)
+          writeHeader(VOTE_REQUEST, m, out)
               .flag(m.pre())
               .flag(m.transfer())
               .i64(m.lastIndex())
               .i64(m.lastTerm());
-      case VoteResponse m -> head(VOTE_RESPONSE, m, out).flag(m.pre()).flag(m.granted());
+      case VoteResponse m -> writeHeader(VOTE_RESPONSE, m, out).flag(m.pre()).flag(m.granted());
       case AppendRequest m -> append(m, out);
       case AppendResponse m ->
-          head(APPEND_RESPONSE, m, out)
+          writeHeader(APPEND_RESPONSE, m, out)
               .flag(m.success())
               .i64(m.matchIndex())
               .i64(m.hintIndex())
               .i64(m.hintTerm())
               .i64(m.readContext());
-      case Message.RejoinRequest m -> head(REJOIN_REQUEST, m, out);
-      case Message.RejoinResponse m -> head(REJOIN_RESPONSE, m, out).i64(m.barrier());
+      case Message.RejoinRequest m -> writeHeader(REJOIN_REQUEST, m, out);
+      case Message.RejoinResponse m -> writeHeader(REJOIN_RESPONSE, m, out).i64(m.barrier());
       case SnapshotChunk m -> {
-        meta(m.meta(), head(SNAPSHOT_CHUNK, m, out));
+        meta(m.meta(), writeHeader(SNAPSHOT_CHUNK, m, out));
         out.i64(m.offset()).bytes(m.data()).flag(m.last());
       }
       case SnapshotResponse m ->
-          head(SNAPSHOT_RESPONSE, m, out)
+          writeHeader(SNAPSHOT_RESPONSE, m, out)
               .i64(m.snapshotIndex())
               .i64(m.nextOffset())
               .flag(m.installed());
-      case TimeoutNow m -> head(TIMEOUT_NOW, m, out);
-      case ForwardedProposals m -> proposals(m.proposals(), head(FORWARDED_PROPOSALS, m, out));
+      case TimeoutNow m -> writeHeader(TIMEOUT_NOW, m, out);
+      case ForwardedProposals m ->
+          proposals(m.proposals(), writeHeader(FORWARDED_PROPOSALS, m, out));
       case ProposalsRefused m -> {
-        head(PROPOSALS_REFUSED, m, out).i32(m.ids().size());
+        writeHeader(PROPOSALS_REFUSED, m, out).i32(m.ids().size());
         m.ids().forEach(out::i64);
         out.u8(m.why().ordinal()).i64(value(m.leader()));
       }
-      case ReadIndexRequest m -> head(READ_INDEX_REQUEST, m, out).i64(m.context());
-      case ReadIndexResponse m -> head(READ_INDEX_RESPONSE, m, out).i64(m.context()).i64(m.index());
+      case ReadIndexRequest m -> writeHeader(READ_INDEX_REQUEST, m, out).i64(m.context());
+      case ReadIndexResponse m ->
+          writeHeader(READ_INDEX_RESPONSE, m, out).i64(m.context()).i64(m.index());
     }
   }
 
@@ -91,12 +93,12 @@ final class MessageEncoder {
     nodes(meta.configuration().learners(), out);
   }
 
-  private static WireEncoder head(int type, Message message, WireEncoder out) {
+  private static WireEncoder writeHeader(int type, Message message, WireEncoder out) {
     return out.u8(type).i64(message.term());
   }
 
   private static void append(AppendRequest m, WireEncoder out) {
-    head(APPEND_REQUEST, m, out)
+    writeHeader(APPEND_REQUEST, m, out)
         .i64(m.prevIndex())
         .i64(m.prevTerm())
         .i64(m.leaderCommit())

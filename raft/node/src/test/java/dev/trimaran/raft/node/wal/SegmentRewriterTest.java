@@ -61,14 +61,14 @@ class SegmentRewriterTest {
 
     long rewrite(long number, UnaryOperator<Entry> with) throws IOException {
       long bytes = rewriter.rewrite(number, Long.MAX_VALUE, with);
-      SegmentRewriter.Full segment = segment(number);
+      SegmentRewriter.FullSegmentInfo segment = segment(number);
       for (long index = segment.first(); index <= segment.last(); index++) {
         model.computeIfPresent(index, (key, entry) -> with.apply(entry));
       }
       return bytes;
     }
 
-    SegmentRewriter.Full segment(long number) throws IOException {
+    SegmentRewriter.FullSegmentInfo segment(long number) throws IOException {
       return rewriter.segments(Long.MAX_VALUE).stream()
           .filter(one -> one.number() == number)
           .findFirst()
@@ -191,7 +191,7 @@ class SegmentRewriterTest {
     fixture.put(LogFixture.entry(cut, 3, 700)); // from the next segment but one
     fixture.write(200, 3, 1000);
     fixture.requireSame();
-    for (SegmentRewriter.Full segment : fixture.rewriter.segments(Long.MAX_VALUE)) {
+    for (SegmentRewriter.FullSegmentInfo segment : fixture.rewriter.segments(Long.MAX_VALUE)) {
       List<Long> given = new ArrayList<>();
       fixture.rewriter.rewrite(
           segment.number(),
@@ -217,7 +217,7 @@ class SegmentRewriterTest {
   @Test
   void onlyFullAppliedSegmentsMayBeRewritten() throws IOException {
     Fixture fixture = long600();
-    SegmentRewriter.Full third = fixture.segment(3);
+    SegmentRewriter.FullSegmentInfo third = fixture.segment(3);
     assertThat(fixture.rewriter.segments(third.last())).hasSize(3);
     assertThat(fixture.rewriter.segments(third.last() - 1)).hasSize(2);
     assertThatThrownBy(() -> fixture.rewriter.rewrite(3, third.last() - 1, entry -> entry))

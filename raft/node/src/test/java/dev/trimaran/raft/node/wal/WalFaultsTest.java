@@ -38,7 +38,7 @@ class WalFaultsTest {
     LogFixture log = LogFixture.open(disk);
     log.turn();
     assertThat(log.failure).hasMessage("Input/output error");
-    assertThat(log.wal.lowOnSpace()).isFalse();
+    assertThat(log.wal.isLowOnSpace()).isFalse();
   }
 
   /** The power may fail before anything of the next segment is durable. */

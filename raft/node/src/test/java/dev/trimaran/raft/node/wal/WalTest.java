@@ -292,15 +292,15 @@ class WalTest {
     MemoryDisk disk = new MemoryDisk();
     LogFixture log = new LogFixture(disk, new WalConfig(64 << 10, 16 << 10, 1, 1 << 20));
     log.batch(null, entry(1, 1, 10));
-    assertThat(log.wal.lowOnSpace()).isFalse();
+    assertThat(log.wal.isLowOnSpace()).isFalse();
     disk.usable(1 << 19);
     log.wal.checkSpace();
-    assertThat(log.wal.lowOnSpace()).isTrue();
+    assertThat(log.wal.isLowOnSpace()).isTrue();
     log.batch(null, entry(2, 1, 10));
     assertThat(log.persisted).containsExactly(1L, 2L);
     disk.usable(1 << 30);
     log.wal.checkSpace();
-    assertThat(log.wal.lowOnSpace()).isFalse();
+    assertThat(log.wal.isLowOnSpace()).isFalse();
   }
 
   @Test

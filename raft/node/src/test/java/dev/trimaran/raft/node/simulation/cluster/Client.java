@@ -58,10 +58,10 @@ public final class Client {
   private void call(Member member) {
     long number = clients.nextNumber();
     Command command = draw("k" + random.nextInt(cluster.options().keys()), number);
-    Call call = new Call(recorder.invoke(process, command), command.readOnly());
-    boolean onFollower = command.readOnly() && member.view().role() != Role.LEADER;
+    Call call = new Call(recorder.invoke(process, command), command.isReadOnly());
+    boolean onFollower = command.isReadOnly() && member.view().role() != Role.LEADER;
     CompletableFuture<Answer> reply =
-        command.readOnly()
+        command.isReadOnly()
             ? member.get(command.key())
             : clients.propose(member, call.id, number, command);
     reply.whenComplete((answer, failure) -> {

@@ -100,7 +100,7 @@ public final class Clients {
       cluster.await(what, left(deadline), member::up);
       long id = recorder.invoke(AUDITOR, command);
       CompletableFuture<Answer> reply =
-          command.readOnly()
+          command.isReadOnly()
               ? member.get(command.key())
               : propose(member, id, nextNumber(), command);
       cluster.await(what, left(deadline), () -> reply.isDone() || !member.up());

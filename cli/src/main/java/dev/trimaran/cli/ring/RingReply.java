@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param data the fields; hyphens in their names are replaced by underscores, as in JSON output
  */
-record Fields(Map<String, Object> data) {
+record RingReply(Map<String, Object> data) {
 
   /** Sends {@code RING} with the given arguments. */
-  static Fields fetch(CacheOptions connection, List<String> words) {
+  static RingReply fetch(CacheOptions connection, List<String> words) {
     try {
-      return of(connection.execute(open -> RedisReply.of(open, "RING", words)));
+      return of(connection.execute(open -> RedisReply.request(open, "RING", words)));
     } catch (CliError e) {
       if (e.message().startsWith("ERR unknown command")) {
         throw new CliError(
@@ -33,13 +33,13 @@ record Fields(Map<String, Object> data) {
   }
 
   /** Parses a list of alternating names and values. */
-  static Fields of(@Nullable Object reply) {
+  static RingReply of(@Nullable Object reply) {
     Map<String, Object> data = new LinkedHashMap<>();
     List<?> flat = reply instanceof List<?> list ? list : List.of();
     for (int i = 0; i + 1 < flat.size(); i += 2) {
       data.put(String.valueOf(flat.get(i)).replace('-', '_'), value(flat.get(i + 1)));
     }
-    return new Fields(data);
+    return new RingReply(data);
   }
 
   /**
@@ -65,8 +65,8 @@ record Fields(Map<String, Object> data) {
   }
 
   @SuppressWarnings("unchecked") // value() creates these maps.
-  List<Fields> parts(String name) {
-    return list(name).stream().map(each -> new Fields((Map<String, Object>) each)).toList();
+  List<RingReply> parts(String name) {
+    return list(name).stream().map(each -> new RingReply((Map<String, Object>) each)).toList();
   }
 
   List<?> list(String name) {

@@ -10,14 +10,14 @@ import java.util.function.IntSupplier;
  * the ID of that node or link, and the current simulated time. They do not depend on numbers drawn
  * at earlier times.
  */
-final class Dice implements Randomness {
+final class TimeKeyedRandomness implements Randomness {
 
   private final long key;
   private final IntSupplier now;
   private int time = -1;
   private int drawn;
 
-  Dice(long seed, int owner, IntSupplier now) {
+  TimeKeyedRandomness(long seed, int owner, IntSupplier now) {
     this.key = SeededRandomness.mix(SeededRandomness.mix(seed) + owner);
     this.now = now;
   }

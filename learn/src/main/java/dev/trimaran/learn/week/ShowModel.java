@@ -14,7 +14,7 @@ import java.util.Optional;
  * The grader's reference model of the seat reservations for one show. The model computes every
  * result from the full event history.
  */
-record Hall(List<ShowEvent> history) {
+record ShowModel(List<ShowEvent> history) {
 
   long seats() {
     long seats = 0;
@@ -59,20 +59,21 @@ record Hall(List<ShowEvent> history) {
       return Optional.empty();
     }
     return switch (command) {
-      case Open(int seats) -> when(seats > 0, new ShowEvent.Opened(seats));
-      case Reserve(String id, int seats) when seatsOf(id) > 0 -> when(seatsOf(id) == seats);
+      case Open(int seats) -> eventsIf(seats > 0, new ShowEvent.Opened(seats));
+      case Reserve(String id, int seats) when seatsOf(id) > 0 -> eventsIf(seatsOf(id) == seats);
       case Reserve(String id, int seats) ->
-          when(seats > 0 && sold() + seats <= seats(), new ShowEvent.Reserved(id, seats));
+          eventsIf(seats > 0 && sold() + seats <= seats(), new ShowEvent.Reserved(id, seats));
       case Cancel(String id) -> {
         var cancelled = new ShowEvent.Cancelled(id, seatsOf(id));
-        yield history.contains(cancelled) ? when(true) : when(seatsOf(id) > 0, cancelled);
+        yield history.contains(cancelled) ? eventsIf(true) : eventsIf(seatsOf(id) > 0, cancelled);
       }
-      case Resize(int seats) when seats == seats() -> when(true);
-      case Resize(int seats) -> when(seats > 0 && seats >= sold(), new ShowEvent.Resized(seats));
+      case Resize(int seats) when seats == seats() -> eventsIf(true);
+      case Resize(int seats) ->
+          eventsIf(seats > 0 && seats >= sold(), new ShowEvent.Resized(seats));
     };
   }
 
-  private static Optional<List<ShowEvent>> when(boolean allowed, ShowEvent... events) {
+  private static Optional<List<ShowEvent>> eventsIf(boolean allowed, ShowEvent... events) {
     return allowed ? Optional.of(List.of(events)) : Optional.empty();
   }
 
@@ -80,7 +81,7 @@ record Hall(List<ShowEvent> history) {
    * Returns a random command. The seat counts and the set of IDs are small, so that commands often
    * hit limits and reuse IDs.
    */
-  static ShowCommand draw(Randomness random) {
+  static ShowCommand randomCommand(Randomness random) {
     String id = "r" + random.nextInt(8);
     return switch (random.nextInt(8)) {
       case 0 -> new Open(random.nextInt(12));

@@ -9,7 +9,7 @@ import java.io.OutputStream;
  * Captures what the learner's code prints, and adds it to the trace of the current run ({@link
  * Story}). The number and length of the lines are limited.
  */
-final class Prints extends OutputStream {
+final class OutputCapture extends OutputStream {
 
   private static final int MAX_LINES = 2000;
   private static final int MAX_LINE_BYTES = 200;
@@ -18,7 +18,7 @@ final class Prints extends OutputStream {
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private int lines;
 
-  Prints(Attempt attempt) {
+  OutputCapture(Attempt attempt) {
     this.attempt = attempt;
   }
 

@@ -14,30 +14,32 @@ import java.util.stream.Collectors;
  * nodes that store each range of hash slots. The ranges are listed if there are few of them, and
  * drawn as a compact map otherwise.
  */
-final class RingPicture {
+final class RingPrinter {
 
-  private static final int MAX_LISTED = 16;
+  private static final int MAX_LISTED_RANGES = 16;
   private static final int SYMBOLS_PER_LINE = 64;
   private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
   private final RingState ring;
 
-  RingPicture(RingState ring) {
+  RingPrinter(RingState ring) {
     this.ring = ring;
   }
 
   /**
    * Prints the ring.
    *
-   * @param listed whether to list the ranges even if there are many
+   * @param listAllRanges whether to list the ranges even if there are many
    */
-  void print(PrintStream out, boolean listed) {
+  void print(PrintStream out, boolean listAllRanges) {
     nodes().print(out);
     out.println();
-    if (listed || ring.ranges().size() <= MAX_LISTED || ring.nodes().size() > LETTERS.length()) {
+    if (listAllRanges
+        || ring.ranges().size() <= MAX_LISTED_RANGES
+        || ring.nodes().size() > LETTERS.length()) {
       ranges().print(out);
     } else {
-      map(out);
+      printMap(out);
     }
     out.println();
     out.println(ring.health().line());
@@ -57,7 +59,7 @@ final class RingPicture {
             "KEYS",
             "MEMORY");
     long held = ring.nodes().stream().mapToLong(node -> node.number("in_sets_of")).sum();
-    for (Fields node : ring.nodes()) {
+    for (RingReply node : ring.nodes()) {
       boolean isAlive = RingState.isAlive(node);
       table.row(
           node.text("name"),
@@ -79,7 +81,7 @@ final class RingPicture {
    * the "leaving" state even after all of its data has moved away, so a leaving node that holds no
    * data is shown as "removed".
    */
-  private static String state(Fields node) {
+  private static String state(RingReply node) {
     String state = node.text("state");
     if (state.equals("active")) {
       return node.text("health");
@@ -105,9 +107,9 @@ final class RingPicture {
    * server that stores the shard. The first row shows the primaries, and further rows show the
    * replicas.
    */
-  private void map(PrintStream out) {
+  private void printMap(PrintStream out) {
     Map<String, String> symbols = symbols();
-    List<Fields> vnodes = ring.vnodes();
+    List<RingReply> vnodes = ring.vnodes();
     int width = RingState.SLOTS / vnodes.size();
     String legend =
         symbols.entrySet().stream()
@@ -115,14 +117,15 @@ final class RingPicture {
             .collect(Collectors.joining(", "));
     Table table = new Table("SLOTS", "", "VIRTUAL NODES (" + legend + ")");
     for (int first = 0; first < vnodes.size(); first += SYMBOLS_PER_LINE) {
-      List<Fields> line = vnodes.subList(first, Math.min(vnodes.size(), first + SYMBOLS_PER_LINE));
+      List<RingReply> line =
+          vnodes.subList(first, Math.min(vnodes.size(), first + SYMBOLS_PER_LINE));
       String slots = first * width + "-" + ((first + line.size()) * width - 1);
       table.row(slots, "primary", line(line, symbols, vnode -> vnode.text("primary")));
       int replicas =
           line.stream().mapToInt(vnode -> RingState.replicas(vnode).size()).max().orElse(0);
       for (int i = 0; i < replicas; i++) {
         int before = i;
-        Function<Fields, String> replica =
+        Function<RingReply, String> replica =
             vnode -> RingState.replicas(vnode).stream().skip(before).findFirst().orElse("");
         table.row("", "replica", line(line, symbols, replica));
       }
@@ -131,7 +134,7 @@ final class RingPicture {
   }
 
   private static String line(
-      List<Fields> vnodes, Map<String, String> symbols, Function<Fields, String> nodeName) {
+      List<RingReply> vnodes, Map<String, String> symbols, Function<RingReply, String> nodeName) {
     return vnodes.stream()
         .map(vnode -> symbols.getOrDefault(nodeName.apply(vnode), "."))
         .collect(Collectors.joining());

@@ -6,18 +6,18 @@ import java.nio.file.Path;
 import java.util.Comparator;
 
 /** A temporary directory that is deleted on close unless {@link #keep()} was called. */
-public final class Scratch implements AutoCloseable {
+public final class TempDirectory implements AutoCloseable {
 
   private final Path directory;
   private boolean keep;
 
-  private Scratch(Path directory) {
+  private TempDirectory(Path directory) {
     this.directory = directory;
   }
 
   /** Creates a directory whose name starts with {@code prefix}. */
-  public static Scratch create(String prefix) throws IOException {
-    return new Scratch(Files.createTempDirectory(prefix));
+  public static TempDirectory create(String prefix) throws IOException {
+    return new TempDirectory(Files.createTempDirectory(prefix));
   }
 
   public Path directory() {

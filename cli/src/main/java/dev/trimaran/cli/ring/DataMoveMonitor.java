@@ -17,17 +17,17 @@ import java.util.function.Predicate;
  * <p>Data moves in units of virtual nodes (shards). The cluster maintains a plan that specifies
  * which nodes should eventually store each virtual node.
  */
-final class Move {
+final class DataMoveMonitor {
 
   private static final long POLL_MILLIS = 200;
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
   private final CacheOptions connection;
   private final Output printer;
   private final String name;
   private RingState last;
 
-  Move(CacheOptions connection, Output printer, RingState before, String name) {
+  DataMoveMonitor(CacheOptions connection, Output printer, RingState before, String name) {
     this.connection = connection;
     this.printer = printer;
     this.name = name;
@@ -45,13 +45,13 @@ final class Move {
    * Waits until a newly started node has joined the ring. The ring records an incarnation number
    * for each node, which increases each time the node starts.
    *
-   * @param alive a check that throws if the node's process has exited
+   * @param livenessCheck a check that throws if the node's process has exited
    * @param previousIncarnation the node's incarnation number before this start, or 0 if the node is
    *     new
    */
-  void awaitJoin(Runnable alive, long previousIncarnation) throws InterruptedException {
+  void awaitJoin(Runnable livenessCheck, long previousIncarnation) throws InterruptedException {
     await(
-        alive,
+        livenessCheck,
         ring ->
             ring.node(name).filter(node -> node.number("run") > previousIncarnation).isPresent());
   }
@@ -59,11 +59,13 @@ final class Move {
   /** Waits until the node stores all virtual nodes that the plan assigns to it. */
   RingState awaitShare() throws InterruptedException {
     await(
-        () -> {}, ring -> ring.node(name).filter(Move::hasItsShare).isPresent() && isSettled(ring));
+        () -> {},
+        ring ->
+            ring.node(name).filter(DataMoveMonitor::hasItsShare).isPresent() && isSettled(ring));
     return last;
   }
 
-  private static boolean hasItsShare(Fields node) {
+  private static boolean hasItsShare(RingReply node) {
     return node.text("state").equals("active")
         && node.number("in_sets_of") >= node.number("planned");
   }
@@ -78,7 +80,7 @@ final class Move {
     await(
         () -> {},
         ring ->
-            ring.node(name).map(Move::isEmptyVoter).orElse(true)
+            ring.node(name).map(DataMoveMonitor::isEmptyVoter).orElse(true)
                 && isSettled(ring)
                 && !isExitPending.getAsBoolean());
   }
@@ -88,7 +90,7 @@ final class Move {
    * group. It remains listed in the ring after it is removed, so its removal is complete once it is
    * empty.
    */
-  private static boolean isEmptyVoter(Fields node) {
+  private static boolean isEmptyVoter(RingReply node) {
     return node.number("voter") == 1 && node.number("in_sets_of") + node.number("planned") == 0;
   }
 
@@ -102,7 +104,7 @@ final class Move {
         ring.nodes().stream()
             .anyMatch(node -> node.number("planned") > 0 && !RingState.isAlive(node));
     return (isAnyNodeDown || ring.health().moving() == 0)
-        && Fields.fetch(connection, List.of("PLAN")).parts("nodes").stream()
+        && RingReply.fetch(connection, List.of("PLAN")).parts("nodes").stream()
             .allMatch(node -> node.number("would_hold") == planned(ring, node.text("name")));
   }
 
@@ -111,7 +113,7 @@ final class Move {
   }
 
   private void await(Runnable check, Predicate<RingState> isDone) throws InterruptedException {
-    long movedNanos = System.nanoTime();
+    long lastProgressNanos = System.nanoTime();
     try {
       while (true) {
         check.run();
@@ -123,21 +125,21 @@ final class Move {
             return;
           }
           RingHealth health = last.health();
-          printer.rewrite(
+          printer.updateProgress(
               health.moving() + " of " + health.vnodes() + " virtual nodes are still moving ...");
           reason = health.line();
         } catch (CliError e) {
           reason = e.message();
         }
         if (!progress().equals(before)) {
-          movedNanos = System.nanoTime();
-        } else if (System.nanoTime() - movedNanos > TIMEOUT.toNanos()) {
+          lastProgressNanos = System.nanoTime();
+        } else if (System.nanoTime() - lastProgressNanos > STALL_TIMEOUT.toNanos()) {
           throw stalled(reason);
         }
         Thread.sleep(POLL_MILLIS);
       }
     } finally {
-      printer.rewrite("");
+      printer.updateProgress("");
     }
   }
 
@@ -160,7 +162,7 @@ final class Move {
         "the move for "
             + name
             + " has made no progress for "
-            + TIMEOUT.toSeconds()
+            + STALL_TIMEOUT.toSeconds()
             + " s ("
             + reason
             + ")",

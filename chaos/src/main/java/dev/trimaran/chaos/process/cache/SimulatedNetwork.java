@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * to a different loopback address. Each node thus connects to its own set of relays. This works for
  * any protocol and does not require root privileges.
  */
-final class Wires implements AutoCloseable {
+final class SimulatedNetwork implements AutoCloseable {
 
   static final String HOST = "peers.localhost";
 
@@ -58,15 +58,15 @@ final class Wires implements AutoCloseable {
     }
   }
 
-  void refuse(int node) {
-    to(node).forEach(Relay::refuse);
+  void stopListening(int node) {
+    to(node).forEach(Relay::stopListening);
   }
 
   /** Partitions a node from all other nodes, or heals that partition. */
-  void cut(int node, boolean isPartitioned) {
+  void setPartitioned(int node, boolean isPartitioned) {
     wires.stream()
         .filter(wire -> wire.from() == node || wire.to() == node)
-        .forEach(wire -> wire.relay().cut(isPartitioned));
+        .forEach(wire -> wire.relay().setPartitioned(isPartitioned));
   }
 
   @Override

@@ -13,14 +13,14 @@ import java.util.List;
  * Test data for weeks 11 and 12: the seat reservation events of three shows, in the order in which
  * an event store recorded them.
  */
-final class Season {
+final class ShowEventLog {
 
   static final List<String> SHOWS = List.of("aida", "carmen", "tosca");
 
   private final List<Recorded> events = new ArrayList<>();
   private final Randomness random;
 
-  Season(long seed) {
+  ShowEventLog(long seed) {
     random = new SeededRandomness(seed);
   }
 
@@ -38,30 +38,31 @@ final class Season {
     return List.copyOf(events.subList(first, Math.min(size(), first + max)));
   }
 
-  Season add(String show, ShowEvent event) {
+  ShowEventLog add(String show, ShowEvent event) {
     events.add(new Recorded(size(), show, event));
     return this;
   }
 
   /** Appends {@code count} events, which are produced by random valid commands. */
-  Season grow(int count) {
+  ShowEventLog appendRandomEvents(int count) {
     for (int end = size() + count; size() < end; ) {
       String show = SHOWS.get(random.nextInt(SHOWS.size()));
-      Hall hall = hall(show, size() - 1L);
-      ShowCommand command = hall.history().isEmpty() ? new ShowCommand.Open(9) : Hall.draw(random);
+      ShowModel hall = hall(show, size() - 1L);
+      ShowCommand command =
+          hall.history().isEmpty() ? new ShowCommand.Open(9) : ShowModel.randomCommand(random);
       hall.outcome(command).orElse(List.of()).forEach(event -> add(show, event));
     }
     return this;
   }
 
   /** Returns the state of a show after the events up to a position. */
-  Hall hall(String show, long position) {
+  ShowModel hall(String show, long position) {
     List<ShowEvent> history = new ArrayList<>();
     for (int i = 0; i <= position; i++) {
       if (events.get(i).show().equals(show)) {
         history.add(events.get(i).event());
       }
     }
-    return new Hall(history);
+    return new ShowModel(history);
   }
 }

@@ -13,22 +13,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Polls {@code CLUSTER SLOTS} and checks that each reply assigns every slot to exactly one primary.
  */
-final class SlotWatch {
+final class SlotChecker {
 
   private static final int SLOTS = 16_384;
 
   private final Errors errors;
-  private final AtomicInteger answers = new AtomicInteger();
+  private final AtomicInteger replyCount = new AtomicInteger();
   private final Set<String> wrong = new ConcurrentSkipListSet<>();
 
-  SlotWatch(Errors errors) {
+  SlotChecker(Errors errors) {
     this.errors = errors;
   }
 
   void poll(String name, InetSocketAddress node) {
     try (var client = new RespClient(node)) {
       client.send("CLUSTER", "SLOTS");
-      check(name, (List<?>) client.tree());
+      check(name, (List<?>) client.nestedReply());
     } catch (ErrorReply e) {
       errors.recordFailure(e, true);
     } catch (IOException _) {
@@ -37,7 +37,7 @@ final class SlotWatch {
   }
 
   void check(String name, List<?> ranges) {
-    answers.incrementAndGet();
+    replyCount.incrementAndGet();
     int[] owners = new int[SLOTS];
     for (Object each : ranges) {
       List<?> range = (List<?>) each;
@@ -54,13 +54,13 @@ final class SlotWatch {
     }
   }
 
-  int answers() {
-    return answers.get();
+  int replyCount() {
+    return replyCount.get();
   }
 
   List<String> violations() {
     List<String> found = new ArrayList<>(wrong);
-    if (answers() == 0) {
+    if (replyCount() == 0) {
       found.add("no node has answered CLUSTER SLOTS: the run proves nothing");
     }
     return found;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a test scenario: applies the past events and then passes commands to the decider. */
-final class Story<C, S, E> {
+final class DeciderScenario<C, S, E> {
 
   /**
    * The result of a scenario.
@@ -40,14 +40,14 @@ final class Story<C, S, E> {
   private S state;
   private @Nullable RuntimeException rejection;
 
-  Story(Decider<C, S, E> decider, List<E> given) {
+  DeciderScenario(Decider<C, S, E> decider, List<E> given) {
     this.decider = decider;
     this.given = given;
     this.state = decider.initial();
     given.forEach(event -> state = decider.evolve(state, event));
   }
 
-  Result<S, E> play(C command) {
+  Result<S, E> run(C command) {
     execute(command);
     return new Result<>(given, commands, events, state, rejection);
   }
@@ -56,7 +56,7 @@ final class Story<C, S, E> {
    * Simulates a write conflict. Both commands are first decided on the same state. The events of
    * {@code faster} are then committed, and {@code slower} is retried on the new state.
    */
-  Result<S, E> playConflict(C faster, C slower) {
+  Result<S, E> runConflict(C faster, C slower) {
     tryDecide(slower);
     execute(faster);
     execute(slower);

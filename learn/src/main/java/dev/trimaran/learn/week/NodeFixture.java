@@ -23,35 +23,37 @@ import java.util.stream.LongStream;
  * A test fixture that runs the learner's node as n1. The test acts as the other four nodes and
  * checks the replies.
  */
-final class Bench {
+final class NodeFixture {
 
   final Cluster cluster;
 
-  private Bench(Attempt attempt, RaftLimits limits, HardState state, long... log) {
+  private NodeFixture(Attempt attempt, RaftLimits limits, HardState state, long... log) {
     attempt.story().clear();
     cluster =
         new Cluster(
-            Setup.of(5, RaftRuns.bare(attempt), limits, Setup.Judging.NONE), 1, attempt.story());
-    cluster.preset(1, state, log);
+            Setup.of(5, RaftRuns.bare(attempt), limits, Setup.ViolationPolicy.NONE),
+            1,
+            attempt.story());
+    cluster.initializeDisk(1, state, log);
     cluster.start(1);
   }
 
   /** Creates a follower that has not voted. {@code log} lists the term of each entry. */
-  static Bench follower(Attempt attempt, long term, long... log) {
-    return new Bench(attempt, Setup.SCRIPTED, new HardState(term, null), log);
+  static NodeFixture follower(Attempt attempt, long term, long... log) {
+    return new NodeFixture(attempt, Setup.SCRIPTED, new HardState(term, null), log);
   }
 
   /** Creates a follower whose election timer expires after 100 to 200 ms. */
-  static Bench followerWithShortTimeout(Attempt attempt, long term, long... log) {
-    return new Bench(attempt, Setup.LIVELY, new HardState(term, null), log);
+  static NodeFixture followerWithShortTimeout(Attempt attempt, long term, long... log) {
+    return new NodeFixture(attempt, Setup.SHORT_TIMEOUTS, new HardState(term, null), log);
   }
 
   /** Creates a candidate in the given term. */
-  static Bench candidate(Attempt attempt, long term, long... log) {
+  static NodeFixture candidate(Attempt attempt, long term, long... log) {
     // In week 1, the learner's node does not read its saved term yet, so it must reach the
     // requested term through repeated election timeouts.
     long first = log.length == 0 ? 0 : term - 1;
-    Bench bench = follower(attempt, first, log);
+    NodeFixture bench = follower(attempt, first, log);
     for (long i = first; i < term; i++) {
       bench.cluster.timeOut(1);
     }
@@ -59,14 +61,14 @@ final class Bench {
   }
 
   /** Creates a leader in the given term. */
-  static Bench leader(Attempt attempt, long term, long... log) {
-    Bench bench = candidate(attempt, term, log);
-    bench.win();
+  static NodeFixture leader(Attempt attempt, long term, long... log) {
+    NodeFixture bench = candidate(attempt, term, log);
+    bench.winElection();
     return bench;
   }
 
   /** Delivers votes from n2 and n3 to the candidate. */
-  void win() {
+  void winElection() {
     long term = view().term();
     voteReply(2, term, true);
     voteReply(3, term, true);
@@ -78,7 +80,7 @@ final class Bench {
   }
 
   /** Advances the time by two heartbeat intervals. */
-  void waitABit() {
+  void advanceTwoHeartbeats() {
     cluster.run(60);
   }
 

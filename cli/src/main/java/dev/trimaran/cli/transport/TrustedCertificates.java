@@ -12,22 +12,22 @@ import javax.net.ssl.TrustManager;
 /**
  * Reads trusted certificates from a PEM file. Other entries, such as a private key, are ignored.
  */
-public final class Authorities {
+public final class TrustedCertificates {
 
-  private Authorities() {}
+  private TrustedCertificates() {}
 
   /** Returns a TLS context that trusts only the certificates in the file. */
   public static SSLContext context(Path file) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, of(file), null);
+      context.init(null, trustManagers(file), null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("the JVM does not support TLS", e);
     }
   }
 
-  static TrustManager[] of(Path file) {
+  static TrustManager[] trustManagers(Path file) {
     try {
       return PemFile.authorities(file);
     } catch (IOException e) {

@@ -1,11 +1,11 @@
 package dev.trimaran.chaos.process.cluster;
 
 /** Thrown when a server or cluster that should be available is unavailable. */
-public final class NoService extends RuntimeException {
+public final class UnavailableException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  public NoService(String message) {
+  public UnavailableException(String message) {
     super(message);
   }
 }
