@@ -40,7 +40,7 @@ record OtherMembers(int total, List<Member> members) {
   /**
    * Fetches the member list from a node that has responded.
    *
-   * @throws KvException if the member list is not available
+   * @throws dev.trimaran.raft.client.KvException if the member list is not available
    */
   static OtherMembers of(Map<String, EndpointStatus> statuses, Duration timeout) {
     List<String> reachable = new ArrayList<>();

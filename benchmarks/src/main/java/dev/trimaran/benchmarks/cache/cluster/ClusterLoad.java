@@ -55,7 +55,7 @@ final class ClusterLoad {
    *
    * @param shape the workload, whose command must be SET or GET; for GET, the keys must already be
    *     set
-   * @param waits whether a pipeline of writes ends with {@code WAIT 1 0}, which waits for one
+   * @param sendsWait whether a pipeline of writes ends with {@code WAIT 1 0}, which waits for one
    *     replica to acknowledge the writes
    */
   ClusterLoad(

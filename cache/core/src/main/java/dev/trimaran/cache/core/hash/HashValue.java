@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * The value of a hash. A small hash is stored as a packed list of alternating fields and values in
  * insertion order. A large hash is stored as a hash table.
  *
- * <p>{@code OBJECT_HEADER ENCODING} reports the encoding that Redis would use under the configured
- * size limits, which may differ from the actual representation. In particular, a hash may be
- * reported as {@code hashtable} but still be small enough to be stored as a list.
+ * <p>{@code OBJECT ENCODING} reports the encoding that Redis would use under the configured size
+ * limits, which may differ from the actual representation. In particular, a hash may be reported as
+ * {@code hashtable} but still be small enough to be stored as a list.
  *
  * <p>Methods return data by pointing a {@link View} at the internal storage. Such a view is valid
  * until the hash is next modified.

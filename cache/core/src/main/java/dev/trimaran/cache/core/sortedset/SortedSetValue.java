@@ -15,8 +15,8 @@ import java.util.List;
 
 /**
  * The value of a sorted set. The members are always stored in a {@link RankedMembers}. For
- * compatibility, {@code OBJECT_HEADER ENCODING} reports {@code listpack} or {@code skiplist}
- * according to the size limits that Redis uses.
+ * compatibility, {@code OBJECT ENCODING} reports {@code listpack} or {@code skiplist} according to
+ * the size limits that Redis uses.
  */
 public final class SortedSetValue implements CollectionValue, Sampleable {
 

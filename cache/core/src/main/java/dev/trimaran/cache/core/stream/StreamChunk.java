@@ -71,7 +71,8 @@ final class StreamChunk {
    * Creates a chunk from a stream node, Redis's equivalent of a chunk. A node's listpack starts
    * with two additional elements: the number of live entries and the number of deleted entries.
    *
-   * @throws BadPayloadException if the node is malformed or its IDs are not ascending
+   * @throws dev.trimaran.cache.core.rdb.BadPayloadException if the node is malformed or its IDs are
+   *     not ascending
    */
   static StreamChunk of(StreamId base, byte[] listpack) {
     ListpackReader in = ListpackReader.of(listpack);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Combines the results of several disk operations and passes them to one {@link Completion}
  * callback. The callback is called after the last operation, with the first failure, if any. The
- * operations must be on the same {@link Disk.IoQueue I/O queue}, so that they complete in order.
+ * operations must be on the same I/O queue, so that they complete in order.
  */
 final class CombinedCompletion {
 

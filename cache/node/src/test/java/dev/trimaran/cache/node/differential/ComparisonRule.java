@@ -165,7 +165,7 @@ enum ComparisonRule {
   /**
    * Whether one server is true to itself.
    *
-   * @param told its answers so far in this step; the last one is judged
+   * @param answers its answers so far in this step; the last one is judged
    */
   boolean consistent(List<Answer> answers) {
     Answer last = answers.get(answers.size() - 1);

@@ -13,7 +13,7 @@ import java.util.List;
  * @param stream the stream name, or an empty string for {@code $all}
  * @param from the revision or position at which to start: -1 for the beginning, {@link
  *     Long#MAX_VALUE} for the end. The value is exclusive for subscriptions and for backward reads
- *     of {@code $readsAll}, and inclusive for all other reads
+ *     of {@code $all}, and inclusive for all other reads
  * @param count the maximum number of events, or {@link Long#MAX_VALUE} for no limit
  * @param subscription whether the call stays open after the last event and delivers new events
  * @param interval the number of events that a filtered subscription scans between progress reports
