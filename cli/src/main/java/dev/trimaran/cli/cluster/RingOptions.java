@@ -18,15 +18,15 @@ final class RingOptions {
       description =
           "Number of virtual nodes (shards) of the cache: 1 or 256. With 1, one node serves all"
               + " keys and another node holds a replica. With 256, the keys are sharded across all"
-              + " nodes (default: 1; a single node runs a standalone cache).")
+              + " nodes. The default is 1, except that --nodes 1 runs a standalone cache.")
   @Nullable Integer vnodes;
 
   @Option(
       names = "--cache-cluster-port",
       paramLabel = "P",
       description =
-          "Port of node 1 for Redis Cluster clients. The cache nodes communicate with each other on"
-              + " port P+1 (default: --port-base + 4622, normally 7001).")
+          "Port of node 1 for Redis Cluster clients (default: 7001, shifted by as much as"
+              + " --port-base differs from 2379). Port P+1 is used between the cache nodes.")
   @Nullable Integer clusterPort;
 
   /** Rejects invalid options. These checks do not depend on whether a cluster already exists. */

@@ -61,8 +61,8 @@ public final class UpCommand implements Callable<Integer> {
       paramLabel = "P",
       description =
           "Port on which node 1 serves the key-value store (default: 2379). Node 1 uses P+1 to"
-              + " communicate with its peers. The ports of each further node are 10 higher than"
-              + " those of the previous node.")
+              + " communicate with its peers. Each subsequent node adds 10 to every port, as"
+              + " in 2379, 2389, 2399.")
   @Nullable Integer portBase;
 
   @Option(
@@ -77,7 +77,9 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--events-port",
       paramLabel = "P",
-      description = "Event store port of node 1 (default: --port-base - 266, normally 2113).")
+      description =
+          "Event store port of node 1 (default: 2113, shifted by as much as --port-base differs"
+              + " from 2379).")
   @Nullable Integer eventsPort;
 
   @Option(names = "--no-events", description = "Do not run the event store.")
@@ -107,8 +109,8 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--chaos",
       description =
-          "Allow fault injection with trimaran fault and from the dashboard, until the next"
-              + " trimaran down.")
+          "Allow 'trimaran fault' and the dashboard to inject faults, until the cluster is"
+              + " stopped with 'trimaran down'.")
   boolean chaos;
 
   @Option(

@@ -24,7 +24,7 @@ final class StoreWeek {
   private static final Rule NO_GAPS =
       new Rule(
           "No Gaps",
-          "Positions number all events, and revisions number the events of one stream. Both start"
+          "An event has a position in the whole store and a revision in its stream. Both start"
               + " at 0 and have no gaps, and reads return events in that order.",
           "Which position and revision does the next event get? What does a read beyond the end of"
               + " a stream return?",
@@ -38,7 +38,7 @@ final class StoreWeek {
           "An append succeeds if and only if the stream is at the revision that the writer"
               + " expects.",
           "Two writers have read a stream at the same revision, and the first one has appended."
-              + " Which information is the second writer missing when it appends?",
+              + " What has changed in the stream since the second writer read it?",
           "In append(), compare the expected revision with the stream's revision before you write."
               + " An empty stream is at revision -1.",
           SOURCE);
@@ -155,7 +155,8 @@ final class StoreWeek {
 
     void append(Request request) {
       story.add(
-          "append %s to %s, expecting %d", request.ids(), request.stream(), request.expected());
+          "append %s to %s with expected revision %d",
+          request.ids(), request.stream(), request.expected());
       AppendOutcome outcome = store.append(request.stream(), request.expected(), request.ids());
       String lastId = request.ids().getLast();
       Optional<StoredEvent> known =
@@ -204,7 +205,7 @@ final class StoreWeek {
     /**
      * Starts a valid append and simulates a crash during it. The append is then retried.
      *
-     * @param call the number of the journal call that crashes, starting at 1
+     * @param call which journal call crashes (1 for the first call)
      * @param survivors the number of unsynced frames that survive the crash
      */
     void crashDuring(Request request, int call, int survivors) {
@@ -220,7 +221,7 @@ final class StoreWeek {
       int more = frames.stream().mapToInt(List::size).sum() - expectedEvents.size();
       ATOMIC.require(
           more == 0 || more == request.ids().size(),
-          "the journal has %d of the %d events",
+          "the journal has %d of the %d events of the interrupted append",
           more,
           request.ids().size());
       if (more > 0) {
@@ -245,7 +246,7 @@ final class StoreWeek {
             Step.example("expect", "rejects a stale writer", StoreWeek::expect),
             Step.example("retry", "recognizes a retry", StoreWeek::retry),
             Step.story("restart", "recovers from its journal", StoreWeek::restart),
-            Step.story("torn", "survives a crash during any call", StoreWeek::torn),
+            Step.story("torn", "survives a crash at any point of an append", StoreWeek::torn),
             Step.seeds("power-failures", "never loses or duplicates events", StoreWeek::seeds)));
   }
 
@@ -266,7 +267,10 @@ final class StoreWeek {
     }
     List<StoredEvent> earlier = run.store.readAll(0);
     run.append(run.request("order-2", 1, 1));
-    NO_GAPS.expect("the size of a list that was read before this append", 5, earlier.size());
+    NO_GAPS.expect(
+        "the size of a list that was returned earlier (an append must not change it)",
+        5,
+        earlier.size());
   }
 
   private static void expect(Attempt attempt) {

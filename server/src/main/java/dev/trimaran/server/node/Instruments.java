@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tracing and fault injection hooks of a node.
  *
- * @param trace receives the trace lines of all Raft groups, or null if tracing is disabled
+ * @param trace the consumer of the trace lines of all Raft groups, or null if tracing is disabled
  */
 public record Instruments(@Nullable Consumer<String> trace, LinkFaults faults) {
 

@@ -36,7 +36,7 @@ final class Lags {
     return new Lags(lags, arrived);
   }
 
-  /** Returns the number of notifications that arrived in time. */
+  /** Returns the number of notifications that arrived before the benchmark stopped waiting. */
   int arrived() {
     return arrived;
   }

@@ -48,7 +48,13 @@ final class SlotChecker {
     }
     for (int slot = 0; slot < SLOTS; slot++) {
       if (owners[slot] != 1) {
-        wrong.add("CLUSTER SLOTS of " + name + " had " + owners[slot] + " nodes for slot " + slot);
+        wrong.add(
+            name
+                + " reported "
+                + owners[slot]
+                + " primaries for slot "
+                + slot
+                + " in CLUSTER SLOTS");
         return;
       }
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerRequests {
 
-  /** A request from a client of this node. */
+  /** A request that the application on this node sends to a peer. */
   record Request(NodeId peer, byte[] payload, long timeoutNanos, CompletableFuture<byte[]> answer) {
 
     static Request of(NodeId peer, byte[] payload, Duration timeout) {
@@ -160,7 +160,7 @@ final class PeerRequests {
     if (failure != null || bytes == null) {
       answer = new Frame.Answer(id, true, String.valueOf(failure).getBytes(UTF_8));
     } else if (bytes.length > maxBytes) {
-      String message = "its answer exceeds " + maxBytes + " bytes";
+      String message = "the response exceeds " + maxBytes + " bytes";
       answer = new Frame.Answer(id, true, message.getBytes(UTF_8));
     } else {
       answer = new Frame.Answer(id, false, bytes);

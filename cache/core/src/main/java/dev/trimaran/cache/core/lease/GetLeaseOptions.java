@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.model.Word;
  *     holds the lease
  * @param untilMs the end of the wait in milliseconds since the Unix epoch, or 0 to wait
  *     indefinitely
- * @param earlyMs the expected time that loading the value takes, in milliseconds, or 0 to disable
+ * @param earlyMs how long loading the value is expected to take, in milliseconds, or 0 to disable
  *     early refresh. With early refresh, a client may be granted the lease before the value is
  *     stale. The probability rises as the value gets closer to becoming stale.
  */

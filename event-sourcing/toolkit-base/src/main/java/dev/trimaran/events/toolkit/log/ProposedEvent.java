@@ -10,7 +10,7 @@ import java.util.UUID;
  * @param id the event id, which the store uses to detect a duplicate append
  * @param type the event type, which must not be empty
  * @param data the payload
- * @param metadata a JSON object with metadata, or an empty array
+ * @param metadata the metadata as a JSON object, or zero bytes if there is none
  * @param tags labels such as {@code course:1} that queries can match
  */
 public record ProposedEvent(
