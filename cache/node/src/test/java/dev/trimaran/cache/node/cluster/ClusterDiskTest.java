@@ -58,7 +58,17 @@ final class ClusterDiskTest {
       assertThat(client.ask("DBSIZE")).isEqualTo(":" + (KEYS + 1));
       assertThat(client.text("LINDEX list77 0")).isEqualTo("a77");
       assertThat(client.ask("PEXPIRETIME mortal")).isEqualTo(":4102444800000");
+      awaitLibrary(client);
       assertThat(client.ask("FCALL one 0")).isEqualTo(":1");
+    }
+  }
+
+  /** Libraries reach the other nodes asynchronously, through the cluster's table. */
+  private static void awaitLibrary(PlainClient client) throws IOException {
+    for (int attempt = 0; attempt < 100_000; attempt++) {
+      if (client.text("FUNCTION DUMP").contains("name=lib")) {
+        return;
+      }
     }
   }
 
@@ -99,6 +109,7 @@ final class ClusterDiskTest {
             new PlainClient(
                 cluster.plain(RunningCluster.number(cluster.row("").inSync().getLast())))) {
       fill(cluster.plain(1));
+      awaitLibrary(copy);
       assertThat(copy.ask("SAVE")).isEqualTo("+OK");
       copy.ask("CONFIG GET dbfilename");
       copy.bulk(copy.line());
