@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,28 +51,46 @@ final class ViewSwap {
     clear(db, projection.name());
     for (String table : projection.tables()) {
       if (columns(db, table + "_g" + from).equals(columns(db, table + "_g" + to))) {
-        Dialect.execute(
-            db,
-            "CREATE VIEW %s AS %s UNION ALL %s"
-                .formatted(
-                    viewName(table), rows(projection, table, from), rows(projection, table, to)));
+        createView(db, projection.name(), table, from, to);
         dialect.pointView(db, table, viewName(table));
       }
     }
   }
 
-  private static String rows(Projection projection, String table, int generation) {
-    return String.format(
-        Locale.ROOT,
-        "SELECT t.* FROM trimaran_projections p JOIN %s_g%d t ON p.generation = %d WHERE p.name ="
-            + " '%s'",
-        table,
-        generation,
-        generation,
-        projection.name());
+  /**
+   * Creates the view that selects the rows of the current generation. A query must read the
+   * registry row exactly once, because a query that was prepared before the swap has no snapshot of
+   * the registry, and can see a commit that happens while it runs. If each generation had its own
+   * condition, such a query would return the rows of both. The outer join prevents H2 from
+   * reordering the tables and looking up the registry once per row.
+   */
+  static void createView(Connection db, String projection, String table, int from, int to)
+      throws SQLException {
+    String selected =
+        columns(db, table + "_g" + to).stream()
+            .map(column -> "t.\"" + column.name().replace("\"", "\"\"") + "\"")
+            .collect(Collectors.joining(", "));
+    Dialect.execute(
+        db,
+        String.format(
+            Locale.ROOT,
+            """
+            CREATE VIEW %1$s AS SELECT %2$s FROM trimaran_projections p
+            LEFT JOIN (SELECT %4$d AS trimaran_generation, g.* FROM %3$s_g%4$d g
+              UNION ALL SELECT %5$d, g.* FROM %3$s_g%5$d g) t ON t.trimaran_generation = p.generation
+            WHERE p.name = '%6$s' AND t.trimaran_generation IS NOT NULL
+            """,
+            viewName(table),
+            selected,
+            table,
+            from,
+            to,
+            projection));
   }
 
-  private static List<String> columns(Connection db, String table) throws SQLException {
+  private record Column(String name, String type) {}
+
+  private static List<Column> columns(Connection db, String table) throws SQLException {
     return Database.query(
         db,
         """
@@ -79,7 +98,7 @@ final class ViewSwap {
         WHERE table_schema = CURRENT_SCHEMA AND UPPER(table_name) = UPPER(?)
         ORDER BY ordinal_position\
         """,
-        row -> row.getString(1) + " " + row.getString(2),
+        row -> new Column(row.getString(1), row.getString(2)),
         table);
   }
 
