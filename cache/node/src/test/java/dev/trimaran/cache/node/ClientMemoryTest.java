@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.cache.node.clients.PlainClient;
 import dev.trimaran.cache.node.clients.RunningCache;
 import java.io.IOException;
+import java.net.SocketException;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,7 +87,11 @@ final class ClientMemoryTest {
     assertThat(other.text("CLIENT LIST")).containsPattern("multi=20 .*multi-mem=10\\d{5} ");
     String[] more = new String[80];
     Arrays.fill(more, request);
-    slow.send(more);
+    try {
+      slow.send(more);
+    } catch (SocketException closed) {
+      // The server may evict the client before it has written all of its requests.
+    }
     while (isSlowThere()) {
       assertThat(other.ask("PING")).isEqualTo("+PONG");
     }

@@ -12,6 +12,7 @@ import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,12 +104,24 @@ final class HeapTest {
         assertThat(client.ask("SET k v")).isEqualTo("+OK");
       }
       client.ask("BLPOP nothing 0.2"); // what they have sent is read
+      awaitAtMostFiveClients(client);
       assertThat(client.text("INFO clients")).containsPattern("connected_clients:[1-5]\\s");
       assertThat(client.text("INFO stats"))
           .containsPattern("client_query_buffer_limit_disconnections:1\\d\\s");
     } finally {
       for (PlainClient each : greedy) {
         each.close();
+      }
+    }
+  }
+
+  /** The server disconnects a client only after it has read enough of the client's request. */
+  private static void awaitAtMostFiveClients(PlainClient client) throws IOException {
+    Pattern few = Pattern.compile("connected_clients:[1-5]\\s");
+    long began = System.nanoTime();
+    while (System.nanoTime() - began < TimeUnit.SECONDS.toNanos(20)) {
+      if (few.matcher(client.text("INFO clients")).find()) {
+        return;
       }
     }
   }

@@ -146,11 +146,11 @@ final class InfoTest {
       // After a start, obsolete files are deleted and log headers are written in the background.
       long reported;
       long stored;
-      int attempts = 0;
+      long pollStart = System.nanoTime();
       do {
         reported = number(client, "persistence", "aof_current_size");
         stored = storedBytes();
-      } while (reported != stored && ++attempts < 10_000);
+      } while (reported != stored && System.nanoTime() - pollStart < TimeUnit.SECONDS.toNanos(20));
       assertThat(reported).isEqualTo(stored);
     }
   }
@@ -159,7 +159,7 @@ final class InfoTest {
     try (Stream<Path> files = Files.list(directory)) {
       long size = 0;
       for (Path file : files.filter(each -> each.toString().contains("cache-0")).toList()) {
-        size += Files.size(file);
+        size += file.toFile().length(); // Zero if the file was deleted after it was listed.
       }
       return size;
     }

@@ -120,14 +120,22 @@ final class SaveTest {
         RunningCache cache = RunningCache.start(disk, Durability.NONE);
         PlainClient client = new PlainClient(cache.address())) {
       fill(client);
-      client.send("BGSAVE", "BGSAVE", "SAVE", "BGSAVE SCHEDULE", "BGREWRITEAOF", "BGSAVE NEVER");
+      // The SET is in the same pipeline, so that it runs before the scheduled snapshot starts.
+      client.send(
+          "BGSAVE",
+          "BGSAVE",
+          "SAVE",
+          "BGSAVE SCHEDULE",
+          "BGREWRITEAOF",
+          "BGSAVE NEVER",
+          "SET key:0 scheduled");
       assertThat(client.line()).isEqualTo("+Background saving started");
       assertThat(client.line()).isEqualTo(BUSY);
       assertThat(client.line()).isEqualTo(BUSY);
       assertThat(client.line()).isEqualTo("+Background saving scheduled");
       assertThat(client.line()).isEqualTo("+Background append only file rewriting scheduled");
       assertThat(client.line()).isEqualTo("-ERR syntax error");
-      client.ask("SET key:0 scheduled");
+      assertThat(client.line()).isEqualTo("+OK");
       untilSaved(client);
     }
     try (FileDisk disk = FileDisk.open(directory, "test-cache");

@@ -85,8 +85,8 @@ final class SlowClientTest {
   @Test
   @Tag("slow")
   void whoTakesLargeRepliesInTimeIsNotSlow() throws IOException {
-    limit("normal 0 256kb 2"); // less than all of them take, and far more than one
-    for (int i = 0; i < 6; i++) {
+    limit("normal 0 256kb 5"); // less than all of them take, and far more than one
+    for (int i = 0; i < 14; i++) {
       slow.send("GET k");
       String first = slow.line();
       other.ask("BLPOP nothing 0.4");

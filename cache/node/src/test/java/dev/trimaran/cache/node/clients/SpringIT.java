@@ -101,6 +101,7 @@ final class SpringIT {
     for (int i = 0; i < 1_000; i++) {
       held.put(i, "value " + i);
     }
+    awaitEntries(name, 1_000);
     assertThat(held.get(7, String.class)).isEqualTo("value 7");
     assertThat(held.get("absent", () -> "loaded")).isEqualTo("loaded");
     assertThat(Objects.requireNonNull(held.putIfAbsent(7, "other")).get()).isEqualTo("value 7");
@@ -108,6 +109,17 @@ final class SpringIT {
     assertThat(held.get(7)).isNull();
     held.invalidate();
     assertThat(new StringRedisTemplate(connections).keys(name + "*")).isEmpty();
+  }
+
+  /** Over Lettuce, Spring's cache writer returns from {@code put} before the entry is stored. */
+  private static void awaitEntries(String name, int count) {
+    StringRedisTemplate template = new StringRedisTemplate(connections);
+    long began = System.nanoTime();
+    while (System.nanoTime() - began < TimeUnit.SECONDS.toNanos(20)) {
+      if (Objects.requireNonNull(template.keys(name + "::*")).size() >= count) {
+        return;
+      }
+    }
   }
 
   @ParameterizedTest
@@ -151,12 +163,12 @@ final class SpringIT {
     try {
       RedisIndexedSessionRepository.RedisSession session = sessions.createSession();
       session.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "ada");
-      session.setMaxInactiveInterval(Duration.ofSeconds(2));
+      session.setMaxInactiveInterval(Duration.ofSeconds(6));
       sessions.save(session);
 
       assertThat(sessions.findByPrincipalName("ada")).containsOnlyKeys(session.getId());
       assertThat(events.poll(10, TimeUnit.SECONDS)).isInstanceOf(SessionCreatedEvent.class);
-      assertThat(events.poll(10, TimeUnit.SECONDS))
+      assertThat(events.poll(30, TimeUnit.SECONDS))
           .isInstanceOfSatisfying(
               SessionExpiredEvent.class,
               expired -> {

@@ -39,10 +39,11 @@ final class CacheListenerTest {
   }
 
   private void limits(int clients, long queryBytes, int frameSeconds) {
-    limits(clients, queryBytes, frameSeconds, ClientLimits.DEFAULT.waitingBytes());
+    limits(clients, queryBytes, frameSeconds, ClientLimits.DEFAULT.waitingBytes(), 60);
   }
 
-  private void limits(int clients, long queryBytes, int frameSeconds, long waitingBytes) {
+  private void limits(
+      int clients, long queryBytes, int frameSeconds, long waitingBytes, int stuckSeconds) {
     ClientLimits usual = ClientLimits.DEFAULT;
     listener.limits(
         new ClientLimits(
@@ -53,7 +54,7 @@ final class CacheListenerTest {
             usual.keepAliveSeconds(),
             frameSeconds,
             waitingBytes,
-            1,
+            stuckSeconds,
             usual.normal(),
             usual.pubsub()));
   }
@@ -189,7 +190,7 @@ final class CacheListenerTest {
 
   @Test
   void whoDoesNotReadIsNotReadFromWhereTooMuchWaits() throws Exception {
-    limits(10, 1 << 30, 0, 1 << 20);
+    limits(10, 1 << 30, 0, 1 << 20, 60);
     try (ByteClient slow = connect();
         ByteClient other = connect()) {
       String request = "*2\r\n$4\r\nECHO\r\n$100000\r\n" + "x".repeat(100_000) + "\r\n";
@@ -212,7 +213,7 @@ final class CacheListenerTest {
 
   @Test
   void whoNeverReadsWhileTooMuchWaitsIsClosed() throws Exception {
-    limits(10, 1 << 30, 0, 1 << 20);
+    limits(10, 1 << 30, 0, 1 << 20, 1);
     String request = "*2\r\n$4\r\nECHO\r\n$100000\r\n" + "x".repeat(100_000) + "\r\n";
     try (ByteClient stuck = connect();
         ByteClient other = connect()) {
