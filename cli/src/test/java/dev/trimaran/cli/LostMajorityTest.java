@@ -77,12 +77,17 @@ class LostMajorityTest {
     }
   }
 
-  private void assertFails(int exit, String message, String... words) throws IOException {
+  private void assertFails(int exit, String message, int timeoutSeconds, String... words)
+      throws IOException {
     String endpoints = "127.0.0.1:" + node.getPort() + "," + closedPort() + "," + closedPort();
     String[] line = new String[words.length + 4];
     System.arraycopy(words, 0, line, 0, words.length);
     System.arraycopy(
-        new String[] {"--timeout", "1", "--endpoints", endpoints}, 0, line, words.length, 4);
+        new String[] {"--timeout", Integer.toString(timeoutSeconds), "--endpoints", endpoints},
+        0,
+        line,
+        words.length,
+        4);
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     PrintStream errors = new PrintStream(err, true, StandardCharsets.UTF_8);
     PrintStream out = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
@@ -96,6 +101,7 @@ class LostMajorityTest {
     assertFails(
         1,
         "the cluster is currently unavailable: 1 of 3 nodes can be reached, and none of them knows a leader",
+        1,
         "kv",
         "get",
         "k");
@@ -104,9 +110,11 @@ class LostMajorityTest {
   @Test
   @Tag("slow")
   void aWriteSaysSoTooAndThatItMayHaveHappened() throws IOException {
+    // The outcome is unknown only if the write reaches the node before the timeout expires.
     assertFails(
         5,
         "may or may not have happened: 1 of 3 nodes can be reached, and none of them knows a leader",
+        30,
         "kv",
         "put",
         "k",

@@ -124,6 +124,16 @@ class CacheClusterTest {
     }
   }
 
+  /** Polls for a sample, because a node refreshes its cluster metrics only once per heartbeat. */
+  private String awaitMetric(int node, String sample) throws Exception {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    String page;
+    do {
+      page = get(node, Port.CLIENT, "/metrics").body();
+    } while (!page.contains(sample) && System.nanoTime() - deadline < 0);
+    return page;
+  }
+
   @Test
   @Tag("slow")
   void storesThatNeverHadTheTableBeginItAndTheCacheOfOneGetsCopies() throws Exception {
@@ -143,7 +153,7 @@ class CacheClusterTest {
     }
     awaitReady();
     assertThat(get(2, Port.CLIENT, "/readyz?verbose").body()).contains("[+]cache ok");
-    assertThat(get(2, Port.CLIENT, "/metrics").body())
+    assertThat(awaitMetric(2, "trimaran_cache_ring_nodes 3"))
         .containsPattern("etcd_network_peer_sent_bytes_total\\{To=\"\\w+\"} [1-9]")
         .containsPattern("etcd_network_peer_received_bytes_total\\{From=\"\\w+\"} [1-9]")
         .contains("trimaran_cache_ring_nodes 3", "trimaran_cache_ring_takeovers_total ");

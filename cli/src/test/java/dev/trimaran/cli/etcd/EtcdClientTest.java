@@ -28,6 +28,9 @@ class EtcdClientTest {
   private static final EtcdMessage PUT =
       new EtcdMessage().with("key", "k".getBytes(UTF_8)).with("value", "v".getBytes(UTF_8));
 
+  /** The timeout for tests that may wait until it expires. */
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
+
   private final List<AutoCloseable> open = new ArrayList<>();
   private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
 
@@ -39,8 +42,12 @@ class EtcdClientTest {
   }
 
   private static EtcdClient client(String... endpoints) {
+    return client(Duration.ofSeconds(30), endpoints);
+  }
+
+  private static EtcdClient client(Duration timeout, String... endpoints) {
     return new EtcdClient(
-        KvClientConfig.of(List.of(endpoints)).withTimeout(Duration.ofSeconds(2)).withoutWaiting());
+        KvClientConfig.of(List.of(endpoints)).withTimeout(timeout).withoutWaiting());
   }
 
   /** A gateway with one answer to everything. */
@@ -195,7 +202,7 @@ class EtcdClientTest {
           take(connection);
           connection.getInputStream().read();
         });
-    KvException failure = failure(client(silent), EtcdCall.PUT);
+    KvException failure = failure(client(SHORT_TIMEOUT, silent), EtcdCall.PUT);
     assertThat(failure.definite()).isFalse();
     assertThat(failure.text()).contains("no response within");
   }
@@ -203,9 +210,11 @@ class EtcdClientTest {
   @Test
   void aReadGoesOnWhereANodeIsSilent() throws IOException {
     String silent = port(connection -> connection.getInputStream().readAllBytes());
+    // The attempt timeout also applies to the gateway that responds.
     KvClientConfig config =
         KvClientConfig.of(List.of(silent, gateway(200, "{\"count\":\"1\"}")))
-            .withAttemptTimeout(Duration.ofMillis(100));
+            .withTimeout(Duration.ofSeconds(30))
+            .withAttemptTimeout(SHORT_TIMEOUT);
     assertThat(new EtcdClient(config).call(EtcdCall.RANGE, PUT).number("count")).isEqualTo(1);
   }
 
@@ -215,9 +224,10 @@ class EtcdClientTest {
   @Test
   void aPortThatSpeaksSomethingElseHasDoneNothing() throws IOException {
     String other = port(connection -> connection.getInputStream().read());
-    assertThat(failure(client(other), EtcdCall.PUT).definite()).isTrue();
+    assertThat(failure(client(SHORT_TIMEOUT, other), EtcdCall.PUT).definite()).isTrue();
     String page = gateway(404, "404 page not found");
-    assertThatThrownBy(() -> client(page).call(EtcdCall.PUT, PUT)).isInstanceOf(KvException.class);
+    assertThatThrownBy(() -> client(SHORT_TIMEOUT, page).call(EtcdCall.PUT, PUT))
+        .isInstanceOf(KvException.class);
     assertThat(requests).hasSize(1);
   }
 }

@@ -246,6 +246,7 @@ class JetcdIT {
     assertThatThrownBy(() -> get(client.getKVClient().get(bytes("compact/k"), past)))
         .hasMessageContaining("required revision has been compacted");
 
+    awaitAppliedOnEveryNode();
     var failures = new LinkedBlockingQueue<Throwable>();
     var option = WatchOption.builder().withRevision(old).build();
     try (var watcher =
@@ -332,6 +333,18 @@ class JetcdIT {
       assertThat(get(waiter).getKey()).isEqualTo(bytes("ha/lock/" + Long.toHexString(second)));
       get(election.resign(won.getLeader()));
       assertThat(get(candidate).getLeader().getLease()).isEqualTo(second);
+    }
+  }
+
+  /**
+   * Waits until every node has applied all acknowledged requests, by a linearizable read on each. A
+   * watch is served from the local state of whichever node the client picks.
+   */
+  private static void awaitAppliedOnEveryNode() {
+    for (String endpoint : cluster.endpoints()) {
+      try (Client single = Client.builder().endpoints("http://" + endpoint).build()) {
+        get(single.getKVClient().get(bytes("barrier")));
+      }
     }
   }
 

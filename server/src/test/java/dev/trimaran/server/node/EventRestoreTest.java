@@ -117,20 +117,26 @@ class EventRestoreTest {
     }
   }
 
-  /** Appends until told to stop; an event whose fate is unknown is sent again. */
+  /**
+   * Appends until told to stop. An append with an unknown outcome is retried even after that,
+   * because the returned count would otherwise miss an event that may have been written.
+   */
   private static CompletableFuture<Integer> load(
       EventTrio cluster, int node, AtomicBoolean enough) {
-    CompletableFuture<Integer> appended = new CompletableFuture<>();
+    CompletableFuture<Integer> appended =
+        new CompletableFuture<Integer>().orTimeout(120, TimeUnit.SECONDS);
     Thread.ofVirtual()
         .start(() -> {
           int next = BEFORE;
+          boolean isOutcomeUnknown = false;
           try {
-            while (!enough.get()) {
+            while (!appended.isDone() && (isOutcomeUnknown || !enough.get())) {
               try {
                 assertThat(append(cluster, node, next).hasSuccess()).isTrue();
                 next++;
+                isOutcomeUnknown = false;
               } catch (StatusRuntimeException | io.grpc.StatusException | ExecutionException e) {
-                // The same again.
+                isOutcomeUnknown = true;
               }
             }
             appended.complete(next);
