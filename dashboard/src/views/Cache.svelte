@@ -95,7 +95,7 @@
   <Status of={shown} warning={minority} />
   <p id="ring">
     {#if shown.value}
-      {vnodes.length} virtual {vnodes.length === 1 ? "node" : "nodes"}: {howMany("moving")} moving, {howMany("degraded")} under-replicated, {howMany("unavailable")} unavailable
+      {vnodes.length} virtual {vnodes.length === 1 ? "node" : "nodes"}: {howMany("moving")} moving, {howMany("unavailable")} unavailable, {howMany("degraded")} under-replicated
     {/if}
   </p>
   <Ring {vnodes} names={nodes.map((node) => `${node.name}`)} marked={place.vnode as number | undefined} />
