@@ -149,8 +149,8 @@ final class GatewayRequest {
         && status < FIRST_SERVER_ERROR_STATUS
         && !error.has("code")
         && !error.has("grpc_code")) {
-      throw new NoGatewayException(); // Another HTTP server, such as the dashboard, has rejected
-                                      // the path.
+      // Another HTTP server, such as the dashboard, has rejected the path.
+      throw new NoGatewayException();
     }
     throw rejection(error);
   }
