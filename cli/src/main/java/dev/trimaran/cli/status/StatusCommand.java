@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Shows the status of each node.",
-      "Prints the leader, term, log index and size of the key-value store. For a cluster started with 'trimaran up',"
+      "Prints the leader, term, log index and size of the key-value store."
+          + " For a cluster started with 'trimaran up',"
           + " also prints the status of the cache and the event store."
     },
     footer = {
