@@ -151,7 +151,7 @@ interface ConditionContract extends LogUnderTest {
             () -> log().read(Read.matching(query)));
     for (Runnable call : calls) {
       EventLogException refusal = catchThrowableOfType(EventLogException.class, call::run);
-      assertThat(refusal).hasMessageContaining("1025 types and tags");
+      assertThat(refusal).hasMessageFindingMatch("(the query has|a query of) 1025 types and tags");
       assertThat(refusal.kind()).isEqualTo(EventLogException.Kind.INVALID);
     }
   }
