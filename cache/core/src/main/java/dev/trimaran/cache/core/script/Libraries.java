@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Libraries {
 
-  /** What happens to the existing libraries when new libraries are loaded. */
+  /** The policy for existing libraries when new libraries are loaded. */
   enum Policy {
     /** Keeps the existing libraries. A name conflict is an error. */
     APPEND,
