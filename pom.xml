@@ -25,6 +25,7 @@
     <module>raft/client</module>
     <module>raft/kv</module>
     <module>cache/core</module>
+    <module>cache/cluster</module>
     <module>cache/node</module>
     <module>event-sourcing/client</module>
     <module>event-sourcing/core</module>

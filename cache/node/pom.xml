@@ -28,6 +28,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-cache-cluster</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>lua51-platform</artifactId>
       <classifier>natives-desktop</classifier>

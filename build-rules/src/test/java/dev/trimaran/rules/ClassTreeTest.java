@@ -14,7 +14,11 @@ class ClassTreeTest {
 
   private static final String ROOT = "dev.trimaran";
   private static final List<String> CORES =
-      List.of("dev.trimaran.raft.core", "dev.trimaran.cache.core", "dev.trimaran.events.core");
+      List.of(
+          "dev.trimaran.raft.core",
+          "dev.trimaran.cache.core",
+          "dev.trimaran.cache.cluster",
+          "dev.trimaran.events.core");
   private static final String BASE = "dev.trimaran.base";
 
   /** This module, and what is generated into the packages below raft.client and events.client. */

@@ -15,7 +15,7 @@ final class ForbiddenCode implements SourceRule {
   private static final List<String> LIBRARIES =
       List.of("base", "io", "simulation", "raft", "cache", "event-sourcing");
   private static final List<String> CORES =
-      List.of("raft/core", "cache/core", "event-sourcing/core");
+      List.of("raft/core", "cache/core", "cache/cluster", "event-sourcing/core");
 
   @Override
   public List<String> violations(SourceFile file) {

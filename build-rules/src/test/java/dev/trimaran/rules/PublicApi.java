@@ -58,8 +58,8 @@ final class PublicApi {
   /** Public only so that the project's own modules can use each other. */
   private static final Pattern INTERNAL =
       Pattern.compile(
-          "dev/trimaran/(cache/core/(?!model|eviction|notification)\\w+"
-              + "|cache/node/(cluster|execution)|raft/node/wire)/.+");
+          "dev/trimaran/(cache/core/(?!model|notification)\\w+"
+              + "|cache/cluster|cache/node/(cluster|execution|shell)|raft/node/wire)/.+");
 
   private static final Pattern TYPE_NAME = Pattern.compile("dev/trimaran/[\\w/$]+");
 

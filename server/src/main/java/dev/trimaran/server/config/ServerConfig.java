@@ -1,7 +1,7 @@
 package dev.trimaran.server.config;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.cache.core.cluster.NodeSettings;
+import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.vault.MasterKeys;

@@ -1,7 +1,7 @@
 package dev.trimaran.server.metrics;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.node.CacheNode;
 import io.prometheus.metrics.model.registry.MultiCollector;

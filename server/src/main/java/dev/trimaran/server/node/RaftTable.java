@@ -1,7 +1,7 @@
 package dev.trimaran.server.node;
 
-import dev.trimaran.cache.core.ring.OwnershipTable;
-import dev.trimaran.cache.core.ring.RingRules;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.node.cluster.TableGroup;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.RaftNode;

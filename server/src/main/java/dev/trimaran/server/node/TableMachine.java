@@ -1,8 +1,8 @@
 package dev.trimaran.server.node;
 
 import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.cache.core.ring.OwnershipTable;
-import dev.trimaran.cache.core.ring.TableCodec;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.raft.node.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,12 +3,12 @@ package dev.trimaran.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cache.core.cluster.NodeSettings;
-import dev.trimaran.cache.core.ring.NodeFacts;
-import dev.trimaran.cache.core.ring.RingRules;
-import dev.trimaran.cache.core.ring.RingShape;
-import dev.trimaran.cache.core.ring.Slots;
-import dev.trimaran.cache.core.session.Consistency;
+import dev.trimaran.cache.cluster.NodeSettings;
+import dev.trimaran.cache.cluster.table.NodeFacts;
+import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.RingShape;
+import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.protocol.session.Consistency;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.trimaran.server.node;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.cache.core.ring.OwnershipTable;
-import dev.trimaran.cache.core.ring.RingRules;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.node.cluster.TableGroup;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.MemberSpec;

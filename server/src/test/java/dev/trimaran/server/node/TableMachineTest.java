@@ -3,12 +3,12 @@ package dev.trimaran.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cache.core.ring.NodeFacts;
-import dev.trimaran.cache.core.ring.OwnershipTable;
-import dev.trimaran.cache.core.ring.RingShape;
-import dev.trimaran.cache.core.ring.Slots;
-import dev.trimaran.cache.core.ring.TableCodec;
-import dev.trimaran.cache.core.ring.TableCommand;
+import dev.trimaran.cache.cluster.table.NodeFacts;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.RingShape;
+import dev.trimaran.cache.cluster.table.TableCodec;
+import dev.trimaran.cache.cluster.table.TableCommand;
+import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.raft.node.StateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

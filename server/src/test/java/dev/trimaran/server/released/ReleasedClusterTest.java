@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.base.port.LinkFaults;
-import dev.trimaran.cache.core.ring.OwnershipTable;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cache.core.script.ScriptCache;
+import dev.trimaran.cache.core.commands.script.ScriptCache;
 import dev.trimaran.cache.node.clients.RunningCache;
 import java.io.IOException;
 import java.util.List;

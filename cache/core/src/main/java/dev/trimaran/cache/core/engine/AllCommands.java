@@ -1,18 +1,18 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.bitmap.BitmapCommands;
-import dev.trimaran.cache.core.command.CommandTable;
-import dev.trimaran.cache.core.dump.DumpCommands;
-import dev.trimaran.cache.core.hash.HashCommands;
-import dev.trimaran.cache.core.hyperloglog.HyperLogLogCommands;
-import dev.trimaran.cache.core.keys.KeysCommands;
-import dev.trimaran.cache.core.list.ListCommands;
-import dev.trimaran.cache.core.packed.ValueLimits;
-import dev.trimaran.cache.core.set.SetCommands;
-import dev.trimaran.cache.core.sort.SortCommands;
-import dev.trimaran.cache.core.sortedset.SortedSetCommands;
-import dev.trimaran.cache.core.stream.StreamCommands;
-import dev.trimaran.cache.core.string.StringCommands;
+import dev.trimaran.cache.core.commands.bitmap.BitmapCommands;
+import dev.trimaran.cache.core.commands.dump.DumpCommands;
+import dev.trimaran.cache.core.commands.hash.HashCommands;
+import dev.trimaran.cache.core.commands.hyperloglog.HyperLogLogCommands;
+import dev.trimaran.cache.core.commands.keys.KeysCommands;
+import dev.trimaran.cache.core.commands.list.ListCommands;
+import dev.trimaran.cache.core.commands.set.SetCommands;
+import dev.trimaran.cache.core.commands.sort.SortCommands;
+import dev.trimaran.cache.core.commands.sortedset.SortedSetCommands;
+import dev.trimaran.cache.core.commands.spec.CommandTable;
+import dev.trimaran.cache.core.commands.stream.StreamCommands;
+import dev.trimaran.cache.core.commands.string.StringCommands;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 
 /** Builds the command table for all data types, such as strings, lists and hashes. */
 public final class AllCommands {

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.Handler;
-import dev.trimaran.cache.core.keyspace.DatabaseKey;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Handler;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import java.util.List;
 
 /**

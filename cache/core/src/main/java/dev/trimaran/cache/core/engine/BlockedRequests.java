@@ -1,11 +1,11 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.KeyArgument;
-import dev.trimaran.cache.core.command.KeyPositions;
-import dev.trimaran.cache.core.keyspace.DatabaseKey;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.KeyArgument;
+import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,41 +1,42 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.acl.AclCommands;
-import dev.trimaran.cache.core.acl.Users;
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.CommandTable;
-import dev.trimaran.cache.core.command.Flag;
-import dev.trimaran.cache.core.command.PeriodicTask;
-import dev.trimaran.cache.core.connection.ConnectionCommands;
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.keyspace.MaintainedDatabases;
-import dev.trimaran.cache.core.keyspace.StoreListener;
-import dev.trimaran.cache.core.lease.LeaseCommands;
+import dev.trimaran.cache.core.commands.acl.AclCommands;
+import dev.trimaran.cache.core.commands.acl.Users;
+import dev.trimaran.cache.core.commands.connection.ConnectionCommands;
+import dev.trimaran.cache.core.commands.lease.LeaseCommands;
+import dev.trimaran.cache.core.commands.pubsub.PubSub;
+import dev.trimaran.cache.core.commands.pubsub.PubSubCommands;
+import dev.trimaran.cache.core.commands.script.Libraries;
+import dev.trimaran.cache.core.commands.script.ScriptCache;
+import dev.trimaran.cache.core.commands.script.ScriptCommands;
+import dev.trimaran.cache.core.commands.server.Counters;
+import dev.trimaran.cache.core.commands.server.ObservationCommands;
+import dev.trimaran.cache.core.commands.server.Parameters;
+import dev.trimaran.cache.core.commands.server.ServerCommands;
+import dev.trimaran.cache.core.commands.server.ServerContext;
+import dev.trimaran.cache.core.commands.server.ServerMetrics;
+import dev.trimaran.cache.core.commands.settings.Settings;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.CommandTable;
+import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.spec.PeriodicTask;
+import dev.trimaran.cache.core.commands.topkeys.TopKeyCommands;
+import dev.trimaran.cache.core.commands.tracking.Tracking;
+import dev.trimaran.cache.core.commands.tracking.TrackingCommands;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.notification.KeyChanges;
 import dev.trimaran.cache.core.notification.KeyspaceEvents;
-import dev.trimaran.cache.core.packed.ValueLimits;
-import dev.trimaran.cache.core.pubsub.PubSub;
-import dev.trimaran.cache.core.pubsub.PubSubCommands;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.script.Libraries;
-import dev.trimaran.cache.core.script.ScriptCache;
-import dev.trimaran.cache.core.script.ScriptCommands;
-import dev.trimaran.cache.core.server.Counters;
-import dev.trimaran.cache.core.server.ObservationCommands;
-import dev.trimaran.cache.core.server.Parameters;
-import dev.trimaran.cache.core.server.ServerCommands;
-import dev.trimaran.cache.core.server.ServerContext;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Outbox;
+import dev.trimaran.cache.core.protocol.session.Sessions;
 import dev.trimaran.cache.core.server.ServerFigures;
-import dev.trimaran.cache.core.session.Outbox;
-import dev.trimaran.cache.core.session.Sessions;
-import dev.trimaran.cache.core.settings.Settings;
-import dev.trimaran.cache.core.topkeys.TopKeyCommands;
-import dev.trimaran.cache.core.tracking.Tracking;
-import dev.trimaran.cache.core.tracking.TrackingCommands;
+import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.MaintainedDatabases;
+import dev.trimaran.cache.core.store.keyspace.StoreListener;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -141,7 +142,7 @@ public final class CacheEngine {
 
   /** Returns the statistics for monitoring. */
   public ServerFigures metrics() {
-    return ServerFigures.of(server);
+    return ServerMetrics.of(server);
   }
 
   /** Returns the configuration parameters. The shell adds its own parameters to them. */

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.KeyEvent;
-import dev.trimaran.cache.core.packed.View;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
 import org.jspecify.annotations.Nullable;
 
 /**

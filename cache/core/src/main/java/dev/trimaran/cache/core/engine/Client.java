@@ -1,16 +1,16 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.Flag;
+import dev.trimaran.cache.core.commands.pubsub.Subscriber;
+import dev.trimaran.cache.core.commands.pubsub.Subscriptions;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.tracking.ClientTracking;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.pubsub.Subscriber;
-import dev.trimaran.cache.core.pubsub.Subscriptions;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.session.ClientState;
-import dev.trimaran.cache.core.session.Outbox;
-import dev.trimaran.cache.core.session.ReplyMode;
-import dev.trimaran.cache.core.session.Session;
-import dev.trimaran.cache.core.tracking.ClientTracking;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.ClientState;
+import dev.trimaran.cache.core.protocol.session.Outbox;
+import dev.trimaran.cache.core.protocol.session.ReplyMode;
+import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

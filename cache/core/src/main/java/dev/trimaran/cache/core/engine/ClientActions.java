@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.acl.Users;
-import dev.trimaran.cache.core.connection.Clients;
-import dev.trimaran.cache.core.session.Consistency;
-import dev.trimaran.cache.core.session.Identity;
-import dev.trimaran.cache.core.session.Session;
+import dev.trimaran.cache.core.commands.acl.Users;
+import dev.trimaran.cache.core.commands.connection.Clients;
+import dev.trimaran.cache.core.protocol.session.Consistency;
+import dev.trimaran.cache.core.protocol.session.Identity;
+import dev.trimaran.cache.core.protocol.session.Session;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the connection commands act on clients and users. */

@@ -1,19 +1,19 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.acl.Users;
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.Flag;
-import dev.trimaran.cache.core.connection.SubscribedMode;
-import dev.trimaran.cache.core.keyspace.MaintainedDatabases;
+import dev.trimaran.cache.core.commands.acl.Users;
+import dev.trimaran.cache.core.commands.connection.SubscribedMode;
+import dev.trimaran.cache.core.commands.server.HostProcess;
+import dev.trimaran.cache.core.commands.server.Shutdown;
+import dev.trimaran.cache.core.commands.settings.Settings;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.packed.ValueLimits;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.server.HostProcess;
-import dev.trimaran.cache.core.server.Shutdown;
-import dev.trimaran.cache.core.session.Session;
-import dev.trimaran.cache.core.settings.Settings;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.store.keyspace.MaintainedDatabases;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,18 +1,18 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.Flag;
-import dev.trimaran.cache.core.keyspace.Databases;
+import dev.trimaran.cache.core.commands.server.Counters;
+import dev.trimaran.cache.core.commands.server.Latencies;
+import dev.trimaran.cache.core.commands.server.Monitors;
+import dev.trimaran.cache.core.commands.server.Secrets;
+import dev.trimaran.cache.core.commands.server.Slowlog;
+import dev.trimaran.cache.core.commands.settings.Settings;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.topkeys.BigKeys;
+import dev.trimaran.cache.core.commands.topkeys.HotKeys;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.server.Counters;
-import dev.trimaran.cache.core.server.Latencies;
-import dev.trimaran.cache.core.server.Monitors;
-import dev.trimaran.cache.core.server.Secrets;
-import dev.trimaran.cache.core.server.Slowlog;
-import dev.trimaran.cache.core.session.Session;
-import dev.trimaran.cache.core.settings.Settings;
-import dev.trimaran.cache.core.topkeys.BigKeys;
-import dev.trimaran.cache.core.topkeys.HotKeys;
+import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.store.keyspace.Databases;
 import java.util.function.LongSupplier;
 
 /**

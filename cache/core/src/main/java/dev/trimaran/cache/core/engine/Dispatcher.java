@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.CommandTable;
+import dev.trimaran.cache.core.commands.spec.Call;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.CommandTable;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.engine;
 
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.core.script.Interpreter;
-import dev.trimaran.cache.core.server.HostProcess;
+import dev.trimaran.cache.core.commands.script.Interpreter;
+import dev.trimaran.cache.core.commands.server.HostProcess;
 import java.util.function.LongSupplier;
 
 /**

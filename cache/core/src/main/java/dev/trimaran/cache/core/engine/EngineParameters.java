@@ -1,14 +1,14 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.acl.Users;
-import dev.trimaran.cache.core.lease.Leases;
+import dev.trimaran.cache.core.commands.acl.Users;
+import dev.trimaran.cache.core.commands.lease.Leases;
+import dev.trimaran.cache.core.commands.script.Interpreter;
+import dev.trimaran.cache.core.commands.settings.ParameterType;
+import dev.trimaran.cache.core.commands.settings.Settings;
+import dev.trimaran.cache.core.commands.topkeys.HotKeys;
+import dev.trimaran.cache.core.commands.tracking.Tracking;
 import dev.trimaran.cache.core.notification.EventClasses;
 import dev.trimaran.cache.core.notification.KeyspaceEvents;
-import dev.trimaran.cache.core.script.Interpreter;
-import dev.trimaran.cache.core.settings.ParameterType;
-import dev.trimaran.cache.core.settings.Settings;
-import dev.trimaran.cache.core.topkeys.HotKeys;
-import dev.trimaran.cache.core.tracking.Tracking;
 
 /**
  * Registers the configuration parameters for users, leases, hot keys, scripts and keyspace events.

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.text.Quoted;
-import dev.trimaran.cache.core.topkeys.BigKey;
-import dev.trimaran.cache.core.topkeys.HotKey;
+import dev.trimaran.cache.core.commands.topkeys.BigKey;
+import dev.trimaran.cache.core.commands.topkeys.HotKey;
+import dev.trimaran.cache.core.protocol.text.Quoted;
+import dev.trimaran.cache.core.store.keyspace.Databases;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 
 /**
  * Records changes to the cache as a sequence of requests. Replaying the requests in order

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.lease.LeaseCounts;
-import dev.trimaran.cache.core.lease.Leases;
-import dev.trimaran.cache.core.server.Counters;
+import dev.trimaran.cache.core.commands.lease.LeaseCounts;
+import dev.trimaran.cache.core.commands.lease.Leases;
+import dev.trimaran.cache.core.commands.server.Counters;
 
 /**
  * Registers the {@code INFO} fields that count leases. A lease gives one client the right to load

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.command.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.packed.View;
-import dev.trimaran.cache.core.session.Consistency;
+import dev.trimaran.cache.core.protocol.session.Consistency;
+import dev.trimaran.cache.core.store.packed.View;
 
 /**
  * The engine's interface to the rest of its cluster. The engine uses this interface to report

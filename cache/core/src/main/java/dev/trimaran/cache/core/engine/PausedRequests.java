@@ -1,12 +1,12 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.Flag;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.commands.script.Libraries;
+import dev.trimaran.cache.core.commands.script.ScriptCache;
+import dev.trimaran.cache.core.commands.script.ScriptCommands;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.script.Libraries;
-import dev.trimaran.cache.core.script.ScriptCache;
-import dev.trimaran.cache.core.script.ScriptCommands;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

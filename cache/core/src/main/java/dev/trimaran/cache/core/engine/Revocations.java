@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.acl.Revocation;
-import dev.trimaran.cache.core.acl.User;
-import dev.trimaran.cache.core.pubsub.PubSub;
-import dev.trimaran.cache.core.session.Session;
-import dev.trimaran.cache.core.session.Sessions;
+import dev.trimaran.cache.core.commands.acl.Revocation;
+import dev.trimaran.cache.core.commands.acl.User;
+import dev.trimaran.cache.core.commands.pubsub.PubSub;
+import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.protocol.session.Sessions;
 
 /**
  * Disconnects clients that have lost their permissions. A client is disconnected if its user is

@@ -1,18 +1,18 @@
 package dev.trimaran.cache.core.engine;
 
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.Effects;
-import dev.trimaran.cache.core.command.Flag;
-import dev.trimaran.cache.core.keyspace.DatabaseKey;
-import dev.trimaran.cache.core.keyspace.Databases;
+import dev.trimaran.cache.core.commands.spec.Call;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Effects;
+import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.tracking.Tracking;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.session.Session;
-import dev.trimaran.cache.core.tracking.Tracking;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
+import dev.trimaran.cache.core.store.keyspace.Databases;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

@@ -1,23 +1,23 @@
 package dev.trimaran.cache.core.engine;
 
-import static dev.trimaran.cache.core.command.Flag.ALLOW_BUSY;
-import static dev.trimaran.cache.core.command.Flag.FAST;
-import static dev.trimaran.cache.core.command.Flag.LOADING;
-import static dev.trimaran.cache.core.command.Flag.NOSCRIPT;
-import static dev.trimaran.cache.core.command.Flag.STALE;
+import static dev.trimaran.cache.core.commands.spec.Flag.ALLOW_BUSY;
+import static dev.trimaran.cache.core.commands.spec.Flag.FAST;
+import static dev.trimaran.cache.core.commands.spec.Flag.LOADING;
+import static dev.trimaran.cache.core.commands.spec.Flag.NOSCRIPT;
+import static dev.trimaran.cache.core.commands.spec.Flag.STALE;
 
-import dev.trimaran.cache.core.acl.Users;
-import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.CommandTable;
-import dev.trimaran.cache.core.command.Flag;
-import dev.trimaran.cache.core.command.Group;
-import dev.trimaran.cache.core.command.KeySpec;
-import dev.trimaran.cache.core.command.KeyUse;
+import dev.trimaran.cache.core.commands.acl.Users;
+import dev.trimaran.cache.core.commands.spec.Call;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.CommandTable;
+import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.spec.Group;
+import dev.trimaran.cache.core.commands.spec.KeySpec;
+import dev.trimaran.cache.core.commands.spec.KeyUse;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
-import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import java.util.List;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.DatabaseKey;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.Access;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -23,8 +23,8 @@
  * request runs again from the start.
  *
  * <p>Each change to a key is reported once: commands report through {@link
- * dev.trimaran.cache.core.command.Effects}, and the store reports through {@link
- * dev.trimaran.cache.core.keyspace.StoreListener}. {@link
+ * dev.trimaran.cache.core.commands.spec.Effects}, and the store reports through {@link
+ * dev.trimaran.cache.core.store.keyspace.StoreListener}. {@link
  * dev.trimaran.cache.core.engine.CacheEngine} forwards the report to the features that react to
  * changes: {@code WATCH}, client tracking, leases, keyspace events and blocking commands.
  *

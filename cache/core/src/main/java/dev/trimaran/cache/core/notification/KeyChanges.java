@@ -1,11 +1,11 @@
 package dev.trimaran.cache.core.notification;
 
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
-import dev.trimaran.cache.core.packed.View;
+import dev.trimaran.cache.core.store.keyspace.Access;
+import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package dev.trimaran.cache.core.notification;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.commands.pubsub.PubSub;
 import dev.trimaran.cache.core.model.KeyEvent;
-import dev.trimaran.cache.core.packed.View;
-import dev.trimaran.cache.core.pubsub.PubSub;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
 
 /** Publishes the keyspace events that {@code notify-keyspace-events} enables. */

@@ -1,6 +1,4 @@
-/**
- * The commands about the server itself, such as {@code INFO}, {@code CONFIG} and {@code COMMAND}.
- */
+/** The server metrics that {@code CacheNode} returns. */
 @NullMarked
 package dev.trimaran.cache.core.server;
 

@@ -1,7 +1,7 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.keyspace.DatabaseKey;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 
 /**
  * Reports large entries to the store's listener. An entry is reported when its size reaches {@link

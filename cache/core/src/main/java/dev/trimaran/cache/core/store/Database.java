@@ -1,16 +1,16 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.InvariantViolation;
-import dev.trimaran.cache.core.eviction.AccessStats;
-import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.CollectionValue;
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.keyspace.SoftTtls;
-import dev.trimaran.cache.core.keyspace.StringValue;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.ValueType;
-import dev.trimaran.cache.core.packed.View;
+import dev.trimaran.cache.core.store.eviction.AccessStats;
+import dev.trimaran.cache.core.store.eviction.Policy;
+import dev.trimaran.cache.core.store.keyspace.Access;
+import dev.trimaran.cache.core.store.keyspace.CollectionValue;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.SoftTtls;
+import dev.trimaran.cache.core.store.keyspace.StringValue;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 

@@ -1,6 +1,6 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**

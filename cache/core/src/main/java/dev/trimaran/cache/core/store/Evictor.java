@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.eviction.AccessStats;
-import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.DatabaseKey;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.eviction.AccessStats;
+import dev.trimaran.cache.core.store.eviction.Policy;
+import dev.trimaran.cache.core.store.keyspace.Access;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**

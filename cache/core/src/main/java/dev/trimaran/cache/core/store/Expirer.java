@@ -1,7 +1,7 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.expiry.TimerWheel;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.expiry.TimerWheel;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 
 /**
  * Removes expired entries in the background. Entries are stored in slabs (large byte arrays) that

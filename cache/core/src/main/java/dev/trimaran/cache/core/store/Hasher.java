@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.model.LittleEndian;
-import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.model.Slots;
 
 /**
  * A 64-bit hash function for keys. Like wyhash and xxh3, it multiplies pairs of 64-bit words and

@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.Arrays;
 
 /**

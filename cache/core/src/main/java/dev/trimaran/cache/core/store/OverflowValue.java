@@ -1,6 +1,6 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.keyspace.CollectionValue;
+import dev.trimaran.cache.core.store.keyspace.CollectionValue;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.keyspace.CollectionValue;
-import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.store.keyspace.CollectionValue;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 
 /**
  * Loads the memory that upcoming lookups will read into the CPU cache. The index slots of all keys

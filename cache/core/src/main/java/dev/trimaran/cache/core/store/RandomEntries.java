@@ -1,6 +1,6 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 
 /** Selects unexpired entries from a database uniformly at random. */
 final class RandomEntries {

@@ -1,7 +1,7 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.LittleEndian;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.Arrays;
 
 /**

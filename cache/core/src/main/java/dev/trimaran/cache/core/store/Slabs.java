@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.InvariantViolation;
-import dev.trimaran.cache.core.expiry.TimerWheel;
+import dev.trimaran.cache.core.store.expiry.TimerWheel;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

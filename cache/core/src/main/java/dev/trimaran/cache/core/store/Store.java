@@ -2,11 +2,11 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.core.eviction.AccessStats;
-import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.keyspace.MaintainedDatabases;
-import dev.trimaran.cache.core.keyspace.StoreListener;
+import dev.trimaran.cache.core.store.eviction.AccessStats;
+import dev.trimaran.cache.core.store.eviction.Policy;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.MaintainedDatabases;
+import dev.trimaran.cache.core.store.keyspace.StoreListener;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.store.eviction.Policy;
 import org.jspecify.annotations.Nullable;
 
 /**

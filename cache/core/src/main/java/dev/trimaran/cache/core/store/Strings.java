@@ -1,7 +1,7 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.cache.core.keyspace.StringValue;
+import dev.trimaran.cache.core.store.keyspace.StringValue;
 import java.util.Arrays;
 
 /**

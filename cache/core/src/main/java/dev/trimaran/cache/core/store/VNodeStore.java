@@ -1,9 +1,9 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.packed.View;
-import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.LongPredicate;

@@ -2,11 +2,11 @@ package dev.trimaran.cache.core.engine;
 
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.packed.ValueLimits;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.session.Outbox;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.store.Store;
 import dev.trimaran.cache.core.store.StoreConfig;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.trimaran.cache.core.engine;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.core.dump.Serializer;
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.commands.dump.Serializer;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.store.keyspace.Access;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

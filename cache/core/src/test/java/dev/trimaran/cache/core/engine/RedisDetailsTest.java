@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.rdb.RdbOutput;
-import dev.trimaran.cache.core.rdb.RdbType;
+import dev.trimaran.cache.core.store.rdb.RdbOutput;
+import dev.trimaran.cache.core.store.rdb.RdbType;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

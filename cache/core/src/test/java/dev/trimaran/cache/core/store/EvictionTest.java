@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.cache.core.eviction.Policy;
+import dev.trimaran.cache.core.store.eviction.Policy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

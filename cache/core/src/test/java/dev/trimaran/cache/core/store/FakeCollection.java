@@ -1,7 +1,7 @@
 package dev.trimaran.cache.core.store;
 
-import dev.trimaran.cache.core.keyspace.CollectionValue;
 import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.store.keyspace.CollectionValue;
 
 /** A collection that is only a weight. */
 final class FakeCollection implements CollectionValue {

@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.core.eviction.Policy;
+import dev.trimaran.cache.core.store.eviction.Policy;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.EOFException;

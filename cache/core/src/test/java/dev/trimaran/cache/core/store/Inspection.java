@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 
 /** Looks at a store from the inside: what is kept as it changes must equal what is counted. */
 final class Inspection {

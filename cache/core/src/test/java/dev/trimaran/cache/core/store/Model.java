@@ -2,8 +2,8 @@ package dev.trimaran.cache.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.keyspace.StoreListener;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.StoreListener;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,11 +3,11 @@ package dev.trimaran.cache.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.keyspace.StringValue;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.Model.Held;
+import dev.trimaran.cache.core.store.keyspace.Access;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.StringValue;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;

@@ -2,8 +2,8 @@ package dev.trimaran.cache.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.core.eviction.Policy;
-import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.store.eviction.Policy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

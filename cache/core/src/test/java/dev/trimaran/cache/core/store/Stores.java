@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.keyspace.StoreListener;
-import dev.trimaran.cache.core.keyspace.StringValue;
+import dev.trimaran.cache.core.store.keyspace.Access;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.StoreListener;
+import dev.trimaran.cache.core.store.keyspace.StringValue;
 import java.nio.ByteBuffer;
 
 /** A store with keys that are numbers, for tests that need many. */

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.port.LinkFaults;
-import dev.trimaran.cache.core.link.Bus;
-import dev.trimaran.cache.core.ring.RingRules;
+import dev.trimaran.cache.cluster.model.Bus;
+import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.node.listener.Transport;
 import io.netty.channel.EventLoop;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.LinkFaults;
-import dev.trimaran.cache.core.link.Bus;
+import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.node.listener.Transport;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;

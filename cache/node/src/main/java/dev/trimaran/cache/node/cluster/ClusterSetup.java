@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.LinkFaults;
-import dev.trimaran.cache.core.cluster.NodeSettings;
+import dev.trimaran.cache.cluster.NodeSettings;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 

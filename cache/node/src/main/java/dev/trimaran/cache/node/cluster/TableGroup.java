@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.cluster;
 
-import dev.trimaran.cache.core.ring.OwnershipTable;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
 
 /** The port to the Raft group that keeps the ownership table; only voters have one. */
 public interface TableGroup {

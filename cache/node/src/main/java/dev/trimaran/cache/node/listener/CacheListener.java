@@ -1,7 +1,7 @@
 package dev.trimaran.cache.node.listener;
 
-import dev.trimaran.cache.core.resp.Input;
-import dev.trimaran.cache.core.resp.Lookahead;
+import dev.trimaran.cache.core.protocol.resp.Input;
+import dev.trimaran.cache.core.protocol.resp.Lookahead;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;

@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.listener;
 
-import dev.trimaran.cache.core.resp.RequestLimits;
+import dev.trimaran.cache.core.protocol.resp.RequestLimits;
 
 /**
  * The limits that a listener applies to its clients. They can be replaced at run time.

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.node.listener;
 
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.resp.Input;
-import dev.trimaran.cache.core.resp.RequestParser;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.resp.Input;
+import dev.trimaran.cache.core.protocol.resp.RequestParser;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.listener;
 
-import dev.trimaran.cache.core.resp.Input;
+import dev.trimaran.cache.core.protocol.resp.Input;
 import java.util.ArrayDeque;
 
 /**

@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.listener;
 
-import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

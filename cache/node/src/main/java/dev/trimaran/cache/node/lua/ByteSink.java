@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.lua;
 
-import dev.trimaran.cache.core.text.Numbers;
+import dev.trimaran.cache.core.protocol.text.Numbers;
 import java.util.Arrays;
 
 /**

@@ -2,9 +2,9 @@ package dev.trimaran.cache.node.lua;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cache.core.script.Interpreter;
-import dev.trimaran.cache.core.script.Script;
-import dev.trimaran.cache.core.script.ScriptFlag;
+import dev.trimaran.cache.core.commands.script.Interpreter;
+import dev.trimaran.cache.core.commands.script.Script;
+import dev.trimaran.cache.core.commands.script.ScriptFlag;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.node.lua;
 
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.core.script.Interpreter;
-import dev.trimaran.cache.core.script.Script;
+import dev.trimaran.cache.core.commands.script.Interpreter;
+import dev.trimaran.cache.core.commands.script.Script;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;

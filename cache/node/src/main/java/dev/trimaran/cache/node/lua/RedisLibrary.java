@@ -3,12 +3,12 @@ package dev.trimaran.cache.node.lua;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cache.core.digest.Sha1;
+import dev.trimaran.cache.core.commands.digest.Sha1;
+import dev.trimaran.cache.core.commands.script.ScriptHost;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.script.ScriptHost;
-import dev.trimaran.cache.core.text.Numbers;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.text.Numbers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

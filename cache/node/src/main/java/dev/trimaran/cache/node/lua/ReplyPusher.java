@@ -2,9 +2,9 @@ package dev.trimaran.cache.node.lua;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.InvariantViolation;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.text.Doubles;
-import dev.trimaran.cache.core.text.Numbers;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.text.Doubles;
+import dev.trimaran.cache.core.protocol.text.Numbers;
 
 /** Converts a command's reply to a Lua value, following the rules of Redis's scripting API. */
 final class ReplyPusher {

@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.lua;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 
 /** Converts a script's return value to a reply, following the rules of Redis's scripting API. */
 final class ResultWriter {

@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.InvariantViolation;
+import dev.trimaran.cache.core.commands.script.Interpreter;
+import dev.trimaran.cache.core.commands.script.Script;
+import dev.trimaran.cache.core.commands.script.ScriptHost;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.script.Interpreter;
-import dev.trimaran.cache.core.script.Script;
-import dev.trimaran.cache.core.script.ScriptHost;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

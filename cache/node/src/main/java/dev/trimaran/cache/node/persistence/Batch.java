@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.persistence;
 
-import dev.trimaran.cache.core.dump.EntryRequests;
+import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.model.Arguments;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

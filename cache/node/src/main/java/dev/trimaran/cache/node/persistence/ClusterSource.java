@@ -1,13 +1,13 @@
 package dev.trimaran.cache.node.persistence;
 
-import dev.trimaran.cache.core.cluster.ClusterNode;
-import dev.trimaran.cache.core.dump.EntryRequests;
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.link.Wire;
-import dev.trimaran.cache.core.packed.View;
-import dev.trimaran.cache.core.replication.StoredRecords;
+import dev.trimaran.cache.cluster.ClusterNode;
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.replication.StoredRecords;
+import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
 
 /**
  * Provides the data that a cluster node writes to a snapshot. Each cache entry is written as a

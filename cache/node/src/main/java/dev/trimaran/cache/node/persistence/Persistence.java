@@ -2,8 +2,8 @@ package dev.trimaran.cache.node.persistence;
 
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
-import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.LogGrowth;
 import dev.trimaran.cache.node.model.SavePoint;

@@ -3,9 +3,9 @@ package dev.trimaran.cache.node.persistence;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.port.DiskFile;
-import dev.trimaran.cache.core.rdb.Crc64;
-import dev.trimaran.cache.core.rdb.Lzf;
-import dev.trimaran.cache.core.rdb.RdbType;
+import dev.trimaran.cache.core.store.rdb.Crc64;
+import dev.trimaran.cache.core.store.rdb.Lzf;
+import dev.trimaran.cache.core.store.rdb.RdbType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

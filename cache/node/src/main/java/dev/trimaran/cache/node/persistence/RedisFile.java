@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.rdb.RdbOutput;
+import dev.trimaran.cache.core.store.rdb.RdbOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.persistence;
 
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

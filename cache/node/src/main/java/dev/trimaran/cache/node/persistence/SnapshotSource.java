@@ -1,9 +1,9 @@
 package dev.trimaran.cache.node.persistence;
 
-import dev.trimaran.cache.core.dump.EntryRequests;
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.commands.dump.EntryRequests;
+import dev.trimaran.cache.core.store.keyspace.Access;
+import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.stream.IntStream;
 
 /**

@@ -1,7 +1,7 @@
 package dev.trimaran.cache.node.persistence;
 
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;

@@ -2,11 +2,11 @@ package dev.trimaran.cache.node.persistence;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.trimaran.cache.core.dump.EntryRequests;
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.script.Libraries;
-import dev.trimaran.cache.core.script.Library;
+import dev.trimaran.cache.core.commands.dump.EntryRequests;
+import dev.trimaran.cache.core.commands.script.Libraries;
+import dev.trimaran.cache.core.commands.script.Library;
+import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.function.LongSupplier;
 
 /**

@@ -3,8 +3,8 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.core.ring.ClusterBug;
-import dev.trimaran.cache.core.ring.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;

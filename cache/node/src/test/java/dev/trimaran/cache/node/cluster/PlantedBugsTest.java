@@ -3,11 +3,11 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.cache.core.link.FrameKind;
-import dev.trimaran.cache.core.link.Wire;
-import dev.trimaran.cache.core.ring.ClusterBug;
-import dev.trimaran.cache.core.ring.Member;
-import dev.trimaran.cache.core.ring.RingRules;
+import dev.trimaran.cache.cluster.model.FrameKind;
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.NetworkFaults;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.cluster;
 
-import dev.trimaran.cache.core.ring.Member;
+import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package dev.trimaran.cache.node.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.trimaran.cache.cluster.routing.ConnectedClient;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.routing.ConnectedClient;
-import dev.trimaran.cache.core.session.Outbox;
-import dev.trimaran.cache.core.session.Session;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Outbox;
+import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.trimaran.cache.node.cluster;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.core.ring.OwnershipTable;
-import dev.trimaran.cache.core.ring.TableCodec;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.TableCodec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

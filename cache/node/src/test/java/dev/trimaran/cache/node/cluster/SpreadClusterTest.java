@@ -2,9 +2,9 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.core.ring.RingRules;
-import dev.trimaran.cache.core.ring.Slots;
-import dev.trimaran.cache.core.session.Session;
+import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.core.ring.RingRules;
+import dev.trimaran.cache.cluster.table.RingRules;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;

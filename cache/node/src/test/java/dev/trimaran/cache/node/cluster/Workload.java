@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.core.session.Session;
+import dev.trimaran.cache.core.protocol.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

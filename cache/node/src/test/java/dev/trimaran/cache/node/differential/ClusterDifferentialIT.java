@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.differential;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.core.ring.Row;
+import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.node.cluster.RunningCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.listener;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.trimaran.cache.core.resp.Input;
+import dev.trimaran.cache.core.protocol.resp.Input;
 import org.junit.jupiter.api.Test;
 
 /** Which inputs are kept. */

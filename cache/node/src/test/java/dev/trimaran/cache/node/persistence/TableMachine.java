@@ -3,34 +3,34 @@ package dev.trimaran.cache.node.persistence;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.CommandTable;
-import dev.trimaran.cache.core.command.Effects;
-import dev.trimaran.cache.core.command.Flag;
-import dev.trimaran.cache.core.command.KeyArgument;
-import dev.trimaran.cache.core.command.KeyPositions;
-import dev.trimaran.cache.core.dump.DumpCommands;
-import dev.trimaran.cache.core.dump.EntryRequests;
-import dev.trimaran.cache.core.hash.HashCommands;
-import dev.trimaran.cache.core.hash.HashValue;
-import dev.trimaran.cache.core.keys.KeysCommands;
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.keyspace.StoreListener;
+import dev.trimaran.cache.core.commands.dump.DumpCommands;
+import dev.trimaran.cache.core.commands.dump.EntryRequests;
+import dev.trimaran.cache.core.commands.hash.HashCommands;
+import dev.trimaran.cache.core.commands.hash.HashValue;
+import dev.trimaran.cache.core.commands.keys.KeysCommands;
+import dev.trimaran.cache.core.commands.script.Interpreter;
+import dev.trimaran.cache.core.commands.script.Libraries;
+import dev.trimaran.cache.core.commands.set.SetCommands;
+import dev.trimaran.cache.core.commands.set.SetValue;
+import dev.trimaran.cache.core.commands.spec.Call;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.CommandTable;
+import dev.trimaran.cache.core.commands.spec.Effects;
+import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.spec.KeyArgument;
+import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.KeyEvent;
-import dev.trimaran.cache.core.packed.ValueLimits;
-import dev.trimaran.cache.core.packed.View;
-import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.script.Interpreter;
-import dev.trimaran.cache.core.script.Libraries;
-import dev.trimaran.cache.core.session.Session;
-import dev.trimaran.cache.core.set.SetCommands;
-import dev.trimaran.cache.core.set.SetValue;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.Store;
 import dev.trimaran.cache.core.store.StoreConfig;
+import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.keyspace.StoreListener;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
   }
 
   private static void append(Call it) {
-    long place = it.find(1, dev.trimaran.cache.core.keyspace.Access.WRITE);
+    long place = it.find(1, dev.trimaran.cache.core.store.keyspace.Access.WRITE);
     if (place == Keyspace.ABSENT) {
       it.set(1, 2, Keyspace.NO_EXPIRY);
     } else {

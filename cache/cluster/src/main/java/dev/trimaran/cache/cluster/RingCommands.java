@@ -1,0 +1,320 @@
+package dev.trimaran.cache.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.cache.cluster.gossip.Gossip;
+import dev.trimaran.cache.cluster.table.Allocator;
+import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NodeFacts;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.RingNode;
+import dev.trimaran.cache.cluster.table.Row;
+import dev.trimaran.cache.cluster.table.TableCommand;
+import dev.trimaran.cache.core.commands.spec.Call;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.spec.Group;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** {@code RING}: shows the ring, and lets nodes leave it. */
+final class RingCommands {
+
+  private static final Word LOST = Word.of("LOST");
+  private static final CommandException ALONE =
+      new CommandException(
+          "ERR this cache is not part of a cluster; start a cluster with `trimaran up`");
+  private static final CommandException NOT_JOINED =
+      new CommandException("CLUSTERDOWN This node has not joined its cluster yet");
+
+  private final Supplier<@Nullable RingView> ring;
+
+  RingCommands(Supplier<@Nullable RingView> ring) {
+    this.ring = ring;
+  }
+
+  CommandSpec container() {
+    return CommandSpec.named("ring")
+        .arity(-2)
+        .group(Group.CLUSTER, "7.0.0")
+        .docs("Shows and changes the ring of a cluster.", "")
+        .with(
+            spec("show", 2)
+                .docs("Describes nodes and virtual nodes.", "")
+                .build(call -> show(call.reply(), view())))
+        .with(
+            spec("lookup", 3)
+                .docs("Returns the nodes that store a key.", "key")
+                .build(call -> lookUp(call, view())))
+        .with(
+            spec("plan", -2)
+                .docs(
+                    "Shows the data that would move if nodes were added or removed.",
+                    "[ADD node [ZONE zone] [WEIGHT weight]] [REMOVE node]")
+                .build(call -> plan(call, view())))
+        .with(
+            spec("add", 3)
+                .flags(Flag.ADMIN)
+                .docs("Assigns data to a previously removed node again.", "node")
+                .build(call -> add(call, view())))
+        .with(
+            spec("remove", -3)
+                .flags(Flag.ADMIN)
+                .docs(
+                    "Moves all data off a node. LOST abandons data that only that node has.",
+                    "node [LOST]")
+                .build(call -> remove(call, view())))
+        .container();
+  }
+
+  private static CommandSpec.Builder spec(String name, int arity) {
+    return CommandSpec.named("ring|" + name)
+        .arity(arity)
+        .flags(Flag.NOSCRIPT, Flag.NO_MULTI)
+        .group(Group.CLUSTER, "7.0.0");
+  }
+
+  private RingView view() {
+    RingView view = ring.get();
+    if (view == null || view.self().run() == 0) {
+      throw view == null ? ALONE : NOT_JOINED;
+    }
+    return view;
+  }
+
+  /**
+   * Writes names and values in turn as a map; a value is a number, a text, a list or such a map.
+   */
+  private static void write(Reply reply, Object value) {
+    switch (value) {
+      case Number number -> reply.integer(number.longValue());
+      case Object[] fields -> {
+        reply.map(fields.length / 2);
+        Arrays.stream(fields).forEach(field -> write(reply, field));
+      }
+      case List<?> list -> {
+        reply.array(list.size());
+        list.forEach(element -> write(reply, element));
+      }
+      default -> reply.bulk(value.toString());
+    }
+  }
+
+  private static Object map(Object... namesAndValues) {
+    return namesAndValues;
+  }
+
+  private static List<String> names(Row row) {
+    return row.inSync().stream().map(Member::node).toList();
+  }
+
+  private static void show(Reply reply, RingView view) {
+    OwnershipTable table = view.table();
+    List<Object> rows = new ArrayList<>();
+    for (int vnode = 0; vnode < table.rows().size(); vnode++) {
+      Row row = table.row(vnode);
+      rows.add(
+          map(
+              "epoch",
+              row.epoch(),
+              "primary",
+              row.primary().node(),
+              "in-sync",
+              names(row),
+              "planned",
+              table.planned(vnode)));
+    }
+    write(
+        reply,
+        map(
+            "version", table.version(),
+            "self", view.self().node(),
+            "copies", table.shape().copies(),
+            "unavailable", view.unavailable(),
+            "degraded", view.degraded(),
+            "moving", view.moving(),
+            "nodes", table.nodes().values().stream().map(node -> describe(view, node)).toList(),
+            "vnodes", rows));
+  }
+
+  private static Object describe(RingView view, RingNode node) {
+    NodeFacts facts = node.facts();
+    List<Row> rows = view.table().rows();
+    RingView.Figures figures = view.figures(node);
+    return map(
+        "name", facts.name(),
+        "run", node.run(),
+        "state", node.state().name().toLowerCase(Locale.ROOT),
+        "health", view.health(node).name().toLowerCase(Locale.ROOT),
+        "voter", facts.voter() ? 1 : 0,
+        "zone", facts.zone(),
+        "weight", facts.weight(),
+        "plain", facts.plain(),
+        "cluster", facts.cluster(),
+        "bus", facts.bus(),
+        "primary-of", rows.stream().filter(row -> row.primary().equals(node.member())).count(),
+        "in-sets-of", rows.stream().filter(row -> row.inSync().contains(node.member())).count(),
+        "planned", held(view.table().plan().value(), facts.name()),
+        "keys", figures.keys(),
+        "held-keys", figures.heldKeys(),
+        "bytes", figures.bytes());
+  }
+
+  private static long held(List<List<String>> plan, String node) {
+    return plan.stream().filter(holders -> holders.contains(node)).count();
+  }
+
+  private static void lookUp(Call call, RingView view) {
+    Arguments all = call.arguments();
+    int slot = Slots.of(all.array(), all.offset(2), all.length(2));
+    int vnode = view.table().shape().slots().vnode(slot);
+    Row row = view.table().row(vnode);
+    write(
+        call.reply(),
+        map(
+            "slot",
+            slot,
+            "vnode",
+            vnode,
+            "epoch",
+            row.epoch(),
+            "primary",
+            row.primary().node(),
+            "in-sync",
+            names(row),
+            "planned",
+            view.table().planned(vnode)));
+  }
+
+  private static void plan(Call call, RingView view) {
+    OwnershipTable table = view.table();
+    List<List<String>> before = table.plan().value();
+    List<List<String>> after = Allocator.plan(before, imagined(call, view), table.shape().copies());
+    long moved = 0;
+    for (int vnode = 0; vnode < after.size(); vnode++) {
+      List<String> holders = names(table.row(vnode));
+      moved += after.get(vnode).stream().filter(node -> !holders.contains(node)).count();
+    }
+    Set<String> all = new TreeSet<>(table.nodes().keySet());
+    after.forEach(all::addAll);
+    List<Object> nodes = new ArrayList<>();
+    for (String name : all) {
+      long primaries = after.stream().filter(holders -> holders.indexOf(name) == 0).count();
+      nodes.add(
+          map(
+              "name",
+              name,
+              "holds",
+              held(before, name),
+              "would-hold",
+              held(after, name),
+              "would-be-primary-of",
+              primaries));
+    }
+    write(
+        call.reply(),
+        map("copies", after.stream().mapToLong(List::size).sum(), "moved", moved, "nodes", nodes));
+  }
+
+  /** The nodes with a share, after the changes that a request names. */
+  private static List<NodeFacts> imagined(Call call, RingView view) {
+    List<NodeFacts> nodes = new ArrayList<>(view.sharing());
+    boolean hasAdded = false;
+    for (int i = 2; i < call.count(); i += 2) {
+      String option = i + 1 < call.count() ? call.arguments().text(i).toLowerCase(Locale.ROOT) : "";
+      String value = option.isEmpty() ? "" : call.arguments().text(i + 1);
+      if (option.equals("remove")) {
+        NodeFacts gone = known(view, value).facts();
+        nodes.remove(gone);
+      } else if (option.equals("add") && !value.isEmpty()) {
+        nodes.removeIf(node -> node.name().equals(value));
+        nodes.add(imagined(value, "", 1));
+      } else if (option.equals("zone") && hasAdded) {
+        NodeFacts last = nodes.removeLast();
+        nodes.add(imagined(last.name(), value, last.weight()));
+      } else if (option.equals("weight") && hasAdded) {
+        NodeFacts last = nodes.removeLast();
+        nodes.add(imagined(last.name(), last.zone(), call.integer(i + 1)));
+      } else {
+        throw CommandErrors.SYNTAX;
+      }
+      hasAdded = !option.equals("remove");
+    }
+    return nodes;
+  }
+
+  private static NodeFacts imagined(String name, String zone, long weight) {
+    if (weight < 1 || weight > NodeFacts.MOST_WEIGHT) {
+      throw new CommandException("ERR the weight must be between 1 and " + NodeFacts.MOST_WEIGHT);
+    }
+    return new NodeFacts(name, "", "", "", zone, (int) weight, false, NodeFacts.RELEASE);
+  }
+
+  private static RingNode known(RingView view, String name) {
+    RingNode node = view.table().nodes().get(name);
+    if (node == null) {
+      throw new CommandException(
+          "ERR the ring has no node '"
+              + name
+              + "'; its nodes are "
+              + String.join(", ", view.table().nodes().keySet()));
+    }
+    return node;
+  }
+
+  private static void add(Call call, RingView view) {
+    RingNode node = known(view, call.arguments().text(2));
+    if (node.state() == RingNode.State.LOST) {
+      throw new CommandException(
+          "ERR " + node.name() + " was declared lost; it rejoins when its process is restarted");
+    }
+    become(call, view, node, node.hasShare() ? node.state() : RingNode.State.ACTIVE);
+  }
+
+  private static void remove(Call call, RingView view) {
+    RingNode node = known(view, call.arguments().text(2));
+    boolean isLost = call.count() == 4 && call.arguments().is(3, LOST);
+    if (call.count() > 3 && !isLost) {
+      throw CommandErrors.SYNTAX;
+    }
+    if (view.sharing().equals(List.of(node.facts()))) {
+      throw new CommandException(
+          "ERR " + node.name() + " is the last node that stores data; add another node first");
+    }
+    if (isLost && view.health(node) == Gossip.Health.ALIVE) {
+      throw new CommandException(
+          "ERR "
+              + node.name()
+              + " is alive; remove it without LOST to move its data to the other nodes");
+    }
+    become(
+        call,
+        view,
+        node,
+        isLost || node.state() == RingNode.State.LOST
+            ? RingNode.State.LOST
+            : RingNode.State.LEAVING);
+  }
+
+  private static void become(Call call, RingView view, RingNode node, RingNode.State state) {
+    view.edits()
+        .await(
+            new TableCommand.SetState(node.member(), state),
+            table ->
+                !table.nodes().containsKey(node.name())
+                    || requireNonNull(table.nodes().get(node.name())).state() == state);
+    call.reply().ok();
+  }
+}

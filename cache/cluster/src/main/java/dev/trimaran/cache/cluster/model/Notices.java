@@ -1,0 +1,25 @@
+package dev.trimaran.cache.cluster.model;
+
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.StringJoiner;
+
+/** Takes what an operator should read in the log. */
+public interface Notices {
+
+  void info(String text);
+
+  void warn(String text);
+
+  /** The numbers of virtual nodes as ranges: {@code 0-3, 7}. */
+  static String ranges(Collection<Integer> vnodes) {
+    BitSet all = new BitSet();
+    vnodes.forEach(all::set);
+    StringJoiner text = new StringJoiner(",");
+    for (int from = all.nextSetBit(0); from >= 0; from = all.nextSetBit(all.nextClearBit(from))) {
+      int to = all.nextClearBit(from) - 1;
+      text.add(from == to ? Integer.toString(from) : from + "-" + to);
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,225 @@
+package dev.trimaran.cache.cluster.replication;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.Version;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.KeyArgument;
+import dev.trimaran.cache.core.commands.spec.KeyPositions;
+import dev.trimaran.cache.core.engine.Journal;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The journal of a node in a cluster. It collects the effects of a request, and at its end makes a
+ * unit of them for each virtual node: for the log, the backlog and the copies.
+ */
+public final class Units implements Journal {
+
+  private final Peers peers;
+  private final Holdings holdings;
+  private final IntFunction<@Nullable Primary> primaries;
+  private final Journal snapshots;
+  private final Slots slots;
+  private final List<Primary> open = new ArrayList<>();
+  private final Set<Resync> touched = new LinkedHashSet<>();
+  private final View key = new View();
+  private @Nullable Primary current;
+  private long removals;
+
+  /**
+   * @param snapshots hears what is about to change
+   */
+  Units(
+      Peers peers, Holdings holdings, IntFunction<@Nullable Primary> primaries, Journal snapshots) {
+    this.peers = peers;
+    this.holdings = holdings;
+    this.primaries = primaries;
+    this.snapshots = snapshots;
+    slots = holdings.store.slots();
+  }
+
+  /** A request for a virtual node begins; {@link #commit} follows. */
+  public void begin(Primary primary) {
+    select(primary);
+    holdings.store.scope(primary.vnode(), primary.isFullElsewhere());
+  }
+
+  private void select(@Nullable Primary primary) {
+    current = primary;
+    if (primary != null) {
+      holdings.stamp(primary.last() + 1);
+    }
+  }
+
+  private @Nullable Primary primaryOf(View of) {
+    return primaries.apply(slots.vnode(of.array(), of.offset(), of.length()));
+  }
+
+  @Override
+  public void beforeChange(CommandSpec spec, int database, Arguments request) {
+    snapshots.beforeChange(spec, database, request);
+    if (holdings.isApplying()) {
+      return;
+    }
+    int first = KeyPositions.first(spec, request);
+    if (first > 0) {
+      select(primaryOf(key.of(request, first))); // A blocked request runs after that of another.
+    }
+    if (first > 0 && current != null && isResynced(current)) {
+      int other = otherDatabase(spec, request);
+      for (KeyArgument each : KeyPositions.of(spec, request)) {
+        sendAhead(database, key.of(request, each.index()));
+        if (other >= 0) {
+          sendAhead(other, key);
+        }
+      }
+    }
+  }
+
+  /** The database that {@code MOVE} or {@code COPY} names; else -1. */
+  private int otherDatabase(CommandSpec spec, Arguments request) {
+    int found = -1;
+    boolean names = spec.name().equals("move") || spec.name().equals("copy");
+    for (int i = spec.name().equals("move") ? 2 : 4; names && i < request.count(); i++) {
+      boolean isDatabase =
+          key.of(request, i).isInteger()
+              && key.integer() >= 0
+              && key.integer() < holdings.store.databases().count();
+      found = isDatabase ? (int) key.integer() : found;
+    }
+    return found;
+  }
+
+  @Override
+  public void beforeChange(Keyspace keys, byte[] array, int offset, int length) {
+    snapshots.beforeChange(keys, array, offset, length);
+    if (!holdings.isApplying()) {
+      select(primaryOf(key.of(array, offset, length)));
+      sendAhead(keys.number(), key);
+    }
+  }
+
+  private boolean isResynced(Primary primary) {
+    for (Follower follower : primary.followers) {
+      if (follower.resync != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void sendAhead(int database, View changing) {
+    if (current != null && !peers.rules().has(ClusterBug.EFFECT_WITHOUT_ITS_ENTRY)) {
+      for (Follower follower : current.followers) {
+        if (follower.resync != null) {
+          follower.resync.changing(database, changing);
+          touched.add(follower.resync);
+        }
+      }
+    }
+  }
+
+  @Override
+  public void beforeFlush(int database) {
+    snapshots.beforeFlush(database);
+  }
+
+  /** What belongs to no virtual node, such as a library of functions, is kept by the table. */
+  @Override
+  public void append(int database, Arguments request) {
+    add(current, database, request);
+  }
+
+  @Override
+  public void removed(int database, Arguments request) {
+    add(primaryOf(new View().of(request, 1)), database, request);
+  }
+
+  private void add(@Nullable Primary primary, int database, Arguments request) {
+    if (primary != null) {
+      Checks.that(!primary.isClosed(), "a primary must not write after it has closed its epoch");
+      if (primary.unit.length() == 0) {
+        open(primary, primary.last() + 1);
+      }
+      primary.unit.request(database, request);
+    }
+  }
+
+  private void open(Primary primary, long version) {
+    primary
+        .unit
+        .number(StreamMessages.UNIT)
+        .number(primary.vnode())
+        .fixed(primary.last())
+        .fixed(version);
+    primary.unit.number(holdings.store.databases().now());
+    primary.opened = version;
+    open.add(primary);
+  }
+
+  /** A unit ends only with its request. */
+  @Override
+  public void begin() {}
+
+  @Override
+  public void end() {}
+
+  /** Writes the first unit of an epoch, which has no effects. */
+  void barrier(Primary primary) {
+    long position = Version.position(primary.last());
+    primary.barrier =
+        Version.of(primary.epoch(), position < Version.LATE_POSITION ? position + 1 : 1);
+    primary.lastRemoval = primary.barrier;
+    open(primary, primary.barrier);
+    commit();
+  }
+
+  /** Ends the units that are open; call this after anything that may have changed an entry. */
+  public void commit() {
+    current = null;
+    holdings.store.scope(VNodeStore.OWNED, false);
+    if (!touched.isEmpty()) {
+      touched.forEach(Resync::unitEnded);
+      touched.clear();
+    }
+    for (int i = 0; i < open.size(); i++) {
+      commit(open.get(i));
+    }
+    open.clear();
+    removals = holdings.store.removals();
+  }
+
+  private void commit(Primary primary) {
+    Wire unit = primary.unit;
+    primary.holding.last = primary.opened;
+    if (holdings.store.removals() != removals) {
+      primary.lastRemoval = primary.opened;
+    }
+    holdings.storage.append(unit.array(), 0, unit.length());
+    if (!primary.followers.isEmpty() || peers.table().shape().copies() > 1) {
+      holdings.backlog.add(unit.array(), 0, unit.length()); // Else no copy will ask for it.
+    }
+    for (int i = 0; i < primary.followers.size(); i++) {
+      Follower follower = primary.followers.get(i);
+      if (follower.getsUnits()) {
+        follower.peer.stream().send(unit.array(), 0, unit.length());
+      }
+    }
+    unit.clear();
+    if (primary.row.inSync().size() == 1) {
+      primary.count();
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package dev.trimaran.cache.cluster.routing;
+
+import dev.trimaran.base.InvariantViolation;
+import dev.trimaran.cache.cluster.link.Peer;
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.core.commands.pubsub.PubSub;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.engine.OtherNodes;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.protocol.session.Consistency;
+import dev.trimaran.cache.core.store.packed.View;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * What a node tells all others: published messages, scripts and parameters; and, to those that have
+ * asked, which keys have changed. So each node serves the subscribers and the tracking of its own
+ * connections, wherever the keys are.
+ */
+final class Broadcasts implements OtherNodes, PubSub.Relay {
+
+  private static final List<PubSub.Audience> AUDIENCES = List.of(PubSub.Audience.values());
+
+  private record Parameter(long setMs, Arguments request) {}
+
+  private final Router router;
+  private final Peers peers;
+  private final Set<Peer> tracking = new LinkedHashSet<>();
+  private final Set<Peer> listening = new LinkedHashSet<>();
+
+  /** The peers that know this node's interest and parameters. */
+  private final Set<Peer> greeted = new HashSet<>();
+
+  /** What clients have set, for nodes that start later; the latest of each counts. */
+  private final SortedMap<String, Parameter> parameters = new TreeMap<>();
+
+  private boolean tracks;
+  private boolean listens;
+
+  Broadcasts(Router router) {
+    this.router = router;
+    peers = router.peers;
+  }
+
+  private void send(Collection<Peer> to, int kind, Consumer<Wire> body) {
+    for (Peer peer : to) {
+      if (!peer.isSelf() && !peer.isLost()) {
+        body.accept(peer.clients().begin(kind));
+        peer.clients().end();
+      }
+    }
+  }
+
+  /** Lets the other nodes run a request that has run here. */
+  void send(CommandSpec spec, Arguments request) {
+    if (!spec.name().equals("config|set")) {
+      send(peers.all(), ClientMessages.BROADCAST, out -> out.number(0).request(0, request));
+      return;
+    }
+    for (int i = 2; i + 1 < request.count(); i += 2) {
+      String name = request.text(i).toLowerCase(Locale.ROOT);
+      Parameter before = parameters.get(name);
+      long setMs = Math.max(peers.wallMs(), before == null ? 0 : before.setMs() + 1);
+      Parameter set =
+          new Parameter(
+              setMs,
+              Arguments.of(request.copy(0), request.copy(1), request.copy(i), request.copy(i + 1)));
+      parameters.put(name, set);
+      send(peers.all(), set);
+    }
+  }
+
+  private void send(Collection<Peer> to, Parameter parameter) {
+    send(
+        to,
+        ClientMessages.BROADCAST,
+        out -> out.number(parameter.setMs()).request(0, parameter.request()));
+  }
+
+  /** Tells the others when the first client tracks or subscribes, and when the last has stopped. */
+  void checkInterest() {
+    if (tracks != router.routed.hasTrackingClients() || listens != router.routed.hasSubscribers()) {
+      tracks = router.routed.hasTrackingClients();
+      listens = router.routed.hasSubscribers();
+      send(peers.all(), ClientMessages.INTEREST, out -> out.flag(tracks).flag(listens));
+    }
+  }
+
+  void tick() {
+    checkInterest();
+    for (Peer peer : peers.all()) {
+      if (tracks || listens) {
+        peer.need();
+      }
+      if (!peer.isSelf() && !peer.isLost() && greeted.add(peer)) {
+        parameters.values().forEach(parameter -> send(List.of(peer), parameter));
+        if (tracks || listens) {
+          send(List.of(peer), ClientMessages.INTEREST, out -> out.flag(tracks).flag(listens));
+          router.routed.invalidateTracked(); // It has reported nothing so far.
+        }
+      }
+    }
+  }
+
+  void reset(Peer peer) {
+    tracking.remove(peer);
+    listening.remove(peer);
+    greeted.remove(peer);
+    router.routed.invalidateTracked();
+  }
+
+  void received(int kind, Peer from, WireReader message) {
+    switch (kind) {
+      case ClientMessages.INTEREST -> {
+        keep(tracking, from, message.flag());
+        keep(listening, from, message.flag());
+      }
+      case ClientMessages.MODIFIED ->
+          router.routed.modified(message.view(new View()), message.number());
+      case ClientMessages.FLUSHED -> router.routed.invalidateTracked();
+      case ClientMessages.PUBLISHED ->
+          router.routed.deliver(AUDIENCES.get(message.small()), message.bytes(), message.bytes());
+      case ClientMessages.BROADCAST -> run(message);
+      default -> throw new InvariantViolation("unknown message kind on a client link: " + kind);
+    }
+  }
+
+  private static void keep(Set<Peer> all, Peer peer, boolean is) {
+    if (is) {
+      all.add(peer);
+    } else {
+      all.remove(peer);
+    }
+  }
+
+  private void run(WireReader message) {
+    long setMs = message.number();
+    Arguments request = new Arguments();
+    message.request(request);
+    if (setMs != 0) {
+      String name = request.text(2).toLowerCase(Locale.ROOT);
+      Parameter before = parameters.get(name);
+      if (before != null && before.setMs() >= setMs) {
+        return;
+      }
+      parameters.put(name, new Parameter(setMs, request.detached()));
+    }
+    router.runForNode(request);
+  }
+
+  // Reports of the engine.
+
+  @Override
+  public void published(PubSub.Audience audience, byte[] channel, byte[] message) {
+    send(
+        audience == PubSub.Audience.EVENT ? listening : peers.all(),
+        ClientMessages.PUBLISHED,
+        out -> out.number(audience.ordinal()).bytes(channel).bytes(message));
+  }
+
+  @Override
+  public boolean wantsEvents() {
+    return !listening.isEmpty();
+  }
+
+  @Override
+  public void modified(View key) {
+    if (!tracking.isEmpty()) {
+      send(
+          tracking,
+          ClientMessages.MODIFIED,
+          out -> out.bytes(key.array(), key.offset(), key.length()).number(router.running()));
+    }
+  }
+
+  @Override
+  public void flushed() {
+    send(tracking, ClientMessages.FLUSHED, _ -> {});
+  }
+
+  @Override
+  public boolean isSharded() {
+    return router.slots.isSpread();
+  }
+
+  @Override
+  public Consistency defaultConsistency() {
+    return router.usual;
+  }
+
+  @Override
+  public void checkInScript(Arguments script, CommandSpec spec, Arguments request) {
+    Route route = Route.of(spec, request);
+    if (route == Route.REFUSED || (route == Route.DATABASE && isSharded())) {
+      throw ClusterErrors.NOT_IN_A_CLUSTER;
+    }
+    int slot =
+        isSharded() && route != Route.SHARD ? RequestSlots.of(spec, request) : RequestSlots.NONE;
+    if (slot != RequestSlots.NONE
+        && (script.text(2).equals("0") || slot != RequestSlots.of(script, 3))) {
+      throw ClusterErrors.FOREIGN_KEY;
+    }
+  }
+}

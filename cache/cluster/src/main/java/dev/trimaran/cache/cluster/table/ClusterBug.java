@@ -1,0 +1,19 @@
+package dev.trimaran.cache.cluster.table;
+
+/** Mistakes that a test can switch on, to prove that the simulation finds them. */
+public enum ClusterBug {
+  /** A resync sends an effect without the entry that it changes. */
+  EFFECT_WITHOUT_ITS_ENTRY,
+  /** The reply to a write that has changed nothing does not wait. */
+  NO_CHANGE_DOES_NOT_WAIT,
+  /** A primary counts its two seconds from when it has read an answer. */
+  LEASE_FROM_THE_ANSWER,
+  /** A virtual node is opened anew while a member of its set is only silent. */
+  OPENED_WHILE_SILENT,
+  /** A copy removes entries by its own clock, and evicts. */
+  COPY_REMOVES,
+  /** A member acknowledges although it was fenced. */
+  FENCED_ACKNOWLEDGES,
+  /** The first member that answers takes over, not the most advanced. */
+  ANY_MEMBER_TAKES_OVER
+}

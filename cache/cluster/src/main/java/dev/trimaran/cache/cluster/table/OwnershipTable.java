@@ -1,0 +1,189 @@
+package dev.trimaran.cache.cluster.table;
+
+import dev.trimaran.cache.core.model.Slots;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who is in the cluster, and who owns what. It never changes: a command gives a new table.
+ *
+ * @param version grows with each command that changes anything
+ * @param id drawn by the first node; 0 before it has joined
+ * @param lastRun the highest run id that was given
+ * @param rows by virtual node
+ * @param plan by virtual node: the nodes that should hold it, the one that should be primary first
+ * @param definitions what each node must know beside keys: users and functions, by kind and name
+ */
+public record OwnershipTable(
+    long version,
+    long id,
+    RingShape shape,
+    int lastRun,
+    SortedMap<String, RingNode> nodes,
+    List<Row> rows,
+    Numbered<List<List<String>>> plan,
+    Numbered<SortedMap<String, String>> definitions) {
+
+  /** A value, and how often it was set. */
+  public record Numbered<T>(long number, T value) {}
+
+  /** The table before the first node. */
+  public static final OwnershipTable EMPTY = first(0, 0, new RingShape(new Slots(1), 1, 1));
+
+  private static OwnershipTable first(long version, long id, RingShape shape) {
+    return new OwnershipTable(
+        version,
+        id,
+        shape,
+        0,
+        Collections.emptySortedMap(),
+        Collections.nCopies(shape.vnodes(), Row.FIRST),
+        new Numbered<>(0, Collections.nCopies(shape.vnodes(), List.of())),
+        new Numbered<>(0, Collections.emptySortedMap()));
+  }
+
+  public Row row(int vnode) {
+    return rows.get(vnode);
+  }
+
+  /** The nodes that should hold a virtual node, the one that should be primary first. */
+  public List<String> planned(int vnode) {
+    return plan.value().get(vnode);
+  }
+
+  /** The node of a member; null where that run has ended, or was given up. */
+  public @Nullable RingNode running(Member member) {
+    RingNode node = nodes.get(member.node());
+    return node != null && node.run() == member.run() && node.state() != RingNode.State.LOST
+        ? node
+        : null;
+  }
+
+  /** Whether a member is in the set of any virtual node. */
+  public boolean isInAnySet(Member member) {
+    return rows.stream().anyMatch(row -> row.inSync().contains(member));
+  }
+
+  /** The table after a command; this one where the command changes nothing. */
+  public OwnershipTable apply(TableCommand command) {
+    return switch (command) {
+      case TableCommand.Join join ->
+          (id == 0 ? first(version, join.nonce() | 1, join.shape()) : this).join(join);
+      case TableCommand.SetRows set -> setRows(set.rows());
+      case TableCommand.SetState(Member member, RingNode.State state) -> {
+        RingNode node = nodes.get(member.node());
+        yield node == null || node.run() != member.run() || !mayBecome(node.state(), state)
+            ? this
+            : withNode(member.node(), node.with(state), lastRun);
+      }
+      case TableCommand.Forget(Member member) -> forget(member);
+      case TableCommand.SetPlan(long previous, List<List<String>> holders) ->
+          previous != plan.number() || holders.size() != rows.size()
+              ? this
+              : new OwnershipTable(
+                  version + 1,
+                  id,
+                  shape,
+                  lastRun,
+                  nodes,
+                  rows,
+                  new Numbered<>(previous + 1, holders),
+                  definitions);
+      case TableCommand.Define define -> define(define);
+    };
+  }
+
+  private static boolean mayBecome(RingNode.State before, RingNode.State next) {
+    return switch (next) {
+      case ACTIVE -> before == RingNode.State.LEAVING;
+      case STOPPING -> before == RingNode.State.ACTIVE;
+      case LEAVING -> before == RingNode.State.ACTIVE || before == RingNode.State.STOPPING;
+      case LOST -> before != RingNode.State.LOST;
+    };
+  }
+
+  /**
+   * What a node must name to join. A new one that is no voter names the last run of all, so a late
+   * copy of its command cannot bring it back after it was forgotten.
+   */
+  public int previousRun(NodeFacts joining) {
+    RingNode before = nodes.get(joining.name());
+    return before != null ? before.run() : joining.voter() ? 0 : lastRun;
+  }
+
+  private OwnershipTable join(TableCommand.Join join) {
+    RingNode before = nodes.get(join.facts().name());
+    boolean fits =
+        join.shape().slots().equals(shape.slots())
+            && join.previousRun() == previousRun(join.facts());
+    if (!fits) {
+      return this;
+    }
+    boolean leaves = before != null && before.state() == RingNode.State.LEAVING;
+    RingNode.State state = leaves ? RingNode.State.LEAVING : RingNode.State.ACTIVE;
+    return withNode(
+        join.facts().name(),
+        new RingNode(join.facts(), lastRun + 1, join.nonce(), state),
+        lastRun + 1);
+  }
+
+  private OwnershipTable forget(Member member) {
+    RingNode node = nodes.get(member.node());
+    boolean isFree =
+        node != null && node.run() == member.run() && !node.hasShare() && !isInAnySet(member);
+    return isFree ? withNode(member.node(), null, lastRun) : this;
+  }
+
+  private OwnershipTable withNode(String name, @Nullable RingNode node, int run) {
+    SortedMap<String, RingNode> next = new TreeMap<>(nodes);
+    if (node == null) {
+      next.remove(name);
+    } else {
+      next.put(name, node);
+    }
+    return new OwnershipTable(
+        version + 1,
+        id,
+        shape,
+        run,
+        Collections.unmodifiableSortedMap(next),
+        rows,
+        plan,
+        definitions);
+  }
+
+  private OwnershipTable setRows(SortedMap<Integer, Row> changes) {
+    List<Row> next = new ArrayList<>(rows);
+    changes.forEach((vnode, row) -> {
+      if (vnode < next.size() && row.version() == next.get(vnode).version() + 1) {
+        next.set(vnode, row);
+      }
+    });
+    return next.equals(rows)
+        ? this
+        : new OwnershipTable(
+            version + 1, id, shape, lastRun, nodes, List.copyOf(next), plan, definitions);
+  }
+
+  private OwnershipTable define(TableCommand.Define define) {
+    if (define.previous() != definitions.number()) {
+      return this;
+    }
+    SortedMap<String, String> next = new TreeMap<>(definitions.value());
+    next.putAll(define.changes());
+    next.values().removeIf(String::isEmpty);
+    return new OwnershipTable(
+        version + 1,
+        id,
+        shape,
+        lastRun,
+        nodes,
+        rows,
+        plan,
+        new Numbered<>(define.previous() + 1, Collections.unmodifiableSortedMap(next)));
+  }
+}

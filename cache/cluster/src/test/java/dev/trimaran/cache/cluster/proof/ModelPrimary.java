@@ -1,0 +1,107 @@
+package dev.trimaran.cache.cluster.proof;
+
+import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.Row;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a primary keeps for one epoch.
+ *
+ * @param row the newest that it has read; the table may be further
+ * @param asked the set that it has asked for; that of the row while no change is open
+ * @param handsOver whether it has asked the table to name another member
+ * @param barrier the position of its barrier
+ * @param acknowledged the position up to which it has answered clients; never falls
+ * @param copies by node
+ * @param read the READ QUORUM that waits for its round
+ */
+record ModelPrimary(
+    Row row,
+    List<Member> asked,
+    boolean handsOver,
+    int barrier,
+    int acknowledged,
+    List<Copy> copies,
+    @Nullable Read read) {
+
+  /**
+   * What the primary knows of another node.
+   *
+   * @param run the latest run that it knows of that node
+   * @param position how far that run has acknowledged since the resync
+   * @param resync the number of the latest resync that the primary has begun there, or 0
+   */
+  record Copy(int run, int position, int resync) {
+    static final Copy UNKNOWN = new Copy(0, 0, 0);
+
+    @Override
+    public int hashCode() {
+      return ModelValues.hash(run, position, resync);
+    }
+  }
+
+  /**
+   * @param position the reply rests on all effects up to here
+   * @param answered the members that have answered the round, sorted
+   * @param isStale whether the reply lacks a write that was acknowledged before the read began; no
+   *     node knows this, only the invariant looks at it
+   */
+  record Read(int position, List<Member> answered, boolean isStale) {}
+
+  static ModelPrimary begin(Row row, int barrier, int nodes) {
+    List<Copy> copies = Collections.nCopies(nodes, Copy.UNKNOWN);
+    return new ModelPrimary(row, row.inSync(), false, barrier, 0, copies, null);
+  }
+
+  int epoch() {
+    return row.epoch();
+  }
+
+  /** Whether it has asked the table for something, and not read the outcome yet. */
+  boolean isAsking() {
+    return handsOver || !asked.equals(row.inSync());
+  }
+
+  boolean isInEitherSet(Member member) {
+    return row.inSync().contains(member) || asked.contains(member);
+  }
+
+  /** What it knows of a run. A later run of a node has nothing of what an earlier one had. */
+  Copy copy(Member member) {
+    Copy copy = copies.get(ModelNode.index(member));
+    return copy.run() < member.run() ? new Copy(member.run(), 0, 0) : copy;
+  }
+
+  ModelPrimary with(Member member, Copy copy) {
+    List<Copy> next = ModelValues.with(copies, ModelNode.index(member), copy);
+    return new ModelPrimary(row, asked, handsOver, barrier, acknowledged, next, read);
+  }
+
+  ModelPrimary withRead(@Nullable Read next) {
+    return new ModelPrimary(row, asked, handsOver, barrier, acknowledged, copies, next);
+  }
+
+  ModelPrimary acknowledgedUpTo(int position) {
+    return new ModelPrimary(row, asked, handsOver, barrier, position, copies, read);
+  }
+
+  ModelPrimary askingFor(List<Member> set) {
+    return new ModelPrimary(row, set, handsOver, barrier, acknowledged, copies, read);
+  }
+
+  ModelPrimary handingOver(boolean does) {
+    return new ModelPrimary(row, asked, does, barrier, acknowledged, copies, read);
+  }
+
+  /** A later row of its epoch closes the open change. */
+  ModelPrimary learn(Row next) {
+    return new ModelPrimary(next, next.inSync(), false, barrier, acknowledged, copies, read);
+  }
+
+  @Override
+  public int hashCode() {
+    return ModelValues.hash(row, asked, handsOver, barrier, acknowledged, copies, read);
+  }
+}

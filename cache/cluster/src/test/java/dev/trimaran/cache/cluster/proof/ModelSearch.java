@@ -1,0 +1,124 @@
+package dev.trimaran.cache.cluster.proof;
+
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.cache.cluster.proof.ModelInvariants.Violation;
+import dev.trimaran.cache.cluster.proof.ModelSteps.Step;
+import dev.trimaran.cache.cluster.proof.VNodeModel.Rule;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/** Looks for a story that ends in a violation: in every order of steps, or at random. */
+final class ModelSearch {
+
+  /**
+   * @param states how many the search has seen
+   * @param story the steps that lead to the violation, if there is one
+   */
+  record Outcome(int states, Optional<Violation> violation, List<String> story) {
+
+    @Override
+    public String toString() {
+      StringBuilder text = new StringBuilder(violation.map(Enum::name).orElse("no violation"));
+      for (int i = 0; i < story.size(); i++) {
+        text.append("\n  ").append(i + 1).append(". ").append(story.get(i));
+      }
+      return text.toString();
+    }
+  }
+
+  private ModelSearch() {}
+
+  /** Visits all states breadth first, so the first violation has the shortest story. */
+  static Outcome exhaustive(VNodeModel model, List<String> opening) {
+    ModelState start = model.after(opening);
+    Map<ModelState, ModelState> cameFrom = new HashMap<>();
+    cameFrom.put(start, start);
+    Queue<ModelState> open = new ArrayDeque<>();
+    open.add(start);
+    while (!open.isEmpty()) {
+      ModelState state = open.remove();
+      for (Step step : model.steps(state, VNodeModel.RULES)) {
+        if (cameFrom.putIfAbsent(step.next(), state) == null) {
+          Optional<Violation> violation = ModelInvariants.violation(step.next());
+          if (violation.isPresent()) {
+            List<String> story = new ArrayList<>(opening);
+            story.addAll(storyOf(model, step.next(), cameFrom));
+            return new Outcome(cameFrom.size(), violation, story);
+          }
+          open.add(step.next());
+        }
+      }
+    }
+    return new Outcome(cameFrom.size(), Optional.empty(), List.of());
+  }
+
+  private static List<String> storyOf(
+      VNodeModel model, ModelState end, Map<ModelState, ModelState> cameFrom) {
+    List<String> backwards = new ArrayList<>();
+    ModelState state = end;
+    for (ModelState before = cameFrom.get(state);
+        before != null && !before.equals(state);
+        before = cameFrom.get(state)) {
+      for (Step step : model.steps(before, VNodeModel.RULES)) {
+        if (step.next().equals(state)) {
+          backwards.add(step.sentence().get());
+          break;
+        }
+      }
+      state = before;
+    }
+    return backwards.reversed();
+  }
+
+  /**
+   * One story that a seed decides. Each seed favours some rules and starves others, because many
+   * bugs need one kind of step to stay away for long.
+   *
+   * @param taken hears the rule of each step
+   */
+  static Outcome random(VNodeModel model, long seed, int tries, Consumer<Rule> taken) {
+    Randomness random = new SeededRandomness(seed);
+    List<Rule> lots = new ArrayList<>();
+    for (Rule rule : VNodeModel.RULES) {
+      lots.addAll(Collections.nCopies(rule.weight << (2 * random.nextInt(3)), rule));
+    }
+    List<Step> story = new ArrayList<>();
+    ModelState state = model.first();
+    for (int i = 0; i < tries; i++) {
+      Rule rule = lots.get(random.nextInt(lots.size()));
+      List<Step> possible = model.steps(state, List.of(rule));
+      if (!possible.isEmpty()) {
+        story.add(possible.get(random.nextInt(possible.size())));
+        taken.accept(rule);
+        state = story.getLast().next();
+        Optional<Violation> violation = ModelInvariants.violation(state);
+        if (violation.isPresent()) {
+          List<String> sentences = story.stream().map(step -> step.sentence().get()).toList();
+          return new Outcome(story.size(), violation, shortened(model, sentences));
+        }
+      }
+    }
+    return new Outcome(story.size(), Optional.empty(), List.of());
+  }
+
+  /** Leaves out steps, as long as the rest is possible and still ends in a violation. */
+  private static List<String> shortened(VNodeModel model, List<String> story) {
+    List<String> best = story;
+    for (int i = best.size() - 1; i >= 0; i--) {
+      List<String> shorter = new ArrayList<>(best);
+      shorter.remove(i);
+      if (model.tryAfter(shorter).flatMap(ModelInvariants::violation).isPresent()) {
+        best = shorter;
+      }
+    }
+    return best;
+  }
+}

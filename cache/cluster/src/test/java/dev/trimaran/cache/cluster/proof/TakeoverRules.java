@@ -1,0 +1,125 @@
+package dev.trimaran.cache.cluster.proof;
+
+import dev.trimaran.cache.cluster.proof.ModelBounds.Event;
+import dev.trimaran.cache.cluster.proof.ModelState.Table;
+import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.Row;
+import dev.trimaran.cache.cluster.table.Version;
+import java.util.List;
+
+/** The three ways to a new epoch: a takeover, a handover, and a primary that renews its own. */
+final class TakeoverRules {
+
+  private TakeoverRules() {}
+
+  /** A member promises to take nothing more of the old epoch, and reports its last version. */
+  static void theControllerFencesAMember(ModelSteps steps) {
+    ModelState state = steps.state;
+    Row row = state.row();
+    for (Member member : row.inSync()) {
+      if (steps.allows(Event.TAKEOVERS)
+          && state.isRunning(member)
+          && reported(state, member) == Table.SILENT) {
+        ModelNode node = state.node(member);
+        long version = node.log().version();
+        List<Long> fenced =
+            ModelValues.with(state.table().fenced(), ModelNode.index(member), version);
+        steps.add(
+            () -> member + " is fenced at " + Version.text(version),
+            state
+                .with(new Table(row, state.table().proposals(), fenced))
+                .with(
+                    steps.has(ModelBug.FENCED_MEMBER_ACKNOWLEDGES)
+                        ? node
+                        : node.promise(row.epoch() + 1)));
+      }
+    }
+  }
+
+  /**
+   * Each quorum has a fenced member. So the old primary can acknowledge nothing that none of them
+   * had, and the most advanced of them has all that it did acknowledge.
+   */
+  static void theControllerNamesAPrimary(ModelSteps steps) {
+    ModelState state = steps.state;
+    Row row = state.row();
+    List<Member> fenced =
+        row.inSync().stream().filter(member -> reported(state, member) != Table.SILENT).toList();
+    if (fenced.size() < (steps.has(ModelBug.TOO_FEW_FENCED) ? 1 : row.toFence())) {
+      return;
+    }
+    long best = fenced.stream().mapToLong(member -> reported(state, member)).max().orElseThrow();
+    for (Member member : fenced) {
+      boolean isAdvanced =
+          reported(state, member) == best || steps.has(ModelBug.ANY_MEMBER_TAKES_OVER);
+      boolean isWhole = reported(state, member) > 0;
+      if (isAdvanced && isWhole) {
+        steps.add(
+            () -> "the controller names " + member + " for epoch " + (row.epoch() + 1),
+            state.withRow(row.withPrimary(member)).counting(Event.TAKEOVERS));
+      }
+    }
+  }
+
+  private static long reported(ModelState state, Member member) {
+    return state.table().fenced().get(ModelNode.index(member));
+  }
+
+  /** A named member writes its barrier, unless the next takeover has fenced it already. */
+  static void theNamedMemberBegins(ModelSteps steps) {
+    ModelState state = steps.state;
+    Row row = state.row();
+    ModelNode node = state.node(row.primary()).promise(row.epoch());
+    if (state.isRunning(row.primary())
+        && node.promised() == row.epoch()
+        && node.primary() == null) {
+      ModelLog log = node.log().plus(ModelLog.Effect.barrier(row.epoch()));
+      ModelPrimary primary = ModelPrimary.begin(row, log.position(), state.nodes().size());
+      steps.add(
+          () -> node + " begins epoch " + row.epoch() + " with a barrier",
+          state.with(node.with(log).with(primary)));
+    }
+  }
+
+  /**
+   * A handover needs no fence, because the primary fences itself: from the moment it has asked, it
+   * executes and acknowledges nothing in this epoch.
+   */
+  static void thePrimaryAsksToHandOver(ModelSteps steps) {
+    steps.forEachPrimary((node, primary) -> {
+      for (Member heir : primary.row().inSync()) {
+        if (steps.allows(Event.HANDOVERS)
+            && !primary.isAsking()
+            && !heir.equals(node.member())
+            && steps.position(node, primary, heir) == node.log().position()) {
+          steps.add(
+              () -> node + " asks to hand over to " + heir,
+              steps
+                  .state
+                  .with(node.with(primary.handingOver(true)))
+                  .proposing(primary.row().withPrimary(heir))
+                  .counting(Event.HANDOVERS));
+        }
+      }
+      if (primary.handsOver() && steps.has(ModelBug.HANDOVER_TIMES_OUT)) {
+        steps.add(
+            () -> node + " has waited long enough, and goes on",
+            steps.state.with(node.with(primary.handingOver(false))));
+      }
+    });
+  }
+
+  /**
+   * The way out of a fence or a handover that led to nothing. It needs no fence either: as long as
+   * the row names a primary, that primary has all that was acknowledged.
+   */
+  static void thePrimaryAsksToRenew(ModelSteps steps) {
+    ModelState state = steps.state;
+    Member primary = state.row().primary();
+    if (steps.allows(Event.RENEWALS) && state.isRunning(primary)) {
+      steps.add(
+          () -> primary + " asks for the next epoch for itself",
+          state.proposing(state.row().withPrimary(primary)).counting(Event.RENEWALS));
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package dev.trimaran.cache.core.commands.acl;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Helpers for parsing the ACL rules of a user. */
+final class Rules {
+
+  private Rules() {}
+
+  /**
+   * Groups the space-separated words of a user definition into rules. Each word is one rule, except
+   * that all words between a pair of parentheses form a single rule, which defines a selector.
+   */
+  static List<String> joinSelectors(List<String> words) {
+    List<String> rules = new ArrayList<>();
+    for (String word : words) {
+      int last = rules.size() - 1;
+      if (last >= 0 && rules.get(last).startsWith("(") && !rules.get(last).endsWith(")")) {
+        rules.set(last, rules.get(last) + " " + word);
+      } else {
+        rules.add(word);
+      }
+    }
+    return rules;
+  }
+}

@@ -1,0 +1,311 @@
+package dev.trimaran.cache.core.commands.acl;
+
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.CommandTable;
+import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.spec.KeyArgument;
+import dev.trimaran.cache.core.commands.spec.KeyPositions;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.protocol.session.Session;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The registry of ACL users. A user named {@code default} always exists and is the initial user of
+ * every connection.
+ */
+public final class Users {
+
+  /** The name of the file that {@code ACL SAVE} writes. */
+  public static final String FILE = "users.acl";
+
+  private static final String DEFAULT = "default";
+
+  private final CommandTable table;
+  private final AccessLog log = new AccessLog();
+  private final Map<String, User> byName = new TreeMap<>();
+
+  /**
+   * Creates a registry with only the default user, who needs no password and has all permissions.
+   */
+  public Users(CommandTable table) {
+    this.table = table;
+    byName.put(DEFAULT, unrestrictedUser());
+  }
+
+  private User unrestrictedUser() {
+    User user = new User(DEFAULT, table);
+    for (String rule : new String[] {"on", "nopass", "allkeys", "allchannels", "allcommands"}) {
+      user.apply(rule);
+    }
+    return user;
+  }
+
+  /** Returns a map from each user's name to the line that {@code ACL LIST} prints for that user. */
+  public SortedMap<String, String> descriptions() {
+    SortedMap<String, String> lines = new TreeMap<>();
+    byName.forEach((name, user) -> lines.put(name, user.text()));
+    return lines;
+  }
+
+  /** Returns all users, one per line, in the format that {@link #load} reads. */
+  String lines() {
+    StringBuilder lines = new StringBuilder();
+    byName.values().forEach(user -> lines.append(user.text()).append('\n'));
+    return lines.toString();
+  }
+
+  /**
+   * Replaces all users with the users defined in {@code lines}. If any line is invalid, nothing
+   * changes. If no line defines the default user, the default user is reset to its initial
+   * permissions.
+   *
+   * @throws CommandException if a line is invalid; the message gives the line number
+   */
+  public void load(String lines, Revocation revocation) {
+    Map<String, User> loaded = new TreeMap<>(Map.of(DEFAULT, unrestrictedUser()));
+    Set<String> seenNames = new HashSet<>();
+    int number = 0;
+    for (String line : lines.split("\r?\n", -1)) {
+      number++;
+      String text = line.strip();
+      if (!text.isEmpty() && !text.startsWith("#")) {
+        User user = parseUser(text, number);
+        if (!seenNames.add(user.name())) {
+          throw malformed(number, "Duplicate user '" + user.name() + "' found");
+        }
+        loaded.put(user.name(), user);
+      }
+    }
+    for (String name : List.copyOf(byName.keySet())) {
+      if (!loaded.containsKey(name)) {
+        byName.remove(name);
+        revocation.onUserRemoved(name);
+      }
+    }
+    loaded.forEach((name, user) -> replace(name, user, revocation));
+  }
+
+  /**
+   * Updates a user in place, so that the new permissions also apply to clients that are already
+   * connected as that user.
+   */
+  private void replace(String name, User replacement, Revocation revocation) {
+    User existing = byName.putIfAbsent(name, replacement);
+    if (existing != null) {
+      boolean narrowed = !replacement.maySubscribeToAllOf(existing);
+      existing.copyFrom(replacement);
+      if (narrowed) {
+        revocation.onChannelsRevoked(name);
+      }
+    }
+  }
+
+  private User parseUser(String line, int number) {
+    List<String> words = Rules.joinSelectors(List.of(line.split("[ \t]+")));
+    if (words.size() < 2 || !words.getFirst().equals("user")) {
+      throw malformed(number, "should start with user keyword followed by the username");
+    }
+    User user = new User(words.get(1), table);
+    for (String rule : words.subList(2, words.size())) {
+      try {
+        user.apply(rule);
+      } catch (IllegalArgumentException e) {
+        throw malformed(number, rule + ": " + e.getMessage());
+      }
+    }
+    return user;
+  }
+
+  private static CommandException malformed(int line, String reason) {
+    return new CommandException("ERR " + FILE + ":" + line + ": " + reason);
+  }
+
+  AccessLog log() {
+    return log;
+  }
+
+  /** Sets the maximum number of entries in the ACL log ({@code acllog-max-len}). */
+  public void setMaxLogLength(int max) {
+    log.setMaxEntries(max);
+  }
+
+  /** Returns the user named {@code default}, which is the initial user of every connection. */
+  public User defaultUser() {
+    return Objects.requireNonNull(byName.get(DEFAULT));
+  }
+
+  /** Returns whether new connections may send commands without authenticating. */
+  public boolean allowsAnonymous() {
+    return defaultUser().enabled() && defaultUser().noPassword();
+  }
+
+  /**
+   * Replaces all passwords of the default user with the given password ({@code requirepass}). An
+   * empty password turns authentication off.
+   */
+  public void requirePassword(String password) {
+    defaultUser().apply("resetpass");
+    defaultUser().apply(password.isEmpty() ? "nopass" : ">" + password);
+  }
+
+  public @Nullable User byName(String name) {
+    return byName.get(name);
+  }
+
+  List<User> all() {
+    return new ArrayList<>(byName.values());
+  }
+
+  /**
+   * Applies the rules to a user atomically, creating the user if necessary. Returns whether the
+   * user lost access to any channel.
+   */
+  boolean set(String name, List<String> rules) {
+    User existing = byName.get(name);
+    User changed = existing == null ? new User(name, table) : existing.copy();
+    for (String rule : rules) {
+      try {
+        changed.apply(rule);
+      } catch (IllegalArgumentException e) {
+        throw new CommandException(
+            "ERR Error in ACL SETUSER modifier '%s': %s".formatted(rule, e.getMessage()));
+      }
+    }
+    if (existing == null) {
+      byName.put(name, changed);
+      return false;
+    }
+    boolean narrowed = !changed.maySubscribeToAllOf(existing);
+    existing.copyFrom(changed);
+    return narrowed;
+  }
+
+  boolean remove(String name) {
+    return byName.remove(name) != null;
+  }
+
+  /** Returns the user if the password is valid. Otherwise logs the failure and returns null. */
+  public @Nullable User authenticate(String name, byte[] password, Session session, long nowMs) {
+    User user = byName.get(name);
+    if (user != null && user.accepts(password)) {
+      return user;
+    }
+    log.add(new Denial(Denial.Reason.AUTH, "AUTH"), name, session, isQueueing(session), nowMs);
+    return null;
+  }
+
+  /**
+   * Checks that the session's user may send the request. A denial is logged and thrown as a {@link
+   * CommandException}.
+   */
+  public void check(Session session, CommandSpec spec, Arguments request, long nowMs) {
+    Denial denial = checkAndLog(session, spec, request, isQueueing(session), nowMs);
+    if (denial != null) {
+      throw new CommandException(denial.errorReply());
+    }
+  }
+
+  /**
+   * Repeats the permission check at {@code EXEC}, because permissions may have changed since the
+   * request was queued.
+   */
+  public void checkAtExec(Session session, CommandSpec spec, Arguments request, long nowMs) {
+    Denial denial = checkAndLog(session, spec, request, true, nowMs);
+    if (denial != null) {
+      throw new CommandException(denial.execErrorReply());
+    }
+  }
+
+  /** Checks the permissions for a request sent by a script. */
+  public void checkInScript(Session session, CommandSpec spec, Arguments request, long nowMs) {
+    Denial denial = checkAndLog(session, spec, request, false, nowMs);
+    if (denial != null) {
+      throw new CommandException(denial.scriptErrorReply());
+    }
+  }
+
+  /** Returns whether the session's user may send the request, without logging a denial. */
+  public boolean permits(Session session, CommandSpec spec, Arguments request) {
+    if (!(session.identity() instanceof User user)) {
+      return true;
+    }
+    // Key positions can be determined only if the number of arguments is valid. Otherwise, check
+    // only the permission for the command.
+    return spec.acceptsCount(request.count())
+        ? denial(user, spec, request) == null
+        : user.root().allows(spec, request);
+  }
+
+  private static boolean isQueueing(Session session) {
+    return session.clientState().queuedCount() >= 0;
+  }
+
+  private @Nullable Denial checkAndLog(
+      Session session, CommandSpec spec, Arguments request, boolean inTransaction, long nowMs) {
+    if (session.identity().isUnrestricted() || !(session.identity() instanceof User user)) {
+      return null;
+    }
+    Denial denial = denial(user, spec, request);
+    if (denial != null) {
+      log.add(denial, user.name(), session, inTransaction, nowMs);
+    }
+    return denial;
+  }
+
+  /** Returns why the user may not send the request, or null if the request is allowed. */
+  static @Nullable Denial denial(User user, CommandSpec spec, Arguments request) {
+    Denial denial = denial(user.root(), spec, request);
+    for (Selector selector : user.selectors()) {
+      if (denial == null) {
+        return null;
+      }
+      Denial other = denial(selector, spec, request);
+      // Report the most specific denial, for example a denied key rather than a denied command.
+      denial = other == null || other.reason().compareTo(denial.reason()) > 0 ? other : denial;
+    }
+    return denial;
+  }
+
+  private static @Nullable Denial denial(Selector selector, CommandSpec spec, Arguments request) {
+    if (!selector.allows(spec, request) && !spec.is(Flag.NO_AUTH)) {
+      return new Denial(Denial.Reason.COMMAND, spec.name());
+    }
+    boolean channels = spec.is(Flag.PUBSUB);
+    if (channels) {
+      return channelDenial(selector, spec, request);
+    }
+    for (KeyArgument key : KeyPositions.of(spec, request)) {
+      if (!selector.allowsKey(request.copy(key.index()), key.use())) {
+        return new Denial(Denial.Reason.KEY, request.text(key.index()));
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Denial channelDenial(
+      Selector selector, CommandSpec spec, Arguments request) {
+    int last =
+        switch (spec.name()) {
+          case "subscribe", "psubscribe", "ssubscribe" -> request.count() - 1;
+          case "publish", "spublish" -> 1;
+          default -> 0;
+        };
+    for (int i = 1; i <= last; i++) {
+      if (!selector.allowsChannel(request.copy(i), spec.name().equals("psubscribe"))) {
+        return new Denial(
+            Denial.Reason.CHANNEL, new String(request.copy(i), StandardCharsets.UTF_8));
+      }
+    }
+    return null;
+  }
+}

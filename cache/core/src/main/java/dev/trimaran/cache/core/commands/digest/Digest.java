@@ -1,0 +1,159 @@
+package dev.trimaran.cache.core.commands.digest;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.trimaran.cache.core.commands.hash.HashValue;
+import dev.trimaran.cache.core.commands.list.ListValue;
+import dev.trimaran.cache.core.commands.set.SetValue;
+import dev.trimaran.cache.core.commands.sortedset.SortedSetValue;
+import dev.trimaran.cache.core.commands.stream.StreamValue;
+import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.protocol.text.Numbers;
+import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
+import java.util.HexFormat;
+
+/**
+ * A digest of values, the same as Redis's of the same values. Two steps make it: what has no order
+ * is <em>added</em>, so that any order gives the same; what has one is <em>mixed</em> in. Deadlines
+ * count by being there, not by their time.
+ */
+public final class Digest {
+
+  private static final int VISITED_AT_ONCE = 1024;
+  private static final byte[] EXPIRES = "!!expire!!".getBytes(US_ASCII);
+  private static final byte[] FIELD_EXPIRES = "!!hexpire!!".getBytes(US_ASCII);
+
+  private final Sha1 sha1 = new Sha1();
+  private final byte[] sum = new byte[Sha1.BYTES];
+
+  /** Of no value: zeros. */
+  public Digest() {}
+
+  /** Of all databases; in a cluster, of all that the node holds. */
+  public static Digest of(Databases databases) {
+    Digest whole = new Digest();
+    for (int number = 0; number < databases.count(); number++) {
+      Keyspace keys = databases.database(number);
+
+      boolean[] any = {false};
+      long cursor = 0;
+      do {
+        cursor =
+            keys.scanAll(
+                cursor,
+                VISITED_AT_ONCE,
+                place -> {
+                  if (!any[0]) {
+                    any[0] = true;
+                    whole.mix(keys.number());
+                  }
+                  whole.add(entry(keys, place));
+                });
+      } while (cursor != 0);
+    }
+    return whole;
+  }
+
+  private static Digest entry(Keyspace keys, long place) {
+    Digest entry = new Digest();
+    entry.mix(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
+    return entry.value(keys, place);
+  }
+
+  /** Goes on with a value. */
+  public Digest value(Keyspace keys, long place) {
+    ValueType type = keys.type(place);
+    mix(number(type));
+    switch (type) {
+      case STRING -> mix(keys.array(place), keys.offset(place), keys.length(place));
+      case LIST -> ((ListValue) keys.collection(place)).forEach(this::mix);
+      case SET ->
+          ((SetValue) keys.collection(place))
+              .forEach((member, _) -> add(member.array(), member.offset(), member.length()));
+      case SORTED_SET -> sortedSet((SortedSetValue) keys.collection(place));
+      case HASH -> hash((HashValue) keys.collection(place));
+      case STREAM -> stream((StreamValue) keys.collection(place));
+    }
+    if (keys.expiryTime(place) != Keyspace.NO_EXPIRY) {
+      add(EXPIRES, 0, EXPIRES.length);
+    }
+    return this;
+  }
+
+  /** By which Redis knows a type. */
+  private static int number(ValueType type) {
+    return switch (type) {
+      case STRING -> 0;
+      case LIST -> 1;
+      case SET -> 2;
+      case SORTED_SET -> 3;
+      case HASH -> 4;
+      case STREAM -> 6;
+    };
+  }
+
+  private void sortedSet(SortedSetValue set) {
+    View text = new View();
+    set.members()
+        .forEach((member, score) -> {
+          Digest element = new Digest();
+          element.mix(member);
+          element.mix(text.of(Numbers.format(score)));
+          add(element);
+        });
+  }
+
+  private void hash(HashValue hash) {
+    hash.forEach((field, value) -> {
+      Digest element = new Digest();
+      element.mix(field);
+      element.mix(value);
+      if (hash.expiryTime(field) != Keyspace.NO_EXPIRY) {
+        element.add(FIELD_EXPIRES, 0, FIELD_EXPIRES.length);
+      }
+      add(element);
+    });
+  }
+
+  /** Only the entries count, as in Redis: neither the last id nor the groups. */
+  private void stream(StreamValue stream) {
+    View text = new View();
+    stream.forEach(
+        id -> mix(text.of(id.toString().replace('-', '.').getBytes(US_ASCII))), this::mix);
+  }
+
+  private void add(Digest other) {
+    add(other.sum, 0, Sha1.BYTES);
+  }
+
+  private void add(byte[] array, int offset, int length) {
+    byte[] digest = sha1.digest(array, offset, length);
+    for (int i = 0; i < sum.length; i++) {
+      sum[i] ^= digest[i];
+    }
+  }
+
+  private void mix(View bytes) {
+    mix(bytes.array(), bytes.offset(), bytes.length());
+  }
+
+  private void mix(int number) {
+    byte[] bytes = {
+      (byte) (number >>> 24), (byte) (number >>> 16), (byte) (number >>> 8), (byte) number
+    };
+    mix(bytes, 0, bytes.length);
+  }
+
+  private void mix(byte[] array, int offset, int length) {
+    add(array, offset, length);
+    System.arraycopy(sha1.digest(sum, 0, sum.length), 0, sum, 0, sum.length);
+  }
+
+  /** 40 lower-case hexadecimal digits. */
+  @Override
+  public String toString() {
+    return HexFormat.of().formatHex(sum);
+  }
+}

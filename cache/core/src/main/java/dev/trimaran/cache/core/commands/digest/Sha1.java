@@ -1,0 +1,90 @@
+package dev.trimaran.cache.core.commands.digest;
+
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/**
+ * SHA-1 (FIPS 180-4), written out since the core uses no provider of the platform. For comparing
+ * data sets and naming scripts, not for secrets.
+ */
+public final class Sha1 {
+
+  static final int BYTES = 20;
+  private static final int BLOCK = 64;
+
+  private final int[] words = new int[80];
+  private final int[] hash = new int[BYTES / Integer.BYTES];
+
+  /** The digest of some bytes, as 40 hexadecimal digits. */
+  public String hex(byte[] array, int offset, int length) {
+    return HexFormat.of().formatHex(digest(array, offset, length));
+  }
+
+  /** The digest of some bytes. */
+  byte[] digest(byte[] array, int offset, int length) {
+    hash[0] = 0x67452301;
+    hash[1] = 0xEFCDAB89;
+    hash[2] = 0x98BADCFE;
+    hash[3] = 0x10325476;
+    hash[4] = 0xC3D2E1F0;
+    int whole = length - length % BLOCK;
+    for (int at = 0; at < whole; at += BLOCK) {
+      compress(array, offset + at);
+    }
+    int rest = length - whole;
+    byte[] tail = new byte[rest + 9 > BLOCK ? 2 * BLOCK : BLOCK];
+    System.arraycopy(array, offset + whole, tail, 0, rest);
+    tail[rest] = (byte) 0x80;
+    long bits = 8L * length;
+    for (int i = 0; i < Long.BYTES; i++) {
+      tail[tail.length - 1 - i] = (byte) (bits >>> (8 * i));
+    }
+    for (int at = 0; at < tail.length; at += BLOCK) {
+      compress(tail, at);
+    }
+    byte[] digest = new byte[BYTES];
+    for (int i = 0; i < BYTES; i++) {
+      digest[i] = (byte) (hash[i / 4] >>> (24 - 8 * (i % 4)));
+    }
+    return digest;
+  }
+
+  private void compress(byte[] array, int from) {
+    Arrays.fill(words, 0);
+    for (int i = 0; i < BLOCK; i++) {
+      words[i / 4] |= (array[from + i] & 0xFF) << (24 - 8 * (i % 4));
+    }
+    for (int i = 16; i < words.length; i++) {
+      words[i] = Integer.rotateLeft(words[i - 3] ^ words[i - 8] ^ words[i - 14] ^ words[i - 16], 1);
+    }
+    int a = hash[0];
+    int b = hash[1];
+    int c = hash[2];
+    int d = hash[3];
+    int e = hash[4];
+    for (int i = 0; i < words.length; i++) {
+      int next = Integer.rotateLeft(a, 5) + round(i, b, c, d) + e + words[i];
+      e = d;
+      d = c;
+      c = Integer.rotateLeft(b, 30);
+      b = a;
+      a = next;
+    }
+    hash[0] += a;
+    hash[1] += b;
+    hash[2] += c;
+    hash[3] += d;
+    hash[4] += e;
+  }
+
+  /** The function of a round and its constant. */
+  private static int round(int i, int b, int c, int d) {
+    if (i < 20) {
+      return (b & c | ~b & d) + 0x5A827999;
+    }
+    if (i < 40) {
+      return (b ^ c ^ d) + 0x6ED9EBA1;
+    }
+    return i < 60 ? (b & c | b & d | c & d) + 0x8F1BBCDC : (b ^ c ^ d) + 0xCA62C1D6;
+  }
+}

@@ -1,0 +1,78 @@
+package dev.trimaran.cache.core.commands.dump;
+
+import dev.trimaran.cache.core.commands.hash.HashValue;
+import dev.trimaran.cache.core.commands.list.ListValue;
+import dev.trimaran.cache.core.commands.set.SetValue;
+import dev.trimaran.cache.core.commands.sortedset.SortedSetValue;
+import dev.trimaran.cache.core.commands.stream.StreamPayload;
+import dev.trimaran.cache.core.commands.stream.StreamValue;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.rdb.RdbOutput;
+import dev.trimaran.cache.core.store.rdb.RdbType;
+
+/**
+ * Serializes values in RDB, the format that Redis uses for {@code DUMP}. Each value is written in
+ * the plain encoding of its type, rather than in a compact encoding.
+ */
+public final class Serializer {
+
+  private final RdbOutput out = new RdbOutput();
+
+  /** Returns the {@code DUMP} payload of a value. The serializer can be reused afterward. */
+  public byte[] serialize(Keyspace keys, long handle) {
+    switch (keys.type(handle)) {
+      case STRING ->
+          out.type(RdbType.STRING)
+              .string(keys.array(handle), keys.offset(handle), keys.length(handle));
+      case HASH -> hash((HashValue) keys.collection(handle));
+      case SET -> set((SetValue) keys.collection(handle));
+      case LIST -> list((ListValue) keys.collection(handle));
+      case SORTED_SET -> sortedSet((SortedSetValue) keys.collection(handle));
+      case STREAM -> StreamPayload.write((StreamValue) keys.collection(handle), out);
+    }
+    return out.finish();
+  }
+
+  private void hash(HashValue hash) {
+    if (hash.hasTtls()) {
+      hashWithTtls(hash);
+      return;
+    }
+    out.type(RdbType.HASH).length(hash.size());
+    hash.forEach((field, value) ->
+        out.string(field.array(), field.offset(), field.length())
+            .string(value.array(), value.offset(), value.length()));
+  }
+
+  /**
+   * Writes a hash that has field TTLs. The earliest expiry time is written once. Each field then
+   * stores {@code expiryTime - earliest + 1}, or 0 if the field has no TTL.
+   */
+  private void hashWithTtls(HashValue hash) {
+    long earliest = hash.nextExpiryTime();
+    out.type(RdbType.HASH_WITH_TTLS).time(earliest).length(hash.size());
+    hash.forEach((field, value) -> {
+      long expiryTime = hash.expiryTime(field);
+      out.longLength(expiryTime == Keyspace.NO_EXPIRY ? 0 : expiryTime - earliest + 1)
+          .string(field.array(), field.offset(), field.length())
+          .string(value.array(), value.offset(), value.length());
+    });
+  }
+
+  private void set(SetValue set) {
+    out.type(RdbType.SET).length(set.size());
+    set.forEach((member, _) -> out.string(member.array(), member.offset(), member.length()));
+  }
+
+  private void list(ListValue list) {
+    out.type(RdbType.LIST).length(list.size());
+    list.forEach(element -> out.string(element.array(), element.offset(), element.length()));
+  }
+
+  private void sortedSet(SortedSetValue set) {
+    out.type(RdbType.SORTED_SET).length(set.size());
+    set.members()
+        .forEach((member, score) ->
+            out.string(member.array(), member.offset(), member.length()).number(score));
+  }
+}

@@ -1,0 +1,126 @@
+package dev.trimaran.cache.core.commands.scan;
+
+import dev.trimaran.cache.core.commands.spec.Call;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.store.packed.View;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the options of a command such as {@code HSCAN} and collects its reply. Instances are
+ * reused from call to call.
+ */
+public final class ScanRequest {
+
+  private static final CommandException INVALID_CURSOR = new CommandException("ERR invalid cursor");
+  private static final Word MATCH = Word.of("MATCH");
+  private static final Word COUNT = Word.of("COUNT");
+  private static final Word TYPE = Word.of("TYPE");
+  private static final long DEFAULT_COUNT = 10;
+
+  private final Reply found = new Reply();
+  private final View pattern = new View();
+  private boolean hasPattern;
+  private @Nullable String type;
+  private long count;
+  private int elements;
+
+  /** Parses a cursor argument as an unsigned 64-bit number, like {@code strtoul}. */
+  public static long cursor(Call call, int index) {
+    Arguments arguments = call.arguments();
+    byte[] array = arguments.array();
+    int at = arguments.offset(index);
+    int end = at + arguments.length(index);
+    boolean negative = at < end && array[at] == '-';
+    if (at + 1 < end && (negative || array[at] == '+')) {
+      at++;
+    }
+    long value = 0;
+    for (; at < end && array[at] != 0; at++) {
+      int digit = array[at] - '0';
+      if (digit < 0
+          || digit > 9
+          || Long.compareUnsigned(value, Long.divideUnsigned(-1L - digit, 10)) > 0) {
+        throw INVALID_CURSOR;
+      }
+      value = value * 10 + digit;
+    }
+    return negative ? -value : value;
+  }
+
+  /** Parses the options, starting at argument {@code first}. */
+  public ScanRequest read(Call call, int first) {
+    return read(call, first, false);
+  }
+
+  /** Parses the options like {@link #read(Call, int)}, and also accepts {@code TYPE}. */
+  public ScanRequest readTyped(Call call, int first) {
+    return read(call, first, true);
+  }
+
+  private ScanRequest read(Call call, int first, boolean typed) {
+    Arguments arguments = call.arguments();
+    hasPattern = false;
+    type = null;
+    count = DEFAULT_COUNT;
+    for (int i = first; i < call.count(); i += 2) {
+      boolean hasValue = i + 1 < call.count();
+      if (hasValue && arguments.is(i, COUNT)) {
+        count = call.integer(i + 1);
+        if (count < 1) {
+          throw CommandErrors.SYNTAX;
+        }
+      } else if (hasValue && arguments.is(i, MATCH)) {
+        pattern.of(arguments, i + 1);
+        hasPattern = pattern.length() != 1 || pattern.array()[pattern.offset()] != '*';
+      } else if (hasValue && typed && arguments.is(i, TYPE)) {
+        type = arguments.text(i + 1);
+      } else {
+        throw CommandErrors.SYNTAX;
+      }
+    }
+    found.clear();
+    elements = 0;
+    return this;
+  }
+
+  /** Returns the approximate number of elements to visit. */
+  public long count() {
+    return count;
+  }
+
+  /** Returns whether an element passes the {@code MATCH} filter. */
+  public boolean accepts(View element) {
+    return !hasPattern || Pattern.matches(pattern, element);
+  }
+
+  /** Returns whether a type passes the {@code TYPE} filter. An unknown type name matches no key. */
+  public boolean accepts(ValueType valueType) {
+    return type == null || valueType.text().equalsIgnoreCase(type);
+  }
+
+  /** Adds a string to the reply. */
+  public void found(View element) {
+    found.bulk(element.array(), element.offset(), element.length());
+    elements++;
+  }
+
+  /** Writes the reply: the next cursor and the collected elements. */
+  public void writeReply(Reply reply, long cursor) {
+    reply.array(2);
+    reply.bulk(Long.toUnsignedString(cursor));
+    reply.array(elements);
+    reply.append(found);
+  }
+
+  /** Writes the reply for a key that does not exist. */
+  public static void writeEmptyReply(Reply reply) {
+    reply.array(2);
+    reply.bulk("0");
+    reply.array(0);
+  }
+}

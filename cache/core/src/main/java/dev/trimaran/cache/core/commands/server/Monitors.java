@@ -1,0 +1,110 @@
+package dev.trimaran.cache.core.commands.server;
+
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.protocol.text.Quoted;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The clients in {@code MONITOR} mode. Each of them receives a line for every request that the
+ * server processes.
+ */
+public final class Monitors {
+
+  private final LongUnaryOperator micros;
+  private final Set<Session> sessions = new LinkedHashSet<>();
+  private final List<String> deferredLines = new ArrayList<>();
+  private @Nullable Session requester;
+
+  /**
+   * Creates an empty set of monitors.
+   *
+   * @param micros returns the time in microseconds, given a request's time in milliseconds
+   */
+  public Monitors(LongUnaryOperator micros) {
+    this.micros = micros;
+  }
+
+  public boolean isEmpty() {
+    return sessions.isEmpty();
+  }
+
+  void add(Session session) {
+    session.monitor(true);
+    sessions.add(session);
+  }
+
+  /** Removes a client that has disconnected or reset its connection. */
+  public void remove(Session session) {
+    session.monitor(false);
+    sessions.remove(session);
+  }
+
+  /**
+   * Sends a request to the monitors, unless the request is an administrative command. The caller
+   * must already have redacted any passwords with {@link Secrets}.
+   */
+  public void send(Session from, CommandSpec spec, Arguments request) {
+    if (!spec.is(Flag.ADMIN) && !spec.is(Flag.SKIP_MONITOR)) {
+      broadcast(from, request);
+    }
+  }
+
+  /** Sends a request to the monitors regardless of its command flags. */
+  public void broadcast(Session from, Arguments request) {
+    if (sessions.isEmpty()) {
+      return;
+    }
+    long now = micros.applyAsLong(from.lastRequestMs());
+    StringBuilder line = new StringBuilder();
+    line.append(
+        String.format(
+            Locale.ROOT,
+            "%d.%06d [%d %s]",
+            now / 1_000_000,
+            now % 1_000_000,
+            from.database(),
+            from.inScript() ? "lua" : from.outbox().remoteAddress()));
+    for (int i = 0; i < request.count(); i++) {
+      line.append(' ').append(Quoted.of(request.copy(i)));
+    }
+    for (Session session : sessions) {
+      if (session.isClosing()) {
+        continue; // The connection is closing, so it must not receive more output.
+      }
+      if (session == from) {
+        requester = from;
+        deferredLines.add(line.toString());
+      } else {
+        send(session, line.toString());
+      }
+    }
+  }
+
+  private static void send(Session session, String line) {
+    session.outbox().reply().simple(line);
+    session.outbox().wrote();
+  }
+
+  /**
+   * Sends any monitor lines that were held back. When a client in {@code MONITOR} mode sends a
+   * request itself, the line that reports that request must come after the request's reply. Call
+   * this method after the reply has been written.
+   */
+  public void flushDeferred() {
+    Session session = requester;
+    if (session != null) {
+      requester = null;
+      deferredLines.forEach(line -> send(session, line));
+      deferredLines.clear();
+    }
+  }
+}

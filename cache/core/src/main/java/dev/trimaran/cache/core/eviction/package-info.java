@@ -1,5 +1,0 @@
-/** The eviction policies, and the access statistics that they keep for each entry. */
-@NullMarked
-package dev.trimaran.cache.core.eviction;
-
-import org.jspecify.annotations.NullMarked;

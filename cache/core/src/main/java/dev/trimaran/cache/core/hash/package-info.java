@@ -1,5 +1,0 @@
-/** The hash type, which maps fields to values, and its commands. */
-@NullMarked
-package dev.trimaran.cache.core.hash;
-
-import org.jspecify.annotations.NullMarked;

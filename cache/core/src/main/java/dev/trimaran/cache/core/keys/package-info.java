@@ -1,8 +1,0 @@
-/**
- * Commands that apply to keys of any type: existence, expiry, renaming, iteration, copying and
- * introspection.
- */
-@NullMarked
-package dev.trimaran.cache.core.keys;
-
-import org.jspecify.annotations.NullMarked;

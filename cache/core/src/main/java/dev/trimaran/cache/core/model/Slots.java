@@ -1,0 +1,87 @@
+package dev.trimaran.cache.core.model;
+
+import dev.trimaran.base.Checks;
+
+/**
+ * The slots of Redis Cluster, and their division into virtual nodes of equal size.
+ *
+ * @param vnodes 1 for a whole cluster, {@link #SPREAD} for a spread one; simulations take fewer
+ */
+public record Slots(int vnodes) {
+
+  public static final int COUNT = 16_384;
+
+  /** The number of virtual nodes of a cluster that spreads its data. */
+  public static final int SPREAD = 256;
+
+  private static final int POLYNOMIAL = 0x1021;
+  private static final char[] CRC = table();
+
+  public Slots {
+    Checks.argument(
+        Integer.bitCount(vnodes) == 1 && vnodes > 0 && vnodes <= SPREAD,
+        "the number of virtual nodes must be a power of two up to 256, but is " + vnodes);
+  }
+
+  private static char[] table() {
+    char[] table = new char[256];
+    for (int i = 0; i < table.length; i++) {
+      int crc = i << 8;
+      for (int bit = 0; bit < 8; bit++) {
+        crc = (crc & 0x8000) == 0 ? crc << 1 : crc << 1 ^ POLYNOMIAL;
+      }
+      table[i] = (char) crc;
+    }
+    return table;
+  }
+
+  /** The slot of a key: CRC16 (XMODEM) of its hash tag, or of all of it where it has none. */
+  public static int of(byte[] key, int offset, int length) {
+    int from = offset;
+    int to = offset + length;
+    int open = indexOf(key, '{', from, to);
+    int close = indexOf(key, '}', open + 1, to);
+    if (close < to && close > open + 1) {
+      from = open + 1;
+      to = close;
+    }
+    int crc = 0;
+    for (int i = from; i < to; i++) {
+      crc = crc << 8 ^ CRC[(crc >> 8 ^ key[i]) & 0xFF];
+    }
+    return crc & (COUNT - 1);
+  }
+
+  private static int indexOf(byte[] key, char sign, int from, int to) {
+    int at = from;
+    while (at < to && key[at] != sign) {
+      at++;
+    }
+    return at;
+  }
+
+  public boolean isSpread() {
+    return vnodes > 1;
+  }
+
+  /** How many slots a virtual node has. */
+  public int width() {
+    return COUNT / vnodes;
+  }
+
+  public int vnode(int slot) {
+    return slot * vnodes / COUNT;
+  }
+
+  public int vnode(byte[] key, int offset, int length) {
+    return vnodes == 1 ? 0 : of(key, offset, length) * vnodes / COUNT;
+  }
+
+  public int firstSlot(int vnode) {
+    return vnode * width();
+  }
+
+  public int lastSlot(int vnode) {
+    return firstSlot(vnode + 1) - 1;
+  }
+}

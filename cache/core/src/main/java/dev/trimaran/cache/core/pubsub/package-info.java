@@ -1,5 +1,0 @@
-/** Publish and subscribe: channels, patterns of channels, shard channels and their subscribers. */
-@NullMarked
-package dev.trimaran.cache.core.pubsub;
-
-import org.jspecify.annotations.NullMarked;

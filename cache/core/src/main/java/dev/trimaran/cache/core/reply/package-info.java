@@ -1,5 +1,0 @@
-/** Encoding of replies in RESP2 and RESP3, the two versions of the Redis protocol. */
-@NullMarked
-package dev.trimaran.cache.core.reply;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The set type and its commands. */
-@NullMarked
-package dev.trimaran.cache.core.set;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code SORT}, which sorts the elements of a list, set or sorted set. */
-@NullMarked
-package dev.trimaran.cache.core.sort;
-
-import org.jspecify.annotations.NullMarked;

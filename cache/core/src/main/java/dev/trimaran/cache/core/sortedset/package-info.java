@@ -1,5 +1,0 @@
-/** The sorted set type and its commands. */
-@NullMarked
-package dev.trimaran.cache.core.sortedset;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package dev.trimaran.cache.core.store.packed;
+
+import dev.trimaran.cache.core.model.LittleEndian;
+import java.util.Arrays;
+
+/** Helpers for comparing, hashing and sizing byte strings. */
+public final class Bytes {
+
+  /** The approximate overhead of an object in bytes: header, references and padding. */
+  public static final int OBJECT_HEADER = 16;
+
+  /** The overhead of an array in bytes, excluding its elements. */
+  public static final int ARRAY_HEADER = 16;
+
+  private Bytes() {}
+
+  static boolean rangeEquals(byte[] array, int offset, int length, View other) {
+    return length == other.length()
+        && Arrays.equals(
+            array, offset, offset + length, other.array(), other.offset(), other.offset() + length);
+  }
+
+  /**
+   * Compares like {@code memcmp}. If one string is a prefix of the other, the shorter string sorts
+   * first.
+   */
+  public static int compare(View one, View other) {
+    return Arrays.compareUnsigned(
+        one.array(),
+        one.offset(),
+        one.offset() + one.length(),
+        other.array(),
+        other.offset(),
+        other.offset() + other.length());
+  }
+
+  /**
+   * Returns a 32-bit hash of the bytes. A client that does not know the seed cannot construct
+   * collisions.
+   */
+  static int hash(byte[] array, int offset, int length, long seed) {
+    long state = seed ^ (length * 0x9E3779B97F4A7C15L);
+    int at = offset;
+    int end = offset + length;
+    for (; end - at >= 8; at += 8) {
+      state = mix(state ^ LittleEndian.getLong(array, at));
+    }
+    long tail = 0;
+    for (; at < end; at++) {
+      tail = tail << 8 | (array[at] & 0xFF);
+    }
+    state = mix(state ^ tail);
+    return (int) (state ^ (state >>> 32));
+  }
+
+  /**
+   * Applies the SplitMix64 finalizer, a bijection in which flipping any input bit flips about half
+   * of the output bits.
+   */
+  private static long mix(long value) {
+    long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
+    mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
+    return mixed ^ (mixed >>> 31);
+  }
+
+  // Lengths are varints: seven bits per byte, low bits first, high bit set if more follow.
+
+  static int lengthSize(int value) {
+    return value < 1 << 7 ? 1 : value < 1 << 14 ? 2 : value < 1 << 21 ? 3 : value < 1 << 28 ? 4 : 5;
+  }
+
+  /** Writes a length, and returns the offset after it. */
+  static int writeLength(byte[] array, int at, int value) {
+    int rest = value;
+    int to = at;
+    while ((rest & ~0x7F) != 0) {
+      array[to++] = (byte) (rest | 0x80);
+      rest >>>= 7;
+    }
+    array[to++] = (byte) rest;
+    return to;
+  }
+
+  static int readLength(byte[] array, int at) {
+    int first = array[at];
+    if (first >= 0) {
+      return first;
+    }
+    int value = first & 0x7F;
+    int from = at;
+    for (int shift = 7; ; shift += 7) {
+      int next = array[++from];
+      value |= (next & 0x7F) << shift;
+      if (next >= 0) {
+        return value;
+      }
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** Parsing and formatting of numbers and quoted strings on byte arrays, compatible with Redis. */
-@NullMarked
-package dev.trimaran.cache.core.text;
-
-import org.jspecify.annotations.NullMarked;

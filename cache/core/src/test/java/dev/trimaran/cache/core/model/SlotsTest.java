@@ -1,0 +1,72 @@
+package dev.trimaran.cache.core.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The slots in this test are the answers of Redis 7.0 to CLUSTER KEYSLOT. */
+class SlotsTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 0",
+    "a, 15495",
+    "foo, 12182",
+    "bar, 5061",
+    "123456789, 12739",
+    "user:1000, 1649",
+    "user1000, 3443",
+    "{user1000}.following, 3443",
+    "foo{}{bar}, 8363",
+    "foo{{bar}}zap, 4015",
+    "foo{bar}{zap}, 5061",
+    "{, 4092",
+    "}, 12090",
+    "{}, 15257",
+    "}{, 12793",
+    "a{b, 13340",
+    "a}b{c}, 7365",
+    "{a}, 15495",
+    "größe, 9425",
+    "{ключ}x, 10303"
+  })
+  void aKeyHasTheSlotThatRedisGivesIt(String key, int slot) {
+    byte[] alone = key.getBytes(UTF_8);
+    assertThat(Slots.of(alone, 0, alone.length)).isEqualTo(slot);
+
+    byte[] request = ("{x}{" + key + "y}{z}").getBytes(UTF_8);
+    assertThat(Slots.of(request, 4, alone.length)).as("between other bytes").isEqualTo(slot);
+    assertThat(new Slots(Slots.SPREAD).vnode(request, 4, alone.length)).isEqualTo(slot / 64);
+    assertThat(new Slots(1).vnode(request, 4, alone.length)).isZero();
+  }
+
+  @Test
+  void bytesCountWithoutASign() {
+    assertThat(Slots.of(new byte[] {0, (byte) 0xff, (byte) 0x80}, 0, 3)).isEqualTo(4727);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, Slots.SPREAD})
+  void virtualNodesCoverEachSlotOnce(int vnodes) {
+    Slots slots = new Slots(vnodes);
+    int next = 0;
+    for (int vnode = 0; vnode < vnodes; vnode++) {
+      assertThat(slots.firstSlot(vnode)).isEqualTo(next);
+      assertThat(slots.vnode(slots.firstSlot(vnode))).isEqualTo(vnode);
+      assertThat(slots.vnode(slots.lastSlot(vnode))).isEqualTo(vnode);
+      next = slots.lastSlot(vnode) + 1;
+    }
+    assertThat(next).isEqualTo(Slots.COUNT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-1, 0, 3, 255, 512})
+  void otherCountsAreRefused(int vnodes) {
+    assertThatIllegalArgumentException().isThrownBy(() -> new Slots(vnodes));
+  }
+}

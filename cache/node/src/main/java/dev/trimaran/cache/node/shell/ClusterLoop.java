@@ -1,0 +1,414 @@
+package dev.trimaran.cache.node.shell;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.base.port.Clock;
+import dev.trimaran.base.port.Disk;
+import dev.trimaran.cache.cluster.ClusterHost;
+import dev.trimaran.cache.cluster.ClusterNode;
+import dev.trimaran.cache.cluster.model.Bus;
+import dev.trimaran.cache.cluster.routing.ConnectedClient;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.core.engine.Client;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Outbox;
+import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.node.bus.StallNotice;
+import dev.trimaran.cache.node.bus.TcpBus;
+import dev.trimaran.cache.node.cluster.ClusterSetup;
+import dev.trimaran.cache.node.cluster.RefusedByClusterException;
+import dev.trimaran.cache.node.cluster.RingStatus;
+import dev.trimaran.cache.node.cluster.TableGroup;
+import dev.trimaran.cache.node.listener.Connection;
+import dev.trimaran.cache.node.listener.HeapShare;
+import dev.trimaran.cache.node.listener.Transport;
+import dev.trimaran.cache.node.persistence.Persistence;
+import dev.trimaran.cache.node.persistence.Replayer;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a {@link ClusterNode} on the cache's event loop and performs its I/O. The {@code
+ * ClusterNode} is the state machine for cluster membership and replication. Nodes exchange messages
+ * called <em>frames</em>, and incoming frames are queued. A single <em>flush</em> task passes the
+ * queued frames to the {@code ClusterNode} and sends the frames that it produces.
+ */
+public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
+
+  /** The file that records which cluster a data directory belongs to. */
+  static final String ID_FILE = "cluster.id";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterLoop.class);
+  private static final long TICK_MS = 20;
+
+  /**
+   * The services that the cache's event loop provides to this class.
+   *
+   * @param whenDurable an executor that runs a task once the append-only log is as durable as the
+   *     fsync policy requires
+   * @param flushed a callback that runs after each flush
+   */
+  record Context(
+      EventLoop loop,
+      Transport transport,
+      EngineLoop.ProcessContext process,
+      BusyScript script,
+      Executor whenDurable,
+      Runnable flushed) {}
+
+  private record IncomingFrame(String from, byte[] frame) {}
+
+  private record OutgoingFrame(String to, Bus.Channel channel, byte[] frame) {}
+
+  private final ClusterSetup setup;
+  private final Context context;
+  private final Clock clock;
+  private final long startNanos;
+  private final TcpBus bus;
+  private final StallNotice stalls;
+  private final ClusterNode node;
+  private final ArrayDeque<IncomingFrame> inbox = new ArrayDeque<>();
+  private final Runnable flush = this::flush;
+  private final Runnable tick = this::tick;
+  private final CompletableFuture<Void> leftCluster = new CompletableFuture<>();
+
+  private List<OutgoingFrame> awaitingDurability = new ArrayList<>();
+  private @Nullable Persistence persistence;
+  private @Nullable TextFiles files;
+  private @Nullable Client lastClient;
+  private long clusterId;
+  private boolean flushScheduled;
+  private boolean closed;
+  private long statusMs;
+  private volatile RingStatus status =
+      new RingStatus("the cache is loading its files", new LinkedHashMap<>());
+
+  ClusterLoop(ClusterSetup setup, Context context, ClusterNode.EngineFactory engine) {
+    this.setup = setup;
+    this.context = context;
+    clock = context.process().clock();
+    startNanos = clock.nanoTime();
+    TcpBus.Identity identity = new TcpBus.Identity(setup.node().facts().bus(), setup.secret());
+    bus = new TcpBus(context.loop(), context.transport(), identity, this).with(setup.faults());
+    node = new ClusterNode(setup.node(), this, context.process().randomness(), engine);
+    stalls = new StallNotice(identity, setup.node().rules(), setup.faults());
+  }
+
+  ClusterNode node() {
+    return node;
+  }
+
+  /**
+   * Starts accepting connections from other nodes. This method blocks, so it must not be called on
+   * the event loop.
+   */
+  public void listen() throws IOException {
+    bus.listen(setup.busListen());
+  }
+
+  /** Starts joining the cluster. Called before the stored data is loaded. */
+  void start(@Nullable Disk disk) throws IOException {
+    TextFiles texts = disk == null ? null : new TextFiles(disk);
+    files = texts;
+    String id = texts == null ? null : texts.read(ID_FILE);
+    try {
+      clusterId = id == null ? 0 : HexFormat.fromHexDigitsToLong(id.strip());
+    } catch (IllegalArgumentException e) {
+      throw new IOException(
+          requireNonNull(disk).describe(ID_FILE)
+              + " is damaged; replace it with a copy from another node",
+          e);
+    }
+    node.holdings().belongsTo(clusterId);
+    TableGroup group = setup.group();
+    if (group != null) {
+      group.listen(new TableListener());
+    }
+    context
+        .loop()
+        .scheduleWithFixedDelay(
+            () -> context.script().runOrDefer(tick), 0, TICK_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Returns a replayer that executes the requests stored on disk at startup. The replayer
+   * periodically calls {@code yieldToLoop}, which lets the event loop run other tasks. The node can
+   * therefore join the cluster while its data is still loading.
+   */
+  Replayer replayer(Runnable check, Runnable yieldToLoop) {
+    long[] lastYieldMs = {monotonicMs()};
+    return (timeMs, database, request) -> {
+      check.run();
+      try {
+        node.holdings().replay(timeMs, database, request);
+      } catch (CommandException e) {
+        throw new IllegalStateException("cannot replay a stored request: " + e.text(), e);
+      }
+      if (monotonicMs() - lastYieldMs[0] >= TICK_MS) {
+        yieldToLoop.run();
+        lastYieldMs[0] = monotonicMs();
+      }
+    };
+  }
+
+  /** Called when the data has been loaded. */
+  void loaded(@Nullable Persistence active) {
+    persistence = active;
+    runOnNode(node::loaded);
+  }
+
+  Client open(Connection connection, Outbox outbox) {
+    boolean isCluster =
+        ((InetSocketAddress) connection.localAddress()).getPort()
+            == setup.clusterListen().getPort();
+    return node.router()
+        .open(outbox, isCluster ? Session.Port.CLUSTER : Session.Port.PLAIN)
+        .client();
+  }
+
+  /** Starts a request. Returns whether the client's next request may run. */
+  boolean request(Client client, Arguments request) {
+    if (client != lastClient && !context.script().isBusy()) {
+      lastClient = client;
+      // Update the node's cached time. Otherwise the request could run with a timestamp that is
+      // earlier than its arrival.
+      node.wake();
+    }
+    flushSoon();
+    return connectedClient(client).request(request);
+  }
+
+  /** Commits changes caused by the passage of time, such as expired keys. */
+  void changed() {
+    runOnNode(node.primaries().units()::commit);
+  }
+
+  static ConnectedClient connectedClient(Client client) {
+    return (ConnectedClient) client.session().outbox();
+  }
+
+  void close(Client client) {
+    runOnNode(() -> node.router().close(connectedClient(client)));
+  }
+
+  /**
+   * Runs an action on the {@link ClusterNode} and schedules a flush. Used for everything except
+   * incoming frames.
+   */
+  private void runOnNode(Runnable input) {
+    if (!closed) {
+      node.wake();
+      input.run();
+      flushSoon();
+    }
+  }
+
+  private void runOnNodeLater(Runnable input) {
+    context.script().execute(() -> runOnNode(input));
+  }
+
+  /** Schedules a flush for after the event loop has read all ready sockets. */
+  private void flushSoon() {
+    if (!flushScheduled) {
+      flushScheduled = true;
+      context.script().execute(flush);
+    }
+  }
+
+  private void flush() {
+    flushScheduled = false;
+    lastClient = null;
+    if (closed) {
+      return;
+    }
+    node.wake();
+    for (IncomingFrame next = inbox.poll(); next != null; next = inbox.poll()) {
+      node.received(next.from(), next.frame());
+    }
+    node.parts().engine().endBatch();
+    boolean hasMore = node.flush();
+    if (!awaitingDurability.isEmpty()) {
+      List<OutgoingFrame> frames = awaitingDurability;
+      awaitingDurability = new ArrayList<>();
+      context.whenDurable().execute(() -> sendNow(frames));
+    }
+    bus.flush();
+    if (hasMore) {
+      context.loop().schedule(this::flushSoon, 0, TimeUnit.MILLISECONDS); // Poll the sockets first.
+    }
+    context.flushed().run();
+  }
+
+  private void sendNow(List<OutgoingFrame> frames) {
+    frames.forEach(each -> bus.send(each.to(), each.channel(), each.frame()));
+    bus.flush();
+  }
+
+  private void tick() {
+    runOnNode(node::tick);
+    stalls.beat(node.aliveFrame(), node.addresses());
+    if (monotonicMs() - statusMs >= setup.node().rules().heartbeatMs()) {
+      statusMs = monotonicMs();
+      status = new RingStatus(node.view().obstacle(), node.view().numbers());
+    }
+    if (node.hasLeft()) {
+      leftCluster.complete(null);
+    }
+  }
+
+  /** Returns the status, at most one heartbeat interval old. May be called from any thread. */
+  public RingStatus status() {
+    return status;
+  }
+
+  /**
+   * Hands this node's shards over to other nodes, and waits until the handover is complete or times
+   * out. This method must not be called on the event loop.
+   */
+  public void leave() {
+    runOnNodeLater(node::leave);
+    leftCluster
+        .completeOnTimeout(null, 5 * setup.node().rules().patienceMs(), TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  void close() {
+    closed = true;
+    leftCluster.complete(null);
+    bus.close();
+    stalls.close();
+  }
+
+  /**
+   * Queues a frame from another node. While a Lua script is running past its time limit, frames are
+   * dropped instead. The sender resends them later, unless the cluster has replaced this node by
+   * then.
+   */
+  @Override
+  public void received(String from, byte[] frame) {
+    if (!context.script().isBusy()) {
+      inbox.add(new IncomingFrame(from, frame));
+      flushSoon();
+    }
+  }
+
+  @Override
+  public void unreachable(String address) {
+    runOnNodeLater(() -> node.unreachable(address));
+  }
+
+  private final class TableListener implements TableGroup.Listener {
+
+    @Override
+    public void changed(OwnershipTable table) {
+      runOnNodeLater(() -> node.table(table));
+    }
+
+    @Override
+    public void leads(boolean isLeader) {
+      runOnNodeLater(() -> node.leads(isLeader));
+    }
+  }
+
+  // The I/O methods that the node calls.
+
+  @Override
+  public void send(String address, Channel channel, byte[] frame) {
+    if (channel == Channel.ACKNOWLEDGEMENTS || channel == Channel.CLIENTS) {
+      awaitingDurability.add(new OutgoingFrame(address, channel, frame));
+    } else {
+      bus.send(address, channel, frame);
+    }
+  }
+
+  @Override
+  public long monotonicMs() {
+    return 1 + TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNanos);
+  }
+
+  @Override
+  public long wallMs() {
+    return clock.currentTimeMillis();
+  }
+
+  @Override
+  public void propose(byte[] command) {
+    Objects.requireNonNull(setup.group(), "only a voter can propose").propose(command);
+  }
+
+  @Override
+  public long clusterId() {
+    return clusterId;
+  }
+
+  @Override
+  public void clusterId(long id) {
+    if (files != null) {
+      files.write(ID_FILE, HexFormat.of().toHexDigits(id) + "\n");
+    }
+    clusterId = id;
+  }
+
+  @Override
+  public Reply newReply() {
+    HeapShare heap = context.process().heap();
+    return new Reply(heap.forClient(), heap::hasRoom);
+  }
+
+  @Override
+  public void refused(String reason) {
+    context.process().onFailure().accept(new RefusedByClusterException(reason));
+  }
+
+  @Override
+  public void removed() {
+    LOG.info("this node has left its cluster and is shutting down");
+    leftCluster.complete(null);
+    context.process().onEnd().run();
+  }
+
+  @Override
+  public void append(byte[] bytes, int offset, int length) {
+    if (persistence != null) {
+      persistence.appendRecord(bytes, offset, length);
+    }
+  }
+
+  @Override
+  public boolean isTakingSnapshot() {
+    return persistence != null && persistence.isWalking();
+  }
+
+  @Override
+  public void replaced() {
+    if (persistence != null) {
+      persistence.databasesReplaced();
+    }
+  }
+
+  @Override
+  public void info(String text) {
+    LOG.info("{}", text);
+  }
+
+  @Override
+  public void warn(String text) {
+    LOG.warn("{}", text);
+  }
+}

@@ -1,0 +1,592 @@
+package dev.trimaran.cache.node.shell;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.base.port.Clock;
+import dev.trimaran.base.port.Disk;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.cache.cluster.ClusterCommands;
+import dev.trimaran.cache.cluster.ClusterNode;
+import dev.trimaran.cache.cluster.routing.ConnectedClient;
+import dev.trimaran.cache.core.commands.spec.CommandTable;
+import dev.trimaran.cache.core.engine.AllCommands;
+import dev.trimaran.cache.core.engine.CacheEngine;
+import dev.trimaran.cache.core.engine.Client;
+import dev.trimaran.cache.core.engine.EngineContext;
+import dev.trimaran.cache.core.engine.Journal;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.notification.KeyListener;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Outbox;
+import dev.trimaran.cache.core.server.ServerFigures;
+import dev.trimaran.cache.core.store.Store;
+import dev.trimaran.cache.core.store.StoreConfig;
+import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
+import dev.trimaran.cache.node.bus.Handshake;
+import dev.trimaran.cache.node.cluster.ClusterSetup;
+import dev.trimaran.cache.node.execution.Inside;
+import dev.trimaran.cache.node.listener.CacheListener;
+import dev.trimaran.cache.node.listener.Connection;
+import dev.trimaran.cache.node.listener.HeapShare;
+import dev.trimaran.cache.node.listener.RequestHandler;
+import dev.trimaran.cache.node.listener.Transport;
+import dev.trimaran.cache.node.lua.LuaInterpreter;
+import dev.trimaran.cache.node.model.CacheConfig;
+import dev.trimaran.cache.node.model.CacheStats;
+import dev.trimaran.cache.node.persistence.ClusterSource;
+import dev.trimaran.cache.node.persistence.Persistence;
+import dev.trimaran.cache.node.persistence.SnapshotSource;
+import dev.trimaran.cache.node.persistence.StoreSource;
+import io.netty.channel.EventLoop;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link CacheEngine} on the event loop. The engine holds the data and executes commands.
+ * This class passes it client requests, timer ticks and, at startup, the requests stored on disk. A
+ * Lua script is called <em>busy</em> once it has exceeded its time limit.
+ */
+public final class EngineLoop implements RequestHandler {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EngineLoop.class);
+
+  /** How often the memory of all clients is checked. */
+  private static final int CLIENT_CHECK_MS = 100;
+
+  private final EventLoop loop;
+  private final CacheConfig config;
+  private final Clock clock;
+  private final Randomness randomness;
+  private final Consumer<Throwable> onFailure;
+  private final PersistenceJournal journal = new PersistenceJournal();
+  private final CacheEngine engine;
+  private final LuaInterpreter interpreter;
+  private final BusyScript script;
+  private final Alarm alarm;
+  private final Set<CompletableFuture<byte[]>> blocked = new HashSet<>();
+  private final DurabilityQueue durabilityQueue = new DurabilityQueue();
+  private final CacheShutdown shutdown;
+  private final Saves saves;
+  private final CacheProcess process;
+  private final NodeParameters parameters;
+  private final SnapshotSource source;
+  private final @Nullable ClusterLoop cluster;
+  private final HeapShare heap;
+  private final EntryMemory memory;
+  private final Store store;
+  private @Nullable Persistence persistence;
+  private @Nullable CacheListener listener;
+  private final ValueLimits limits = new ValueLimits();
+  private long version;
+  private long nowMs;
+  private boolean timeIsFresh;
+  private boolean closed;
+  private long commands;
+  private volatile CacheStats stats = CacheStats.NONE;
+  private volatile ServerFigures metrics = ServerFigures.NONE;
+
+  /**
+   * The engine's dependencies on the process.
+   *
+   * @param heap the share of the heap that the cache may use
+   * @param onFailure called with a failure that must stop the node
+   * @param onEnd called when a client requests a shutdown
+   */
+  public record ProcessContext(
+      Clock clock,
+      Randomness randomness,
+      HeapShare heap,
+      Consumer<Throwable> onFailure,
+      Runnable onEnd) {}
+
+  /**
+   * Creates an engine, which is empty until {@link #start} is called.
+   *
+   * @param setup the cluster setup, or null for a standalone node
+   */
+  public EngineLoop(
+      EventLoop loop, CacheConfig config, ProcessContext context, @Nullable ClusterSetup setup) {
+    this.loop = loop;
+    this.config = config;
+    clock = context.clock();
+    randomness = context.randomness();
+    onFailure = context.onFailure();
+    shutdown = new CacheShutdown(context.onEnd());
+    saves = new Saves(shutdown, this::requester);
+    heap = context.heap();
+    interpreter = new LuaInterpreter(randomness, heap::hasRoom);
+    script = new BusyScript(new LoopTasks(loop), this::mustFreeze, onFailure);
+    process =
+        new CacheProcess(
+            saves,
+            new ProcessInfo(clock::currentTimeMillis, context.randomness()),
+            new Microseconds(clock),
+            script);
+    StoreConfig baseConfig = EntryMemory.config(config.memory());
+    ClusterNode.EngineParts parts;
+    if (setup == null) {
+      cluster = null;
+      parts = parts(baseConfig, () -> ++version, journal);
+    } else {
+      StoreConfig shared =
+          baseConfig.withSharing(
+              new StoreConfig.Sharing(
+                  setup.node().shape().slots(), Handshake.hashSeed(setup.secret())));
+      Transport transport = Transport.named(config.listeners().transport());
+      cluster =
+          new ClusterLoop(
+              setup,
+              new ClusterLoop.Context(
+                  loop, transport, context, script, this::whenDurable, this::flushed),
+              (versions, units) -> parts(shared, versions, units));
+      parts = cluster.node().parts();
+    }
+    engine = parts.engine();
+    store = parts.store();
+    parameters = new NodeParameters(engine.settings());
+    memory = new EntryMemory(engine.databases(), heap);
+    StoreSource entries =
+        new StoreSource(store, engine.libraries(), () -> version, engine::changes);
+    source = cluster == null ? entries : new ClusterSource(entries, cluster.node(), store.vnodes());
+    alarm = new Alarm(loop, this::tick);
+  }
+
+  private ClusterNode.EngineParts parts(
+      StoreConfig storeConfig, LongSupplier versions, Journal sink) {
+    CommandTable table = AllCommands.table(limits);
+    saves.register(table);
+    ClusterCommands.register(table, () -> cluster == null ? null : cluster.node().view());
+    CacheEngine created =
+        new CacheEngine(
+            storeListener -> new Store(storeConfig, storeListener, versions, randomness),
+            table,
+            limits,
+            new EngineContext(randomness, sink, clock::nanoTime, process, interpreter));
+    return new ClusterNode.EngineParts(created, (Store) created.databases(), journal);
+  }
+
+  /** Returns the cluster integration, or null for a standalone node. */
+  public @Nullable ClusterLoop cluster() {
+    return cluster;
+  }
+
+  /**
+   * Loads the files from disk and starts the timers.
+   *
+   * @param disk the disk, or null if nothing is persisted
+   */
+  public void start(@Nullable Disk disk, CacheListener serving) throws IOException {
+    listener = serving;
+    script.setListener(serving);
+    if (cluster != null) {
+      cluster.start(disk);
+    } else if (disk != null && disk.exists(ClusterLoop.ID_FILE)) {
+      throw new IOException(
+          disk.place()
+              + " belongs to a cache cluster: start it with its original --cache-vnodes. To run"
+              + " standalone, copy one of its snapshots to dump.rdb in an empty directory");
+    }
+    if (disk != null) {
+      Persistence.PersistenceContext context =
+          new Persistence.PersistenceContext(script, clock, onFailure, this::onDurable);
+      Persistence active = new Persistence(disk, config.durability(), source, context);
+      persistence = active;
+      replay(active, serving);
+      journal.attach(active, engine.databases());
+      saves.attach(active, durabilityQueue);
+      process.attach(
+          active,
+          new PersistenceInfo(
+              active,
+              clock::currentTimeMillis,
+              engine::changes,
+              saves::isScheduled,
+              engine.databases()),
+          new LogLoader(active, EntryMemory.unlimited(config.memory()), clock, randomness, heap));
+    } else {
+      Checks.argument(!config.durability().appendOnly(), "the append-only log requires a disk");
+    }
+    limits.clientLimit(heap.forClient(), heap::hasRoom); // These limits do not apply to the replay.
+    memory.applyLimit();
+    process.attach(serving);
+    parameters.set(config);
+    parameters.bind(serving);
+    if (disk != null && persistence != null) {
+      TextFiles texts = new TextFiles(disk);
+      process.attach(texts);
+      parameters.directory(disk.place(), persistence);
+      parameters.bind(persistence, saves::setAppendOnly);
+      texts.restore(engine);
+      parameters.password(config);
+    }
+    repeat(this::everySecond, 0, 1000);
+    ClientMemory clients = new ClientMemory(engine.settings(), serving, heap);
+    repeat(clients::enforce, CLIENT_CHECK_MS, CLIENT_CHECK_MS);
+    alarm.wakeAt(deadline(), clock.currentTimeMillis());
+    if (cluster != null) {
+      cluster.loaded(persistence);
+    }
+  }
+
+  private void repeat(Runnable task, long firstMs, long everyMs) {
+    loop.scheduleAtFixedRate(() -> runOrDefer(task), firstMs, everyMs, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Returns whether a newly enabled append-only log is still waiting for a snapshot of the data
+   * that existed before the log. The log cannot be replayed without that snapshot.
+   *
+   * @throws IOException if the snapshot failed
+   */
+  public boolean isLogStarting() throws IOException {
+    Persistence active = persistence;
+    if (active == null || !active.durability().appendOnly() || !active.isSwitching()) {
+      return false;
+    }
+    if (!active.isSaving() && active.saved().failedMs() != 0) {
+      throw new IOException(
+          "cannot start the append-only log because its base snapshot failed; see the previous log"
+              + " message for the reason");
+    }
+    return true;
+  }
+
+  /** Replays the stored requests without a memory limit. The first tick evicts any excess. */
+  private void replay(Persistence from, CacheListener serving) throws IOException {
+    store.maxBytes(0);
+    process.replaying(true);
+    if (cluster == null) {
+      EngineReplayer replayer = new EngineReplayer(engine, memory::check);
+      from.start(replayer);
+      replayer.end();
+    } else {
+      from.start(cluster.replayer(memory::check, serving::serveOtherClients));
+    }
+    process.replaying(false);
+    store.maxBytes(config.memory().maxBytes());
+  }
+
+  @Override
+  public void opened(Connection connection) {
+    if (!script.isBusy()) {
+      engine.databases().now(clock.currentTimeMillis());
+    }
+    Outbox outbox = new ConnectionOutbox(connection, saves::isWaiting);
+    connection.attach(cluster == null ? engine.open(outbox) : cluster.open(connection, outbox));
+  }
+
+  @Override
+  public boolean request(Connection connection, Arguments arguments) {
+    if (!timeIsFresh) {
+      nowMs = clock.currentTimeMillis();
+      timeIsFresh = true;
+    }
+    Client client = client(connection);
+    commands++;
+    if (cluster != null) {
+      return cluster.request(client, arguments) && !saves.isWaiting(connection);
+    }
+    engine.request(client, arguments, connection.reply(), nowMs);
+    return !client.isBlocked() && !saves.isWaiting(connection);
+  }
+
+  @Override
+  public boolean mayTakeLong(Connection connection, Arguments arguments) {
+    return !script.isBusy() && engine.runsScript(client(connection), arguments);
+  }
+
+  /**
+   * Returns whether a connection must be suspended while a script is busy. This applies to the
+   * script's own connection, and to any connection whose replies wait for the append-only log. The
+   * log cannot be written now, because it would get only part of the script's changes.
+   */
+  private boolean mustFreeze(Connection connection) {
+    return connection == requester()
+        || connection.isRunning()
+        || (connection.reply().length() > 0 && persistence != null && persistence.holdsReplies());
+  }
+
+  @Override
+  public void prefetch(Connection connection, Arguments keys, Arguments members) {
+    engine.prefetch(client(connection), keys, members);
+  }
+
+  @Override
+  public boolean burstEnds(Connection connection) {
+    timeIsFresh = false;
+    if (script.isBusy()) {
+      return true;
+    }
+    engine.endBatch();
+    alarm.wakeAt(deadline(), nowMs);
+    Persistence active = persistence;
+    boolean safe = active == null || active.settle();
+    if (saves.holdsReplies(connection)) {
+      return false;
+    }
+    if (active == null || safe) {
+      return true;
+    }
+    durabilityQueue.add(connection::release, active.appended());
+    return false;
+  }
+
+  @Override
+  public boolean owesReplies(Connection connection) {
+    return cluster != null
+        && connection.attachment() instanceof Client client
+        && ClusterLoop.connectedClient(client).owesReplies();
+  }
+
+  @Override
+  public void closed(Connection connection) {
+    runOrDefer(() -> {
+      if (cluster == null) {
+        engine.close(client(connection));
+      } else {
+        cluster.close(client(connection));
+      }
+      saves.remove(connection);
+    });
+  }
+
+  /** Returns the connection whose request is running, or null for an in-process client. */
+  private @Nullable Connection requester() {
+    Outbox outbox = engine.current().session().outbox();
+    if (outbox instanceof ConnectedClient routed) {
+      outbox = routed.connection();
+    }
+    return outbox instanceof ConnectionOutbox direct ? direct.connection() : null;
+  }
+
+  private static Client client(Connection connection) {
+    if (connection.attachment() instanceof Client client) {
+      return client;
+    }
+    throw new IllegalStateException("the connection has no client");
+  }
+
+  /** Opens an in-process client for a database. May be called from any thread. */
+  public Inside inside(int database) {
+    Checks.argument(cluster == null, "a cluster node does not support in-process clients");
+    InProcessClient client = new InProcessClient(this, database);
+    return new Inside(client::ask, client::close);
+  }
+
+  CompletableFuture<byte[]> ask(InProcessClient requester, List<Arguments> requests) {
+    CompletableFuture<byte[]> future = new CompletableFuture<>();
+    loop.execute(() ->
+        runOrDefer(() -> {
+          if (closed || script.isAborted()) {
+            future.completeExceptionally(new IllegalStateException("the cache is closed"));
+            return;
+          }
+          if (requester.enqueue(requests, future)) {
+            proceed(requester);
+          } else {
+            blocked.add(future);
+          }
+        }));
+    return future;
+  }
+
+  /**
+   * Runs an in-process client's queued requests until one blocks. A queue is needed because many
+   * threads share a client and {@code CLIENT PAUSE} can delay any request.
+   */
+  private void proceed(InProcessClient requester) {
+    nowMs = clock.currentTimeMillis();
+    Client client = requester.client(engine);
+    Reply reply = requester.outbox.reply();
+    for (InProcessClient.Exchange next = requester.current();
+        next != null;
+        next = requester.advance()) {
+      while (!client.isBlocked() && next.hasRequest()) {
+        commands++;
+        engine.request(client, next.take(reply), reply, nowMs);
+      }
+      if (client.isBlocked()) {
+        blocked.add(next.future);
+        requester.outbox.onUnblocked(
+            () -> loop.execute(() -> runOrDefer(() -> proceed(requester))));
+        break;
+      }
+      complete(next.future, next.result(reply));
+    }
+    engine.endBatch();
+    alarm.wakeAt(deadline(), nowMs);
+    if (listener != null) {
+      listener.catchUp();
+    }
+  }
+
+  /** Completes the future once the changes are as durable as the sync policy requires. */
+  private void complete(CompletableFuture<byte[]> future, byte[] bytes) {
+    blocked.remove(future);
+    whenDurable(() -> future.complete(bytes));
+  }
+
+  private void whenDurable(Runnable task) {
+    Persistence active = persistence;
+    if (active == null || active.settle()) {
+      task.run();
+    } else {
+      durabilityQueue.add(task, active.appended());
+    }
+  }
+
+  /**
+   * Called after the cluster node has processed messages, which may have produced replies or added
+   * keys with a TTL.
+   */
+  private void flushed() {
+    if (!process.isReplaying()) {
+      settle();
+      alarm.wakeAt(deadline(), clock.currentTimeMillis());
+    }
+  }
+
+  /** Sets the listener for key changes, which is called on the event loop. */
+  public void listen(KeyListener sink) {
+    try {
+      loop.execute(() -> runOrDefer(() -> engine.keyChanges().listener(sink)));
+    } catch (RejectedExecutionException e) {
+      throw new IllegalStateException("the cache is closed", e);
+    }
+  }
+
+  void closeInProcess(InProcessClient requester) {
+    loop.execute(() ->
+        runOrDefer(() -> {
+          if (requester.client != null) {
+            engine.close(requester.client);
+          }
+        }));
+  }
+
+  private long deadline() {
+    long next = engine.nextTick();
+    return next == Keyspace.NO_EXPIRY ? Alarm.NEVER : next;
+  }
+
+  private void tick() {
+    runOrDefer(() -> {
+      nowMs = clock.currentTimeMillis();
+      engine.tick(nowMs);
+      if (cluster != null) {
+        cluster.changed();
+      }
+      settle();
+      alarm.wakeAt(deadline(), nowMs);
+    });
+  }
+
+  /** Logs changes that have no reply, such as key expirations, and sends any pending output. */
+  private void settle() {
+    if (persistence != null) {
+      persistence.settle();
+    }
+    if (listener != null) {
+      listener.catchUp();
+    }
+  }
+
+  private void everySecond() {
+    if (persistence != null) {
+      persistence.everySecond();
+    }
+    saves.settle();
+    process.updateRates(commands);
+    memory.warnIfNearlyFull();
+    settle();
+    if (listener != null) {
+      stats = Stats.of(store, listener, persistence, commands);
+      metrics = engine.metrics();
+    }
+  }
+
+  private void onDurable() {
+    if (persistence != null) {
+      durabilityQueue.release(persistence.durable());
+    }
+  }
+
+  private void runOrDefer(Runnable work) {
+    script.runOrDefer(work);
+  }
+
+  /** Returns the node's statistics, at most one second old. */
+  public CacheStats stats() {
+    return stats;
+  }
+
+  /** Returns the {@code INFO} metrics, at most one second old. */
+  public ServerFigures metrics() {
+    return metrics;
+  }
+
+  /**
+   * Stops serving requests, makes all changes durable, and calls {@code done} on any thread.
+   *
+   * @param consistent whether the in-memory state is consistent; if not, no snapshot is written
+   */
+  public void close(boolean consistent, Runnable done) {
+    if (cluster != null) {
+      cluster.close();
+    }
+    if (script.isBusy()) {
+      boolean isHalfWritten = engine.hasPartialScriptWrites();
+      if (isHalfWritten) {
+        LOG.warn(
+            "shutting down during a script: its writes are discarded, and no final snapshot is"
+                + " written");
+        journal.abandon();
+      }
+      script.abort(() -> close(consistent && !isHalfWritten, done));
+      return;
+    }
+    // Reject further requests, because their changes would be missing from the log and the final
+    // snapshot.
+    closed = true;
+    for (CompletableFuture<byte[]> waiting : List.copyOf(blocked)) {
+      waiting.completeExceptionally(new IllegalStateException("the cache is closed"));
+    }
+    blocked.clear();
+    Persistence active = persistence;
+    if (active == null) {
+      done.run();
+    } else if (consistent) {
+      shutdown.close(active, () -> active.close(done, onFailure));
+    } else {
+      active.close(done, onFailure);
+    }
+  }
+
+  /** Signals a shutdown, so that a running script cannot delay it for long. Thread-safe. */
+  public void ending() {
+    script.ending();
+  }
+
+  /** Frees the off-heap memory of scripts. This must be the last call. */
+  public void release() {
+    if (cluster != null) {
+      cluster.close();
+    }
+    runOrDefer(interpreter::close);
+  }
+
+  /** Returns whether {@link #close} is writing the final snapshot. Thread-safe. */
+  public boolean isSaving() {
+    return shutdown.isSaving();
+  }
+}

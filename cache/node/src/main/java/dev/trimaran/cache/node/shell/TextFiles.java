@@ -1,0 +1,138 @@
+package dev.trimaran.cache.node.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.base.port.Completion;
+import dev.trimaran.base.port.Disk;
+import dev.trimaran.base.port.DiskFile;
+import dev.trimaran.cache.core.commands.acl.Users;
+import dev.trimaran.cache.core.commands.server.Parameters;
+import dev.trimaran.cache.core.engine.CacheEngine;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.resp.Input;
+import dev.trimaran.cache.core.protocol.resp.RequestLimits;
+import dev.trimaran.cache.core.protocol.resp.RequestParser;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads and writes small text files in the data directory. The files store the users saved by
+ * {@code ACL SAVE} and the parameters saved by {@code CONFIG REWRITE}. The methods block the
+ * calling thread until the I/O is complete.
+ */
+final class TextFiles {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TextFiles.class);
+  private static final int MAX_BYTES = 64 << 20;
+
+  private final Disk disk;
+
+  TextFiles(Disk disk) {
+    this.disk = disk;
+  }
+
+  /** Returns the content of a file, or null if the file does not exist. */
+  @Nullable String read(String name) {
+    try {
+      if (!disk.exists(name)) {
+        return null;
+      }
+      DiskFile file = disk.open(name, Disk.IoQueue.BULK);
+      try {
+        ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MAX_BYTES, file.size()));
+        file.read(0, bytes);
+        return UTF_8.decode(bytes.flip()).toString();
+      } finally {
+        file.close();
+      }
+    } catch (IOException e) {
+      throw new CommandException("ERR %s cannot be read: %s".formatted(name, e.getMessage()));
+    }
+  }
+
+  /** Replaces a file atomically and durably. */
+  void write(String name, String text) {
+    String temporary = name + ".tmp";
+    try {
+      DiskFile file = disk.open(temporary, Disk.IoQueue.LOG);
+      awaitCompletion(done -> file.truncate(0, done));
+      awaitCompletion(done -> file.write(0, UTF_8.encode(text), done));
+      awaitCompletion(file::sync);
+      file.close();
+      awaitCompletion(done -> disk.rename(temporary, name, Disk.IoQueue.LOG, done));
+      awaitCompletion(done -> disk.syncDirectory("", Disk.IoQueue.LOG, done));
+    } catch (IOException e) {
+      throw new CommandException("ERR %s cannot be written: %s".formatted(name, e.getMessage()));
+    }
+  }
+
+  private static void awaitCompletion(Consumer<Completion> operation) throws IOException {
+    CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
+    operation.accept(outcome::complete);
+    IOException failure = outcome.join();
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /**
+   * Loads the saved users and parameters into an engine.
+   *
+   * @throws IOException if a file is malformed; the message names the file and the line
+   */
+  void restore(CacheEngine engine) throws IOException {
+    if (read(Users.FILE) != null) {
+      run(engine, Arguments.of("ACL", "LOAD"), Users.FILE);
+      LOG.info("loaded the users from {}/{}", disk.place(), Users.FILE);
+    }
+    String parameters = read(Parameters.FILE);
+    if (parameters == null) {
+      return;
+    }
+    int number = 0;
+    for (String line : parameters.split("\\r?\\n")) {
+      number++;
+      if (!line.isBlank() && !line.strip().startsWith("#")) {
+        run(engine, words("CONFIG SET " + line), Parameters.FILE + ":" + number);
+        LOG.info("{}/{} sets {}", disk.place(), Parameters.FILE, line.strip().split("\\s")[0]);
+      }
+    }
+  }
+
+  private static Arguments words(String line) {
+    Input input = new Input();
+    byte[] bytes = (line + "\n").getBytes(UTF_8);
+    input.add(bytes, 0, bytes.length);
+    RequestParser parser = new RequestParser(RequestLimits.DEFAULT);
+    return parser.next(input) == RequestParser.Outcome.REQUEST
+        ? parser.arguments().detached()
+        : Arguments.of("CONFIG", "SET");
+  }
+
+  private void run(CacheEngine engine, Arguments request, String location) throws IOException {
+    LocalOutbox outbox = new LocalOutbox();
+    Reply reply = outbox.reply();
+    var client = outbox.openClient(engine);
+    engine.request(client, request, reply, engine.databases().now());
+    String response = new String(reply.array(), 0, reply.length(), UTF_8).strip();
+    engine.close(client);
+    if (response.startsWith("-")) {
+      throw new IOException(
+          "%s/%s is invalid: %s; correct the line, or remove the file and lose %s"
+              .formatted(
+                  disk.place(),
+                  location,
+                  response.substring(1),
+                  location.equals(Users.FILE)
+                      ? "the users and passwords in it"
+                      : "the settings in it"));
+    }
+  }
+}

@@ -1,0 +1,30 @@
+/**
+ * Runs the {@code CacheEngine}, which holds the data and executes commands, on the event loop. The
+ * event loop also owns the sockets. No other thread accesses the engine, so this package needs no
+ * locks.
+ *
+ * <p>{@code EngineLoop} receives requests from network connections and in-process clients. A
+ * request that changes data takes this path:
+ *
+ * <pre>{@code
+ * request --> EngineLoop --> CacheEngine --> reply --> client
+ *                                |
+ *                                +--> changes --> PersistenceJournal --> append-only log
+ * }</pre>
+ *
+ * <p>The event loop works in <em>bursts</em>. In one burst, it executes all requests from one
+ * socket read, writes their changes to the append-only log, and then sends the replies. With {@code
+ * appendfsync always}, the replies wait in the {@link
+ * dev.trimaran.cache.node.shell.DurabilityQueue} until the changes are on disk. The event loop
+ * serves other clients while those replies wait.
+ *
+ * <p>{@code SAVE}, {@code SHUTDOWN} and {@code CONFIG SET appendonly} also wait for the disk, but
+ * each blocks only the client that sent it. {@link dev.trimaran.cache.node.shell.Saves} replies to
+ * that client when the disk operation has finished.
+ *
+ * <p>See {@code docs/internals/cache.md} for details.
+ */
+@NullMarked
+package dev.trimaran.cache.node.shell;
+
+import org.jspecify.annotations.NullMarked;
