@@ -15,10 +15,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -30,8 +27,6 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
 
   private static final List<PubSub.Audience> AUDIENCES = List.of(PubSub.Audience.values());
 
-  private record Parameter(long setMs, Arguments request) {}
-
   private final Router router;
   private final Peers peers;
   private final Set<Peer> tracking = new LinkedHashSet<>();
@@ -40,8 +35,8 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
   /** The peers that know this node's interest and parameters. */
   private final Set<Peer> greeted = new HashSet<>();
 
-  /** What clients have set, for nodes that start later; the latest of each counts. */
-  private final SortedMap<String, Parameter> parameters = new TreeMap<>();
+  /** Shares the link of this class, which passes its messages and events on. */
+  final ClusterSettings settings;
 
   private boolean tracks;
   private boolean listens;
@@ -49,6 +44,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
   Broadcasts(Router router) {
     this.router = router;
     peers = router.peers;
+    settings = new ClusterSettings(router);
   }
 
   private void send(Collection<Peer> to, int kind, Consumer<Wire> body) {
@@ -62,28 +58,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
 
   /** Lets the other nodes run a request that has run here. */
   void send(CommandSpec spec, Arguments request) {
-    if (!spec.name().equals("config|set")) {
-      send(peers.all(), ClientMessages.BROADCAST, out -> out.number(0).request(0, request));
-      return;
-    }
-    for (int i = 2; i + 1 < request.count(); i += 2) {
-      String name = request.text(i).toLowerCase(Locale.ROOT);
-      Parameter before = parameters.get(name);
-      long setMs = Math.max(peers.wallMs(), before == null ? 0 : before.setMs() + 1);
-      Parameter set =
-          new Parameter(
-              setMs,
-              Arguments.of(request.copy(0), request.copy(1), request.copy(i), request.copy(i + 1)));
-      parameters.put(name, set);
-      send(peers.all(), set);
-    }
-  }
-
-  private void send(Collection<Peer> to, Parameter parameter) {
-    send(
-        to,
-        ClientMessages.BROADCAST,
-        out -> out.number(parameter.setMs()).request(0, parameter.request()));
+    settings.send(spec, request);
   }
 
   /** Tells the others when the first client tracks or subscribes, and when the last has stopped. */
@@ -102,7 +77,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
         peer.need();
       }
       if (!peer.isSelf() && !peer.isLost() && greeted.add(peer)) {
-        parameters.values().forEach(parameter -> send(List.of(peer), parameter));
+        settings.greet(peer);
         if (tracks || listens) {
           send(List.of(peer), ClientMessages.INTEREST, out -> out.flag(tracks).flag(listens));
           router.routed.invalidateTracked(); // It has reported nothing so far.
@@ -129,7 +104,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
       case ClientMessages.FLUSHED -> router.routed.invalidateTracked();
       case ClientMessages.PUBLISHED ->
           router.routed.deliver(AUDIENCES.get(message.small()), message.bytes(), message.bytes());
-      case ClientMessages.BROADCAST -> run(message);
+      case ClientMessages.BROADCAST -> settings.run(message);
       default -> throw new InvariantViolation("unknown message kind on a client link: " + kind);
     }
   }
@@ -140,21 +115,6 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
     } else {
       all.remove(peer);
     }
-  }
-
-  private void run(WireReader message) {
-    long setMs = message.number();
-    Arguments request = new Arguments();
-    message.request(request);
-    if (setMs != 0) {
-      String name = request.text(2).toLowerCase(Locale.ROOT);
-      Parameter before = parameters.get(name);
-      if (before != null && before.setMs() >= setMs) {
-        return;
-      }
-      parameters.put(name, new Parameter(setMs, request.detached()));
-    }
-    router.runForNode(request);
   }
 
   // Reports of the engine.
