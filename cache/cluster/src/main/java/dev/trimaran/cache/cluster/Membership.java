@@ -7,17 +7,13 @@ import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.FrameKind;
 import dev.trimaran.cache.cluster.replication.Holdings;
-import dev.trimaran.cache.cluster.routing.TableEdits;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
-import dev.trimaran.cache.core.engine.RoutedEngine;
 import java.util.List;
-import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
 
 /** How a node comes into its cluster, and how it leaves. */
 final class Membership {
@@ -30,8 +26,7 @@ final class Membership {
   private final NodeSettings settings;
   private final ClusterHost host;
   private final Peers peers;
-  private final Holdings holdings;
-  private final RoutedEngine engine;
+  private final DataAdmission data;
   private final long nonce;
   private boolean loaded;
   private boolean admitted;
@@ -44,8 +39,7 @@ final class Membership {
     settings = node.settings();
     this.host = host;
     this.peers = peers;
-    this.holdings = holdings;
-    engine = node.parts().engine().routed();
+    data = new DataAdmission(node, host, peers, holdings, this::propose);
     this.nonce = nonce;
   }
 
@@ -136,7 +130,6 @@ final class Membership {
 
   private boolean fits() {
     OwnershipTable table = peers.table();
-    String remedy = "; start with --cache-discard-data to delete this node's data and join";
     if (table.id() == 0) {
       return true;
     }
@@ -146,29 +139,13 @@ final class Membership {
               + table.shape().vnodes()
               + " virtual nodes; start this node with --cache-vnodes "
               + table.shape().vnodes());
-    } else if (!settings.discardsData() && isOfAnotherCluster()) {
-      refuse("the cache's directory belongs to another cluster" + remedy);
-    } else if (!settings.discardsData() && loaded && holdings.hasOwnData() && !mayBeOrigin()) {
-      refuse(
-          "this node has data from outside the cluster, and the cluster was formed with different"
-              + " data"
-              + remedy);
+    } else {
+      String conflict = data.conflict(loaded);
+      if (conflict != null) {
+        refuse(conflict);
+      }
     }
     return !over;
-  }
-
-  private boolean isOfAnotherCluster() {
-    return host.clusterId() != 0 && host.clusterId() != peers.table().id();
-  }
-
-  private @Nullable String origin() {
-    return peers.table().definitions().value().get(TableEdits.ORIGIN);
-  }
-
-  private boolean mayBeOrigin() {
-    return origin() == null
-        ? peers.table().rows().stream().allMatch(row -> row.epoch() == 0)
-        : settings.facts().name().equals(origin());
   }
 
   /**
@@ -188,28 +165,9 @@ final class Membership {
   }
 
   private void admit() {
-    if (!loaded) {
+    if (!loaded || !data.admit()) {
       return;
     }
-    boolean discards = isOfAnotherCluster() || (holdings.hasOwnData() && !mayBeOrigin());
-    boolean brings =
-        holdings.hasOwnData() || (host.clusterId() == 0 && !engine.libraryDefinitions().isEmpty());
-    if (!discards && brings && origin() == null && mayBeOrigin()) {
-      // Its libraries are data too. The table lets only one node bring any.
-      SortedMap<String, String> brought = engine.libraryDefinitions();
-      brought.put(TableEdits.ORIGIN, settings.facts().name());
-      propose(new TableCommand.Define(peers.table().definitions().number(), brought));
-      return;
-    }
-    if (host.clusterId() != peers.table().id()) {
-      host.clusterId(peers.table().id());
-    }
-    holdings.join(peers.table().id());
-    if (discards) {
-      host.warn("discarding this node's existing data, because it does not belong to this cluster");
-      holdings.discard();
-    }
-    holdings.adoptOwnData();
     admitted = true;
     host.info(
         "joined the cluster as "

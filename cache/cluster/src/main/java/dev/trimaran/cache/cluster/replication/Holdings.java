@@ -1,6 +1,5 @@
 package dev.trimaran.cache.cluster.replication;
 
-import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.Version;
@@ -34,6 +33,7 @@ public final class Holdings {
   private final Arguments effect = new Arguments();
   private final Wire record = new Wire();
   private final EntryRequests requests = new EntryRequests();
+  private final ReplicaLoader loader = new ReplicaLoader(this);
 
   /** The version that the store gives to what changes now. */
   private long stamp = OWN_DATA;
@@ -42,11 +42,6 @@ public final class Holdings {
 
   /** The cluster that the directory belongs to; 0 for none. */
   private long clusterId;
-
-  /** Whether the records that are being read belong to it; and the virtual nodes of theirs. */
-  private boolean areOwn;
-
-  private int theirVnodes = 1;
 
   public Holdings(VNodeStore store, RoutedEngine engine, Storage storage, long backlogBytes) {
     this.store = store;
@@ -134,7 +129,7 @@ public final class Holdings {
     storage.replaced();
   }
 
-  private void apply(WireReader in) {
+  void apply(WireReader in) {
     int kind = in.small();
     Holding holding = all.get(in.small());
     switch (kind) {
@@ -166,7 +161,7 @@ public final class Holdings {
   }
 
   /** Runs effects at the time of their primary, so a field or a claim fares as it did there. */
-  private void effects(WireReader in, int vnode, long version, long timeMs) {
+  void effects(WireReader in, int vnode, long version, long timeMs) {
     stamp = version;
     store.scope(vnode, false);
     long now = store.overrideTime(timeMs);
@@ -189,74 +184,14 @@ public final class Holdings {
     clusterId = id;
   }
 
-  /** Applies a stored record, or a request that a node alone has stored. */
+  /** Applies a record or request from this node's files. */
   public void replay(long timeMs, int database, Arguments request) {
-    WireReader stored = StoredRecords.of(request);
-    if (stored != null) {
-      replay(stored);
-    } else if (!areOwn
-        || clusterId == 0) { // Else it is a library, and the table has the present ones.
-      Wire effects = record.clear().request(database, request);
-      effects(
-          new WireReader(effects.array(), 0, effects.length()), VNodeStore.OWNED, OWN_DATA, timeMs);
-    }
+    loader.replay(clusterId, timeMs, database, request);
   }
 
-  /** Records of another cluster give data of this node's own. */
-  private void replay(WireReader stored) {
-    WireReader in = new WireReader(stored.array(), stored.offset(), stored.length());
-    int kind = in.small();
-    int vnode = in.small();
-    if (kind == StreamMessages.CLUSTER) {
-      areOwn = in.fixed() == clusterId;
-      theirVnodes = in.small();
-      Checks.argument(
-          !areOwn || theirVnodes == all.size(),
-          "the directory has "
-              + theirVnodes
-              + " virtual nodes: start with --cache-vnodes "
-              + theirVnodes);
-      if (areOwn) {
-        adoptOwnData();
-      }
-    } else if (areOwn) {
-      apply(stored);
-    } else if (kind == StreamMessages.ENTRY) {
-      in.fixed();
-      effects(in, VNodeStore.OWNED, OWN_DATA, 0);
-    } else if (kind == StreamMessages.UNIT || kind == StreamMessages.DROP) {
-      replayForeign(kind, vnode, in);
-    }
-  }
-
-  private void replayForeign(int kind, int vnode, WireReader in) {
-    Checks.argument(
-        theirVnodes == all.size(),
-        "the append-only log was written by a cluster with "
-            + theirVnodes
-            + " virtual nodes; restore from a snapshot of that cluster instead");
-    if (kind == StreamMessages.DROP) {
-      store.clear(vnode);
-    } else {
-      in.fixed();
-      in.fixed();
-      effects(in, vnode, OWN_DATA, in.number());
-    }
-  }
-
-  /** Whether it has entries that no cluster has given it. */
-  public boolean hasOwnData() {
-    return store.count() > 0 && all.stream().allMatch(holding -> holding.last <= OWN_DATA);
-  }
-
-  /** Such entries are a whole copy of all virtual nodes, from before the first epoch. */
-  public void adoptOwnData() {
-    if (hasOwnData()) {
-      for (Holding holding : all) {
-        holding.whole = true;
-        holding.last = OWN_DATA;
-      }
-    }
+  /** Returns the reader of this node's files, which knows about data from outside the cluster. */
+  public ReplicaLoader loader() {
+    return loader;
   }
 
   /** Drops all that it has. */
