@@ -1,33 +1,14 @@
 package dev.trimaran.cache.cluster;
 
-import dev.trimaran.cache.cluster.model.Bus;
-import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.replication.Storage;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 
-/** The ports of a node in a cluster, which its shell provides. */
-public interface ClusterHost extends Bus, Storage, Notices {
+/**
+ * The buffers that the shell lends to a cluster node. Log records and replies are written to them
+ * directly, because an effect object for each command would be too slow.
+ */
+public interface ClusterHost extends Storage {
 
-  /** Milliseconds of a monotonic clock, above 0. */
-  long monotonicMs();
-
-  long wallMs();
-
-  /** Proposes a command to the table's Raft group; called on voters alone. It may be lost. */
-  void propose(byte[] command);
-
-  /** The cluster that this node's directory belongs to; 0 for none. */
-  long clusterId();
-
-  /** Stores that durably. */
-  void clusterId(long id);
-
-  /** A buffer for the replies of a client. */
+  /** Returns a new buffer for the replies to one client. */
   Reply newReply();
-
-  /** This node cannot be part of the cluster, and must end; the text has the remedy. */
-  void refused(String why);
-
-  /** This node was removed from the cluster, holds nothing any more, and may end. */
-  void removed();
 }

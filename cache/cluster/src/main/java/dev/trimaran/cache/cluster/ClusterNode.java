@@ -9,15 +9,16 @@ import dev.trimaran.cache.cluster.gossip.Gossip;
 import dev.trimaran.cache.cluster.gossip.GossipTimes;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
-import dev.trimaran.cache.cluster.model.FrameKind;
-import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.model.Effect;
+import dev.trimaran.cache.cluster.model.Effects;
+import dev.trimaran.cache.cluster.model.Input;
+import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.replication.Copies;
 import dev.trimaran.cache.cluster.replication.Holdings;
 import dev.trimaran.cache.cluster.replication.Primaries;
 import dev.trimaran.cache.cluster.routing.Router;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.core.engine.CacheEngine;
 import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.engine.RoutedEngine;
@@ -30,16 +31,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of a cluster. Its shell calls it on one thread: {@link #wake} before anything that has
- * arrived, {@link #flush} after it, and {@link #tick} about every 20 ms.
+ * One node of a cache cluster. It performs no I/O, and its shell calls it on a single thread.
+ *
+ * <p>The shell works in batches. It sets the time, passes inputs to {@link #step} and client
+ * requests to the {@link #router}, and ends the batch with {@link Input.Flush}. Everything that a
+ * batch writes to a peer then leaves in as few frames as possible.
  */
 public final class ClusterNode {
 
-  /** Replies and frames to itself may cause others; after so many rounds the shell gets a turn. */
-  private static final int MOST_ROUNDS = 8;
+  /**
+   * Limits the work of one flush, so that a chain of unblocked clients cannot starve the sockets.
+   */
+  private static final int MAX_PASSES = 8;
 
   private final NodeSettings settings;
-  private final ClusterHost host;
+  private final Effects effects = new Effects();
   private final Peers peers;
   private final EngineParts parts;
   private final CacheEngine engine;
@@ -58,26 +64,25 @@ public final class ClusterNode {
   public ClusterNode(
       NodeSettings settings, ClusterHost host, Randomness randomness, EngineFactory factory) {
     this.settings = settings;
-    this.host = host;
+
     this.randomness = randomness;
     LateJournal journal = new LateJournal();
     parts = factory.make(this::stamp, journal);
     engine = parts.engine();
     Store store = parts.store();
-    peers = new Peers(host, settings.facts().bus(), settings.rules());
-    wake();
+    peers = new Peers(effects, settings.facts().bus(), settings.rules());
     RoutedEngine routed = engine.routed();
     holdings = new Holdings(store.vnodes(), routed, host, settings.rules().backlogBytes());
-    holdings.belongsTo(host.clusterId());
-    membership = new Membership(this, host, peers, holdings, randomness.nextLong());
+
+    membership = new Membership(this, effects, peers, holdings, randomness.nextLong());
     primaries =
         new Primaries(
             peers,
             holdings,
             parts.snapshots(),
-            new Primaries.Context(membership::propose, this::isDead, this::primaryLost, host));
+            new Primaries.Context(membership::propose, this::isDead, this::primaryLost, effects));
     journal.to(primaries.units());
-    copies = new Copies(peers, holdings, primaries, host);
+    copies = new Copies(peers, holdings, primaries, effects);
     router =
         new Router(
             engine,
@@ -85,8 +90,8 @@ public final class ClusterNode {
             peers,
             primaries,
             new Router.Context(
-                settings.usual(), randomness, host::newReply, membership::propose, host));
-    controller = new Controller(peers, membership::propose, this::isDead, host);
+                settings.usual(), randomness, host::newReply, membership::propose, effects));
+    controller = new Controller(peers, membership::propose, this::isDead, effects);
     view = new RingView(this, peers, store);
     peers.listen(copies, router, this::received);
     // Until the table has given this start its number, ids begin with a random one that it never
@@ -157,54 +162,87 @@ public final class ClusterNode {
     router.primaryLost();
   }
 
-  /** Reads the clocks; they stand still until the next call. */
-  public void wake() {
-    peers.time(host.monotonicMs(), host.wallMs());
+  /**
+   * Sets the node's clocks, which do not advance until the next call.
+   *
+   * @param monotonicMs a monotonic time, greater than 0
+   * @param wallMs the time since the Unix epoch
+   */
+  public void time(long monotonicMs, long wallMs) {
+    peers.time(monotonicMs, wallMs);
   }
 
-  /** The files are read. */
-  public void loaded() {
-    membership.loaded();
-    step(true);
-  }
-
-  /** A frame has come from the bus with that address. */
-  public void received(String from, byte[] frame) {
-    if (!membership.isOver()) {
-      peers.received(from, frame);
+  /**
+   * Handles an input. Returns its effects, preceded by those of client requests since the last
+   * step.
+   */
+  public List<Effect> step(Input input) {
+    switch (input) {
+      case Input.Started(long clusterId) -> membership.started(clusterId);
+      case Input.Loaded _ -> loaded();
+      case Input.Received(String address, byte[] frame) -> received(address, frame);
+      case Input.Unreachable(String address) -> unreachable(address);
+      case Input.TableChanged(OwnershipTable table) -> table(table);
+      case Input.LeadershipChanged(boolean isLeader) -> controller.leads(isLeader);
+      case Input.Tick _ -> tick();
+      case Input.Stopping _ -> membership.leave();
+      case Input.Flush _ -> flush();
     }
+    return effects.drain();
   }
 
-  private void received(FrameKind kind, @Nullable Peer from, WireReader body) {
+  private void loaded() {
+    membership.loaded();
+    advanceMembership(true);
+  }
+
+  private void received(String address, byte[] frame) {
     try {
-      if (kind == FrameKind.TABLE) {
-        table(TableCodec.decodeTable(body.bytes()));
-      } else if (kind == FrameKind.PROPOSAL && settings.facts().voter()) {
-        byte[] command = body.bytes();
-        TableCodec.decodeCommand(command); // What the log takes, every voter must be able to apply.
-        host.propose(command);
-      } else if (from != null) {
-        fromPeer(kind, from, body);
+      if (!membership.isOver()) {
+        peers.received(address, frame);
       }
     } catch (DecodeException e) {
-      host.warn("dropped a malformed frame from another node: " + e.getMessage());
+      warnMalformed(e);
     }
   }
 
-  private void fromPeer(FrameKind kind, Peer from, WireReader body) throws DecodeException {
-    switch (kind) {
-      case ACKNOWLEDGEMENT -> primaries.acknowledged(from, body);
-      case MISSING -> controller.missing(body);
-      case FENCE -> copies.fenced(from, body);
-      case FENCED -> controller.fenced(from, body);
-      case UNUSED -> primaries.offered(from, body.small());
-      case GOSSIP -> requireNonNull(gossip).received(from.run(), body.bytes(), peers.now());
-      case PING, PONG, ALIVE, HELLO, TABLE, PROPOSAL, STREAM, CLIENTS -> {}
+  private void warnMalformed(DecodeException e) {
+    effects.warn("dropped a malformed frame from another node: " + e.getMessage());
+  }
+
+  /** A node that has not joined yet may only send tables and proposals. */
+  private void received(@Nullable Peer from, Message message) {
+    if (message instanceof Message.Table(OwnershipTable table)) {
+      table(table);
+    } else if (message instanceof Message.Proposal(byte[] command) && settings.facts().voter()) {
+      effects.add(new Effect.Propose(command));
+    } else if (from != null) {
+      fromPeer(from, message);
     }
   }
 
-  /** A connection to a bus was refused. */
-  public void unreachable(String address) {
+  private void fromPeer(Peer from, Message message) {
+    switch (message) {
+      case Message.Acknowledgements report -> primaries.acknowledged(from, report);
+      case Message.Missing report -> controller.missing(report);
+      case Message.Fence fence -> copies.fenced(from, fence);
+      case Message.Fenced answer -> controller.fenced(from, answer);
+      case Message.Unused(int vnode) -> primaries.offered(from, vnode);
+      case Message.Gossip(byte[] payload) -> receivedGossip(from, payload);
+      case Message.Ping _, Message.Pong _, Message.Alive _, Message.Segment _ -> {}
+      case Message.Hello _, Message.Table _, Message.Proposal _ -> {}
+    }
+  }
+
+  private void receivedGossip(Peer from, byte[] payload) {
+    try {
+      requireNonNull(gossip).received(from.run(), payload, peers.now());
+    } catch (DecodeException e) {
+      warnMalformed(e);
+    }
+  }
+
+  private void unreachable(String address) {
     for (Peer peer : peers.all()) {
       if (gossip != null && !peer.isLost() && peer.facts().bus().equals(address)) {
         gossip.unreachable(peer.run(), peers.now());
@@ -214,13 +252,8 @@ public final class ClusterNode {
     copies.tick();
   }
 
-  /** Sets whether this node leads the table's Raft group. */
-  public void leads(boolean is) {
-    controller.leads(is);
-  }
-
-  /** Takes a table of the Raft group, or of another node; an older one changes nothing. */
-  public void table(OwnershipTable next) {
+  /** Adopts a table from the Raft group or from another node, unless it is outdated. */
+  private void table(OwnershipTable next) {
     OwnershipTable before = peers.table();
     if (next.version() <= before.version() || (before.id() != 0 && next.id() != before.id())) {
       return;
@@ -239,7 +272,7 @@ public final class ClusterNode {
           peers.all().stream().map(Peer::run).collect(Collectors.toCollection(TreeSet::new)),
           peers.now());
     }
-    step(true);
+    advanceMembership(true);
     controller.tableChanged();
     if (controller.leads()) {
       Stream.concat(before.nodes().values().stream(), next.nodes().values().stream())
@@ -250,7 +283,7 @@ public final class ClusterNode {
     }
   }
 
-  private void step(boolean isNew) {
+  private void advanceMembership(boolean isNew) {
     boolean was = membership.isAdmitted();
     membership.step(isNew);
     if (membership.isAdmitted() && (isNew || !was)) {
@@ -263,14 +296,13 @@ public final class ClusterNode {
   private void sendGossip(int run, byte[] message) {
     Peer peer = peers.of(run);
     if (peer != null) {
-      peer.send(peer.frame(FrameKind.GOSSIP).bytes(message));
+      peer.send(new Message.Gossip(message));
     }
   }
 
-  /** Acts on time that has passed. The engine's own tick is the shell's to call. */
-  public void tick() {
+  private void tick() {
     peers.tick();
-    step(false);
+    advanceMembership(false);
     if (gossip != null) {
       if (peers.now() - factsMs >= settings.rules().timeoutMs()) {
         factsMs = peers.now();
@@ -291,41 +323,50 @@ public final class ClusterNode {
   }
 
   /**
-   * Decides what is due, and sends all that was written.
+   * Completes a batch, in this order:
    *
-   * @return whether there is more to do at once
+   * <ol>
+   *   <li>Replicas acknowledge the writes that they have applied.
+   *   <li>Primaries count acknowledgements and request changes of the table.
+   *   <li>The router releases replies that have reached their quorum, and runs the requests that
+   *       waited for them.
+   *   <li>Primaries replicate the writes of those requests.
+   *   <li>The controller advances failovers and the placement plan.
+   *   <li>The links send their frames, and frames to this node itself are delivered.
+   * </ol>
+   *
+   * Steps 3 and 6 can create more work, such as a write that unblocks another client. The pass is
+   * then repeated.
    */
-  public boolean flush() {
+  private void flush() {
     if (membership.isOver()) {
-      return false;
+      return;
     }
-    for (int round = 0; round < MOST_ROUNDS; round++) {
+    boolean hasMore = true;
+    for (int pass = 0; pass < MAX_PASSES && hasMore; pass++) {
       copies.flush();
       primaries.flush();
-      boolean more = router.flush();
+      hasMore = router.flush();
       primaries.flush();
       controller.flush();
-      if (!(peers.flush() | more)) {
-        return copies.isBusy();
-      }
+      hasMore |= peers.flush();
     }
-    return true;
+    if (hasMore || copies.isBusy()) {
+      effects.add(new Effect.FlushAgain());
+    }
   }
 
-  /** The frame that tells others that this node is only busy, and their addresses. */
+  /** Returns the frame that tells other nodes that this node is busy but alive. */
   public byte[] aliveFrame() {
-    return peers.frame(FrameKind.ALIVE, 0).copy();
+    return peers.encode(0, new Message.Alive());
   }
 
+  /** Returns the bus addresses of all other reachable nodes. */
   public List<String> addresses() {
     return peers.addresses();
   }
 
-  /** Begins to give away the virtual nodes, because the process is about to end. */
-  public void leave() {
-    membership.leave();
-  }
-
+  /** Returns whether the node may exit after {@link Input.Stopping}. */
   public boolean hasLeft() {
     return membership.hasLeft();
   }

@@ -1,6 +1,8 @@
 package dev.trimaran.cache.cluster;
 
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Effect;
+import dev.trimaran.cache.cluster.model.Effects;
 import dev.trimaran.cache.cluster.replication.Holdings;
 import dev.trimaran.cache.cluster.routing.TableEdits;
 import dev.trimaran.cache.cluster.table.TableCommand;
@@ -13,21 +15,24 @@ import org.jspecify.annotations.Nullable;
 final class DataAdmission {
 
   private final NodeSettings settings;
-  private final ClusterHost host;
+  private final Effects effects;
   private final Peers peers;
   private final Holdings holdings;
   private final RoutedEngine engine;
   private final Consumer<TableCommand> proposals;
 
+  /** The cluster that the data directory belongs to, or 0 for none. */
+  private long clusterId;
+
   DataAdmission(
       ClusterNode node,
-      ClusterHost host,
+      Effects effects,
       Peers peers,
       Holdings holdings,
       Consumer<TableCommand> proposals) {
     settings = node.settings();
     engine = node.parts().engine().routed();
-    this.host = host;
+    this.effects = effects;
     this.peers = peers;
     this.holdings = holdings;
     this.proposals = proposals;
@@ -51,7 +56,7 @@ final class DataAdmission {
     boolean discards = isOfAnotherCluster() || (holdings.loader().hasOwnData() && !mayBeOrigin());
     boolean brings =
         holdings.loader().hasOwnData()
-            || (host.clusterId() == 0 && !engine.libraryDefinitions().isEmpty());
+            || (clusterId == 0 && !engine.libraryDefinitions().isEmpty());
     if (!discards && brings && origin() == null && mayBeOrigin()) {
       // Its libraries are data too. The table lets only one node bring any.
       SortedMap<String, String> brought = engine.libraryDefinitions();
@@ -59,12 +64,14 @@ final class DataAdmission {
       proposals.accept(new TableCommand.Define(peers.table().definitions().number(), brought));
       return false;
     }
-    if (host.clusterId() != peers.table().id()) {
-      host.clusterId(peers.table().id());
+    if (clusterId != peers.table().id()) {
+      clusterId = peers.table().id();
+      effects.add(new Effect.StoreClusterId(clusterId));
     }
     holdings.join(peers.table().id());
     if (discards) {
-      host.warn("discarding this node's existing data, because it does not belong to this cluster");
+      effects.warn(
+          "discarding this node's existing data, because it does not belong to this cluster");
       holdings.discard();
     }
     holdings.loader().adoptOwnData();
@@ -72,7 +79,7 @@ final class DataAdmission {
   }
 
   private boolean isOfAnotherCluster() {
-    return host.clusterId() != 0 && host.clusterId() != peers.table().id();
+    return clusterId != 0 && clusterId != peers.table().id();
   }
 
   private @Nullable String origin() {
@@ -83,5 +90,14 @@ final class DataAdmission {
     return origin() == null
         ? peers.table().rows().stream().allMatch(row -> row.epoch() == 0)
         : settings.facts().name().equals(origin());
+  }
+
+  void started(long storedClusterId) {
+    clusterId = storedClusterId;
+    holdings.belongsTo(clusterId);
+  }
+
+  long clusterId() {
+    return clusterId;
   }
 }

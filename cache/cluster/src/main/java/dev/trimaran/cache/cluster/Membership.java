@@ -4,8 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
-import dev.trimaran.cache.cluster.model.Bus;
-import dev.trimaran.cache.cluster.model.FrameKind;
+import dev.trimaran.cache.cluster.model.Effect;
+import dev.trimaran.cache.cluster.model.Effects;
+import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.replication.Holdings;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
@@ -24,10 +25,11 @@ final class Membership {
   private static final int AT_ALL = 20;
 
   private final NodeSettings settings;
-  private final ClusterHost host;
+  private final Effects effects;
   private final Peers peers;
   private final DataAdmission data;
   private final long nonce;
+
   private boolean loaded;
   private boolean admitted;
   private boolean over;
@@ -35,11 +37,11 @@ final class Membership {
   private long leavingSinceMs;
   private int nextVoter;
 
-  Membership(ClusterNode node, ClusterHost host, Peers peers, Holdings holdings, long nonce) {
+  Membership(ClusterNode node, Effects effects, Peers peers, Holdings holdings, long nonce) {
     settings = node.settings();
-    this.host = host;
+    this.effects = effects;
     this.peers = peers;
-    data = new DataAdmission(node, host, peers, holdings, this::propose);
+    data = new DataAdmission(node, effects, peers, holdings, this::propose);
     this.nonce = nonce;
   }
 
@@ -47,7 +49,7 @@ final class Membership {
   void propose(TableCommand command) {
     byte[] bytes = TableCodec.encode(command);
     if (settings.facts().voter()) {
-      host.propose(bytes);
+      effects.add(new Effect.Propose(bytes));
       return;
     }
     List<RingNode> voters =
@@ -56,10 +58,7 @@ final class Membership {
       RingNode voter = voters.get(Math.floorMod(nextVoter++, voters.size()));
       Peer peer = peers.of(voter.member());
       if (peer == null || !peer.isLost()) {
-        peers.send(
-            voter.facts().bus(),
-            Bus.Channel.CONTROL,
-            peers.frame(FrameKind.PROPOSAL, 0).bytes(bytes).copy());
+        peers.send(voter.facts().bus(), new Message.Proposal(bytes));
         return;
       }
     }
@@ -74,7 +73,7 @@ final class Membership {
     if (node == null) {
       // It may have missed the tables that said why: a node that hangs is removed without it.
       over = true;
-      host.removed();
+      effects.add(new Effect.Removed());
     } else if (node.state() == RingNode.State.LOST) {
       refuse(
           "this node was declared lost by `ring remove --lost`; restart it to rejoin the cluster");
@@ -92,12 +91,16 @@ final class Membership {
   private void refuse(String why) {
     if (!over) {
       over = true;
-      host.refused(why);
+      effects.add(new Effect.Refused(why));
     }
   }
 
   boolean isOver() {
     return over;
+  }
+
+  void started(long storedClusterId) {
+    data.started(storedClusterId);
   }
 
   void loaded() {
@@ -154,11 +157,8 @@ final class Membership {
   private void join() {
     NodeFacts facts = settings.facts();
     OwnershipTable table = peers.table();
-    settings
-        .seeds()
-        .forEach(
-            seed -> peers.send(seed, Bus.Channel.CONTROL, peers.frame(FrameKind.HELLO, 0).copy()));
-    if (facts.voter() || (table.id() != 0 && (loaded || host.clusterId() != 0))) {
+    settings.seeds().forEach(seed -> peers.send(seed, new Message.Hello()));
+    if (facts.voter() || (table.id() != 0 && (loaded || data.clusterId() != 0))) {
 
       propose(new TableCommand.Join(facts, nonce, table.previousRun(facts), settings.shape()));
     }
@@ -169,7 +169,7 @@ final class Membership {
       return;
     }
     admitted = true;
-    host.info(
+    effects.info(
         "joined the cluster as "
             + peers.self()
             + "; number of nodes: "

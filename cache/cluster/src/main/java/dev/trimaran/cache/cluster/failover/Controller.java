@@ -2,10 +2,8 @@ package dev.trimaran.cache.cluster.failover;
 
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
-import dev.trimaran.cache.cluster.model.FrameKind;
+import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Notices;
-import dev.trimaran.cache.cluster.model.Wire;
-import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.Allocator;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
@@ -67,11 +65,10 @@ public final class Controller {
   }
 
   /** A member reports virtual nodes whose primary it misses. */
-  public void missing(WireReader report) {
-    while (leads && report.hasMore()) {
-      int vnode = report.small();
-      if (report.number() == peers.table().row(vnode).version()) {
-        begin(vnode);
+  public void missing(Message.Missing report) {
+    for (Message.MissingPrimary each : report.primaries()) {
+      if (leads && each.rowVersion() == peers.table().row(each.vnode()).version()) {
+        begin(each.vnode());
       }
     }
   }
@@ -84,12 +81,12 @@ public final class Controller {
   }
 
   /** Takes the answer to a fence. */
-  public void fenced(Peer from, WireReader answer) {
-    boolean loading = answer.flag();
-    while (answer.hasMore()) {
-      Takeover takeover = takeovers.get(answer.small());
-      long rowVersion = answer.number();
-      Takeover.Answer has = new Takeover.Answer(answer.flag(), answer.fixed());
+  public void fenced(Peer from, Message.Fenced answer) {
+    boolean loading = answer.loading();
+    for (Message.FencedReplica replica : answer.replicas()) {
+      Takeover takeover = takeovers.get(replica.vnode());
+      long rowVersion = replica.rowVersion();
+      Takeover.Answer has = new Takeover.Answer(replica.complete(), replica.last());
       if (takeover != null && takeover.row.version() == rowVersion && loading) {
         takeover.loadingMs = peers.now();
       } else if (takeover != null && takeover.row.version() == rowVersion) {
@@ -159,10 +156,12 @@ public final class Controller {
         takeovers.values().stream().filter(takeover -> takeover.asks(peer)).toList();
     if (!asking.isEmpty()) {
       peer.need();
-      Wire frame = peer.frame(FrameKind.FENCE);
-      asking.forEach(
-          each -> frame.number(each.vnode).number(each.row.version()).number(each.row.epoch() + 1));
-      peer.send(frame);
+      peer.send(
+          new Message.Fence(
+              asking.stream()
+                  .map(each ->
+                      new Message.NextEpoch(each.vnode, each.row.version(), each.row.epoch() + 1))
+                  .toList()));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.trimaran.cache.cluster.link;
 
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.FrameKind;
+import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
@@ -80,18 +81,23 @@ public final class Peer {
     return peers.now() - neededMs <= NEEDED_BEATS * peers.rules().heartbeatMs();
   }
 
-  /** Begins a frame for it; {@link #send} follows. */
-  public Wire frame(FrameKind kind) {
+  /** Begins a frame for this peer in a reused buffer. */
+  Wire frame(FrameKind kind) {
     return peers.frame(kind, run());
   }
 
-  public void send(Bus.Channel channel, byte[] frame) {
+  void send(Bus.Channel channel, byte[] frame) {
     peers.send(node.facts().bus(), channel, frame);
   }
 
-  /** Sends a small frame that may be lost. */
-  public void send(Wire frame) {
-    send(Bus.Channel.CONTROL, frame.copy());
+  /** Sends a message, which may be lost. */
+  public void send(Bus.Channel channel, Message message) {
+    send(channel, peers.encode(run(), message));
+  }
+
+  /** Sends a control message, which may be lost. */
+  public void send(Message message) {
+    send(Bus.Channel.CONTROL, message);
   }
 
   void tick() {
@@ -108,7 +114,7 @@ public final class Peer {
     }
     if (peers.now() - pingedMs >= peers.rules().heartbeatMs()) {
       pingedMs = peers.now();
-      send(frame(FrameKind.PING));
+      send(new Message.Ping());
       if (!lost) {
         stream.heartbeat();
         clients.heartbeat();

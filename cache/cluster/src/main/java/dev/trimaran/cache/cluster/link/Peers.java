@@ -1,14 +1,17 @@
 package dev.trimaran.cache.cluster.link;
 
+import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.cache.cluster.model.Bus;
+import dev.trimaran.cache.cluster.model.FrameHeader;
 import dev.trimaran.cache.cluster.model.FrameKind;
+import dev.trimaran.cache.cluster.model.Message;
+import dev.trimaran.cache.cluster.model.MessageCodec;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.RingRules;
-import dev.trimaran.cache.cluster.table.TableCodec;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,7 +33,7 @@ public final class Peers {
     /**
      * @param from null for a node that has not joined, or that this node's table lacks
      */
-    void received(FrameKind kind, @Nullable Peer from, WireReader body);
+    void received(@Nullable Peer from, Message message);
   }
 
   private static final Link.Listener NOBODY =
@@ -54,7 +57,7 @@ public final class Peers {
 
   private Link.Listener ofStream = NOBODY;
   private Link.Listener ofClients = NOBODY;
-  private Receiver receiver = (_, _, _) -> {};
+  private Receiver receiver = (_, _) -> {};
   private OwnershipTable table = OwnershipTable.EMPTY;
   private Member self = Member.NOBODY;
   private long nowMs;
@@ -164,21 +167,26 @@ public final class Peers {
     }
   }
 
-  /**
-   * Begins a frame.
-   *
-   * @param to a run; 0 for whichever has the address
-   */
-  public Wire frame(FrameKind kind, int to) {
-    return frame
-        .clear()
-        .number(kind.ordinal())
-        .number(self.run())
-        .number(to)
-        .number(table.version());
+  /** Returns a frame with a message for a run, or with {@code to} 0, for any run. */
+  public byte[] encode(int to, Message message) {
+    return MessageCodec.write(header(to), message, frame.clear()).copy();
   }
 
-  public void send(String to, Bus.Channel channel, byte[] bytes) {
+  /** Begins a frame in a reused buffer. */
+  Wire frame(FrameKind kind, int to) {
+    return MessageCodec.writeHeader(kind, header(to), frame.clear());
+  }
+
+  private FrameHeader header(int to) {
+    return new FrameHeader(self.run(), to, table.version());
+  }
+
+  /** Sends a control message to whichever process has the address. It may be lost. */
+  public void send(String to, Message message) {
+    send(to, Bus.Channel.CONTROL, encode(0, message));
+  }
+
+  void send(String to, Bus.Channel channel, byte[] bytes) {
     if (to.equals(address)) {
       toSelf.add(bytes);
     } else {
@@ -188,17 +196,21 @@ public final class Peers {
 
   /** Sends the table to an address. */
   public void sendTable(String to) {
-    send(to, Bus.Channel.CONTROL, frame(FrameKind.TABLE, 0).bytes(TableCodec.encode(table)).copy());
+    send(to, new Message.Table(table));
   }
 
-  public void received(String sender, byte[] bytes) {
+  /**
+   * Handles a frame from the bus with the given address.
+   *
+   * @throws DecodeException if the frame contains a table or table command that cannot be read
+   */
+  public void received(String sender, byte[] bytes) throws DecodeException {
     WireReader in = new WireReader(bytes);
     FrameKind kind = FrameKind.of(in.small());
-    Peer from = byRun.get(in.small());
-    int to = in.small();
-    long version = in.number();
-    if (kind != null && (to == 0 || to == self.run())) {
-      dispatch(kind, from, in);
+    FrameHeader header = MessageCodec.readHeader(in);
+    long version = header.tableVersion();
+    if (kind != null && (header.to() == 0 || header.to() == self.run())) {
+      dispatch(byRun.get(header.from()), MessageCodec.read(kind, in));
     }
     // The frames of a link may have waited, and show an older table than their sender has.
     boolean isFresh = kind != FrameKind.STREAM && kind != FrameKind.CLIENTS;
@@ -208,19 +220,14 @@ public final class Peers {
     }
   }
 
-  private void dispatch(FrameKind kind, @Nullable Peer from, WireReader in) {
-    if (from == null) {
-      receiver.received(kind, null, in);
-      return;
-    }
-    switch (kind) {
-      case PING -> from.send(from.frame(FrameKind.PONG).number(wallMs));
-      case PONG -> from.answered(in.number());
-      case ALIVE -> from.forgive();
-      case STREAM -> from.stream().received(in);
-      case CLIENTS -> from.clients().received(in);
-      case HELLO, TABLE, PROPOSAL, GOSSIP, ACKNOWLEDGEMENT, MISSING, FENCE, FENCED, UNUSED ->
-          receiver.received(kind, from, in);
+  private void dispatch(@Nullable Peer from, Message message) {
+    switch (message) {
+      case Message.Ping _ when from != null -> from.send(new Message.Pong(wallMs));
+      case Message.Pong pong when from != null -> from.answered(pong.wallMs());
+      case Message.Alive _ when from != null -> from.forgive();
+      case Message.Segment(FrameKind link, WireReader body) when from != null ->
+          (link == FrameKind.STREAM ? from.stream() : from.clients()).received(body);
+      case Message other -> receiver.received(from, other);
     }
   }
 
@@ -233,7 +240,7 @@ public final class Peers {
     if (theirs < table.version()) {
       sendTable(with);
     } else {
-      send(with, Bus.Channel.CONTROL, frame(FrameKind.HELLO, 0).copy());
+      send(with, new Message.Hello());
     }
   }
 
@@ -263,7 +270,11 @@ public final class Peers {
     }
     boolean any = !toSelf.isEmpty();
     for (int left = toSelf.size(); left > 0; left--) {
-      received(address, toSelf.remove());
+      try {
+        received(address, toSelf.remove());
+      } catch (DecodeException e) {
+        throw new IllegalStateException("a node must be able to read its own frames", e);
+      }
     }
     return any;
   }

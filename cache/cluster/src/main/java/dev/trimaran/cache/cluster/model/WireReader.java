@@ -86,6 +86,12 @@ public final class WireReader {
     return new View().of(array, skip(size), size);
   }
 
+  /** Returns a reader of the unread bytes. */
+  public WireReader remainder() {
+    int size = end - at;
+    return new WireReader(array, skip(size), size);
+  }
+
   /** Reads a request into views of this array; returns its database. */
   public int request(Arguments into) {
     int database = small();

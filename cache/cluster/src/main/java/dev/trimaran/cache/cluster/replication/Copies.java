@@ -4,16 +4,17 @@ import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Acknowledgement;
 import dev.trimaran.cache.cluster.model.Bus;
-import dev.trimaran.cache.cluster.model.FrameKind;
+import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Notices;
-import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.packed.View;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -99,9 +100,9 @@ public final class Copies implements Link.Listener {
       int epoch = probe.small();
       long token = probe.fixed();
       if (epoch < copy.epoch || !keepsPromise(copy, epoch)) {
-        Wire refusal = from.frame(FrameKind.ACKNOWLEDGEMENT).number(0).flag(false);
-        new Acknowledgement(copy.vnode, epoch, copy.promised, 0, false, 0, false).writeTo(refusal);
-        from.send(refusal);
+        Acknowledgement refusal =
+            new Acknowledgement(copy.vnode, epoch, copy.promised, 0, false, 0, false);
+        from.send(new Message.Acknowledgements(0, false, List.of(refusal)));
         continue;
       }
       if (copy.primary != from || copy.epoch != epoch) {
@@ -217,16 +218,15 @@ public final class Copies implements Link.Listener {
   }
 
   /** Promises to take nothing more of earlier epochs, and reports how far each copy has come. */
-  public void fenced(Peer controller, WireReader fence) {
-    Wire answer = new Wire().flag(loading);
-    while (fence.hasMore()) {
-      Holding copy = holdings.of(fence.small());
-      long rowVersion = fence.number();
-      copy.promised = Math.max(copy.promised, fence.small());
+  public void fenced(Peer controller, Message.Fence fence) {
+    List<Message.FencedReplica> replicas = new ArrayList<>();
+    for (Message.NextEpoch next : fence.epochs()) {
+      Holding copy = holdings.of(next.vnode());
+      copy.promised = Math.max(copy.promised, next.epoch());
       primaries.fenced(copy.vnode);
-      answer.number(copy.vnode).number(rowVersion).flag(copy.whole).fixed(copy.last);
+      replicas.add(new Message.FencedReplica(copy.vnode, next.rowVersion(), copy.whole, copy.last));
     }
-    controller.send(controller.frame(FrameKind.FENCED).raw(answer.array(), 0, answer.length()));
+    controller.send(new Message.Fenced(loading, replicas));
   }
 
   /** Whether {@link #flush} has more to do. */
@@ -251,20 +251,26 @@ public final class Copies implements Link.Listener {
                   .filter(copy -> copy.primary == peer)
                   .mapToLong(copy -> store.count(copy.vnode))
                   .sum();
-      Wire frame =
-          peer.frame(FrameKind.ACKNOWLEDGEMENT)
-              .number((long) Math.ceil((double) excess * theirs / keys));
-      frame.flag(store.isFarOverLimit());
-      vnodes.stream()
-          .mapToObj(holdings::of)
-          .filter(copy -> copy.primary == peer)
-          .forEach(copy -> Acknowledgement.of(copy).writeTo(frame));
-      peer.send(Bus.Channel.ACKNOWLEDGEMENTS, frame.copy());
+      List<Acknowledgement> replicas =
+          vnodes.stream()
+              .mapToObj(holdings::of)
+              .filter(copy -> copy.primary == peer)
+              .map(Copies::progress)
+              .toList();
+      long share = (long) Math.ceil((double) excess * theirs / keys);
+      peer.send(
+          Bus.Channel.ACKNOWLEDGEMENTS,
+          new Message.Acknowledgements(share, store.isFarOverLimit(), replicas));
     });
     toAcknowledge.clear();
     if (excess > 0) {
       store.evictBytes((long) ((double) excess * store.ownedCount() / keys));
     }
+  }
+
+  private static Acknowledgement progress(Holding copy) {
+    return new Acknowledgement(
+        copy.vnode, copy.epoch, copy.promised, copy.last, copy.whole, copy.stamp, copy.agrees);
   }
 
   private void sum() {
@@ -304,9 +310,11 @@ public final class Copies implements Link.Listener {
       missedMs = peers.now();
       for (Peer voter : peers.all()) {
         if (voter.facts().voter()) {
-          Wire frame = voter.frame(FrameKind.MISSING);
-          missing.forEach(vnode -> frame.number(vnode).number(rows.get(vnode).version()));
-          voter.send(frame);
+          voter.send(
+              new Message.Missing(
+                  missing.stream()
+                      .map(vnode -> new Message.MissingPrimary(vnode, rows.get(vnode).version()))
+                      .toList()));
         }
       }
     }
@@ -326,7 +334,7 @@ public final class Copies implements Link.Listener {
               && !row.inSync().contains(peers.self())
               && peers.now() - copy.probedMs > peers.rules().patienceMs();
       if (isUnused && primary != null && !primary.isLost() && left-- > 0) {
-        primary.send(primary.frame(FrameKind.UNUSED).number(copy.vnode));
+        primary.send(new Message.Unused(copy.vnode));
       }
     }
   }

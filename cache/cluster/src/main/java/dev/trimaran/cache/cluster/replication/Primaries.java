@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Acknowledgement;
+import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
@@ -235,17 +237,16 @@ public final class Primaries {
   }
 
   /** Takes a frame of acknowledgements. */
-  public void acknowledged(Peer from, WireReader frame) {
+  public void acknowledged(Peer from, Message.Acknowledgements report) {
     PeerStream stream = streams.get(from);
     if (stream == null) {
       return;
     }
-    long excess = frame.number();
-    stream.pastReserve = frame.flag();
+    long excess = report.excessBytes();
+    stream.pastReserve = report.pastReserve();
     long stamp = 0;
     List<Acknowledgement> unknown = new ArrayList<>();
-    while (frame.hasMore()) {
-      Acknowledgement news = Acknowledgement.read(frame);
+    for (Acknowledgement news : report.replicas()) {
       Primary primary = byVnode[news.vnode()];
       Follower follower = primary == null ? null : stream.followers.get(primary);
       if (primary != null && follower != null && news.epoch() == primary.epoch()) {
@@ -275,7 +276,7 @@ public final class Primaries {
         Math.max(follower.confirmed, fromAnswer ? stamps.next(peers.now()) : news.stamp());
     boolean isFresh = news.stamp() >= follower.since;
     if (follower.state == Follower.State.STREAMING
-        && news.whole()
+        && news.complete()
         && Version.epoch(news.last()) == primary.epoch()) {
       if (news.last() > follower.matched || (isFresh && news.agrees())) {
         follower.soundMs = peers.now();
@@ -300,9 +301,9 @@ public final class Primaries {
   /** Sends copies what they lack from the backlog; those that it does not reach need a resync. */
   private void catchUp(PeerStream stream, List<Acknowledgement> copies) {
     long[] reached = new long[byVnode.length];
-    copies.forEach(news -> reached[news.vnode()] = news.whole() ? news.last() : 0);
+    copies.forEach(news -> reached[news.vnode()] = news.complete() ? news.last() : 0);
     if (copies.stream()
-        .anyMatch(news -> news.whole() && news.last() != holdings.of(news.vnode()).last)) {
+        .anyMatch(news -> news.complete() && news.last() != holdings.of(news.vnode()).last)) {
       holdings.backlog.send(reached, stream.peer.stream());
     }
     for (Acknowledgement news : copies) {

@@ -7,6 +7,8 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.cluster.ClusterHost;
 import dev.trimaran.cache.cluster.ClusterNode;
 import dev.trimaran.cache.cluster.model.Bus;
+import dev.trimaran.cache.cluster.model.Effect;
+import dev.trimaran.cache.cluster.model.Input;
 import dev.trimaran.cache.cluster.routing.ConnectedClient;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.core.engine.Client;
@@ -26,7 +28,6 @@ import dev.trimaran.cache.node.listener.HeapShare;
 import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.cache.node.persistence.Persistence;
 import dev.trimaran.cache.node.persistence.Replayer;
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,7 +36,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -72,10 +72,6 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
       Executor whenDurable,
       Runnable flushed) {}
 
-  private record IncomingFrame(String from, byte[] frame) {}
-
-  private record OutgoingFrame(String to, Bus.Channel channel, byte[] frame) {}
-
   private final ClusterSetup setup;
   private final Context context;
   private final Clock clock;
@@ -83,16 +79,16 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   private final TcpBus bus;
   private final StallNotice stalls;
   private final ClusterNode node;
-  private final ArrayDeque<IncomingFrame> inbox = new ArrayDeque<>();
+  private final ArrayDeque<Input.Received> inbox = new ArrayDeque<>();
   private final Runnable flush = this::flush;
   private final Runnable tick = this::tick;
   private final CompletableFuture<Void> leftCluster = new CompletableFuture<>();
 
-  private List<OutgoingFrame> awaitingDurability = new ArrayList<>();
+  private List<Effect.Send> awaitingDurability = new ArrayList<>();
   private @Nullable Persistence persistence;
   private @Nullable TextFiles files;
   private @Nullable Client lastClient;
-  private long clusterId;
+
   private boolean flushScheduled;
   private boolean closed;
   private long statusMs;
@@ -127,6 +123,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     TextFiles texts = disk == null ? null : new TextFiles(disk);
     files = texts;
     String id = texts == null ? null : texts.read(ID_FILE);
+    long clusterId;
     try {
       clusterId = id == null ? 0 : HexFormat.fromHexDigitsToLong(id.strip());
     } catch (IllegalArgumentException e) {
@@ -135,7 +132,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
               + " is damaged; replace it with a copy from another node",
           e);
     }
-    node.holdings().belongsTo(clusterId);
+    setTime();
+    step(new Input.Started(clusterId));
     TableGroup group = setup.group();
     if (group != null) {
       group.listen(new TableListener());
@@ -170,7 +168,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   /** Called when the data has been loaded. */
   void loaded(@Nullable Persistence active) {
     persistence = active;
-    runOnNode(node::loaded);
+    runOnNode(() -> step(new Input.Loaded()));
   }
 
   Client open(Connection connection, Outbox outbox) {
@@ -188,7 +186,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
       lastClient = client;
       // Update the node's cached time. Otherwise the request could run with a timestamp that is
       // earlier than its arrival.
-      node.wake();
+      setTime();
     }
     flushSoon();
     return connectedClient(client).request(request);
@@ -213,14 +211,14 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
    */
   private void runOnNode(Runnable input) {
     if (!closed) {
-      node.wake();
+      setTime();
       input.run();
       flushSoon();
     }
   }
 
-  private void runOnNodeLater(Runnable input) {
-    context.script().execute(() -> runOnNode(input));
+  private void stepLater(Input input) {
+    context.script().execute(() -> runOnNode(() -> step(input)));
   }
 
   /** Schedules a flush for after the event loop has read all ready sockets. */
@@ -237,31 +235,29 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     if (closed) {
       return;
     }
-    node.wake();
-    for (IncomingFrame next = inbox.poll(); next != null; next = inbox.poll()) {
-      node.received(next.from(), next.frame());
+    setTime();
+    for (Input.Received next = inbox.poll(); next != null; next = inbox.poll()) {
+      step(next);
     }
     node.parts().engine().endBatch();
-    boolean hasMore = node.flush();
+    step(new Input.Flush());
     if (!awaitingDurability.isEmpty()) {
-      List<OutgoingFrame> frames = awaitingDurability;
+      List<Effect.Send> frames = awaitingDurability;
       awaitingDurability = new ArrayList<>();
       context.whenDurable().execute(() -> sendNow(frames));
     }
     bus.flush();
-    if (hasMore) {
-      context.loop().schedule(this::flushSoon, 0, TimeUnit.MILLISECONDS); // Poll the sockets first.
-    }
+
     context.flushed().run();
   }
 
-  private void sendNow(List<OutgoingFrame> frames) {
-    frames.forEach(each -> bus.send(each.to(), each.channel(), each.frame()));
+  private void sendNow(List<Effect.Send> frames) {
+    frames.forEach(each -> bus.send(each.address(), each.channel(), each.frame()));
     bus.flush();
   }
 
   private void tick() {
-    runOnNode(node::tick);
+    runOnNode(() -> step(new Input.Tick()));
     stalls.beat(node.aliveFrame(), node.addresses());
     if (monotonicMs() - statusMs >= setup.node().rules().heartbeatMs()) {
       statusMs = monotonicMs();
@@ -282,7 +278,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
    * out. This method must not be called on the event loop.
    */
   public void leave() {
-    runOnNodeLater(node::leave);
+    stepLater(new Input.Stopping());
     leftCluster
         .completeOnTimeout(null, 5 * setup.node().rules().patienceMs(), TimeUnit.MILLISECONDS)
         .join();
@@ -303,66 +299,67 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   @Override
   public void received(String from, byte[] frame) {
     if (!context.script().isBusy()) {
-      inbox.add(new IncomingFrame(from, frame));
+      inbox.add(new Input.Received(from, frame));
       flushSoon();
     }
   }
 
   @Override
   public void unreachable(String address) {
-    runOnNodeLater(() -> node.unreachable(address));
+    stepLater(new Input.Unreachable(address));
   }
 
   private final class TableListener implements TableGroup.Listener {
 
     @Override
     public void changed(OwnershipTable table) {
-      runOnNodeLater(() -> node.table(table));
+      stepLater(new Input.TableChanged(table));
     }
 
     @Override
     public void leads(boolean isLeader) {
-      runOnNodeLater(() -> node.leads(isLeader));
+      stepLater(new Input.LeadershipChanged(isLeader));
     }
   }
 
-  // The I/O methods that the node calls.
+  private void step(Input input) {
+    for (Effect effect : node.step(input)) {
+      switch (effect) {
+        case Effect.Send send -> send(send);
+        case Effect.Propose(byte[] command) ->
+            requireNonNull(setup.group(), "only a voter can propose").propose(command);
+        case Effect.StoreClusterId(long id) -> storeClusterId(id);
+        case Effect.Info(String text) -> LOG.info("{}", text);
+        case Effect.Warn(String text) -> LOG.warn("{}", text);
+        case Effect.Refused(String reason) ->
+            context.process().onFailure().accept(new RefusedByClusterException(reason));
+        case Effect.Removed _ -> removed();
+        case Effect.FlushAgain _ ->
+            context.loop().schedule(this::flushSoon, 0, TimeUnit.MILLISECONDS);
+      }
+    }
+  }
 
-  @Override
-  public void send(String address, Channel channel, byte[] frame) {
-    if (channel == Channel.ACKNOWLEDGEMENTS || channel == Channel.CLIENTS) {
-      awaitingDurability.add(new OutgoingFrame(address, channel, frame));
+  private void send(Effect.Send send) {
+    if (send.channel() == Bus.Channel.ACKNOWLEDGEMENTS || send.channel() == Bus.Channel.CLIENTS) {
+      awaitingDurability.add(send);
     } else {
-      bus.send(address, channel, frame);
+      bus.send(send.address(), send.channel(), send.frame());
     }
   }
 
-  @Override
-  public long monotonicMs() {
+  private void setTime() {
+    node.time(monotonicMs(), clock.currentTimeMillis());
+  }
+
+  private long monotonicMs() {
     return 1 + TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNanos);
   }
 
-  @Override
-  public long wallMs() {
-    return clock.currentTimeMillis();
-  }
-
-  @Override
-  public void propose(byte[] command) {
-    Objects.requireNonNull(setup.group(), "only a voter can propose").propose(command);
-  }
-
-  @Override
-  public long clusterId() {
-    return clusterId;
-  }
-
-  @Override
-  public void clusterId(long id) {
+  private void storeClusterId(long id) {
     if (files != null) {
       files.write(ID_FILE, HexFormat.of().toHexDigits(id) + "\n");
     }
-    clusterId = id;
   }
 
   @Override
@@ -371,13 +368,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     return new Reply(heap.forClient(), heap::hasRoom);
   }
 
-  @Override
-  public void refused(String reason) {
-    context.process().onFailure().accept(new RefusedByClusterException(reason));
-  }
-
-  @Override
-  public void removed() {
+  private void removed() {
     LOG.info("this node has left its cluster and is shutting down");
     leftCluster.complete(null);
     context.process().onEnd().run();
@@ -400,15 +391,5 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     if (persistence != null) {
       persistence.databasesReplaced();
     }
-  }
-
-  @Override
-  public void info(String text) {
-    LOG.info("{}", text);
-  }
-
-  @Override
-  public void warn(String text) {
-    LOG.warn("{}", text);
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.cache.cluster.model.Input;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.NetworkFaults;
 import dev.trimaran.simulation.Simulation;
@@ -58,7 +59,7 @@ final class Faults {
           lasting(
               name,
               "stop",
-              () -> cluster.cache(name).run(cluster.cache(name).node::leave),
+              () -> cluster.cache(name).deliver(new Input.Stopping()),
               () -> restart(name));
       case 3, 4 -> away(name, "pause", () -> simulation.pause(id), () -> simulation.resume(id));
       case 5 -> away(name, "isolate", () -> network.isolate(id), () -> heal(id));

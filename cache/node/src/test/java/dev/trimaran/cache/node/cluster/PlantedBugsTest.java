@@ -3,11 +3,15 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.cache.cluster.model.FrameKind;
+import dev.trimaran.cache.cluster.model.FrameHeader;
+import dev.trimaran.cache.cluster.model.Input;
+import dev.trimaran.cache.cluster.model.Message;
+import dev.trimaran.cache.cluster.model.MessageCodec;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.NetworkFaults;
 import java.time.Duration;
@@ -118,17 +122,15 @@ final class PlantedBugsTest {
           SimulatedCache copy = story.cluster.cache(story.copy("k"));
           SimulatedCache controller = story.cluster.cache(story.other("k"));
           story.cluster.table.away.addAll(story.cluster.running.keySet());
-          byte[] fence =
-              new Wire()
-                  .number(FrameKind.FENCE.ordinal())
-                  .number(controller.node.view().self().run())
-                  .number(0)
-                  .number(story.cluster.table.now.version())
-                  .number(0)
-                  .number(story.cluster.row("k").version())
-                  .number(story.cluster.row("k").epoch() + 1)
-                  .copy();
-          copy.run(() -> copy.node.received(controller.name, fence));
+          FrameHeader header =
+              new FrameHeader(
+                  controller.node.view().self().run(), 0, story.cluster.table.now.version());
+          Row row = story.cluster.row("k");
+          Message fence =
+              new Message.Fence(List.of(new Message.NextEpoch(0, row.version(), row.epoch() + 1)));
+          copy.deliver(
+              new Input.Received(
+                  controller.name, MessageCodec.write(header, fence, new Wire()).copy()));
           return !story.ask(story.at(story.primary("k")), "SET k v").equals("OK");
         });
   }

@@ -10,6 +10,8 @@ import dev.trimaran.cache.cluster.ClusterCommands;
 import dev.trimaran.cache.cluster.ClusterHost;
 import dev.trimaran.cache.cluster.ClusterNode;
 import dev.trimaran.cache.cluster.NodeSettings;
+import dev.trimaran.cache.cluster.model.Effect;
+import dev.trimaran.cache.cluster.model.Input;
 import dev.trimaran.cache.core.commands.spec.CommandTable;
 import dev.trimaran.cache.core.engine.AllCommands;
 import dev.trimaran.cache.core.engine.CacheEngine;
@@ -21,7 +23,6 @@ import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.Store;
 import dev.trimaran.cache.core.store.StoreConfig;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
-import io.netty.channel.Channel;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -54,6 +55,7 @@ final class SimulatedCache implements ClusterHost, Network.Receiver {
   private final long startNanos;
   private long tickNanos;
   private boolean removed;
+  private boolean hasMore;
 
   SimulatedCache(
       SimulatedCluster cluster, NodeSettings settings, Directory directory, long loadMs) {
@@ -66,6 +68,8 @@ final class SimulatedCache implements ClusterHost, Network.Receiver {
     node = new ClusterNode(settings, this, world.randomness(), this::engine);
     engine = node.parts().engine();
     store = node.parts().store();
+    node.time(monotonicMs(), wallMs());
+    step(new Input.Started(directory.clusterId));
     world.network().open(this);
     loop = world.loops().start("cache", this::poll, cause -> cluster.failure = cause);
     cluster.simulation.at(Duration.ofMillis(loadMs), () -> run(this::load));
@@ -103,7 +107,7 @@ final class SimulatedCache implements ClusterHost, Network.Receiver {
     for (byte[] record : directory.records) {
       node.holdings().replay(0, 0, Arguments.of("@CLUSTER".getBytes(US_ASCII), record));
     }
-    node.loaded();
+    step(new Input.Loaded());
   }
 
   /** Runs something on its loop, unless the process has ended by then. */
@@ -113,7 +117,7 @@ final class SimulatedCache implements ClusterHost, Network.Receiver {
   }
 
   private long poll(long nowNanos) {
-    node.wake();
+    node.time(monotonicMs(), wallMs());
     for (int left = inbox.size(); left > 0; left--) {
       inbox.remove().run();
     }
@@ -121,9 +125,10 @@ final class SimulatedCache implements ClusterHost, Network.Receiver {
       tickNanos = nowNanos + TICK_NANOS;
       engine.tick(wallMs());
       node.primaries().units().commit();
-      node.tick();
+      step(new Input.Tick());
     }
-    boolean hasMore = node.flush();
+    hasMore = false;
+    step(new Input.Flush());
     List.copyOf(clients).forEach(SimulatedClient::receive);
     cluster.polled(this);
     if (removed || node.hasLeft()) {
@@ -136,57 +141,48 @@ final class SimulatedCache implements ClusterHost, Network.Receiver {
   public void received(NodeId from, ByteBuffer frame) {
     byte[] bytes = new byte[frame.remaining()];
     frame.get(bytes);
-    run(() -> node.received("n" + from.value(), bytes));
+    deliver(new Input.Received("n" + from.value(), bytes));
   }
 
   @Override
   public void unreachable(NodeId peer) {
-    run(() -> node.unreachable("n" + peer.value()));
+    deliver(new Input.Unreachable("n" + peer.value()));
   }
 
-  @Override
-  public void send(String address, Channel channel, byte[] frame) {
-    world.network().send(SimulatedCluster.id(address), ByteBuffer.wrap(frame));
+  void deliver(Input input) {
+    run(() -> step(input));
   }
 
-  @Override
-  public long monotonicMs() {
+  private void step(Input input) {
+    for (Effect effect : node.step(input)) {
+      switch (effect) {
+        case Effect.Send send ->
+            world
+                .network()
+                .send(SimulatedCluster.id(send.address()), ByteBuffer.wrap(send.frame()));
+        case Effect.Propose(byte[] command) -> cluster.table.propose(name, command);
+        case Effect.StoreClusterId(long id) -> directory.clusterId = id;
+        case Effect.Info(String text) -> cluster.note(name + ": " + text);
+        case Effect.Warn(String text) -> cluster.note(name + ": warning: " + text);
+        case Effect.Refused(String reason) ->
+            throw new AssertionError(name + " is refused: " + reason);
+        case Effect.Removed _ -> removed = true;
+        case Effect.FlushAgain _ -> hasMore = true;
+      }
+    }
+  }
+
+  long monotonicMs() {
     return 1 + (world.clock().nanoTime() - startNanos) / 1_000_000;
   }
 
-  @Override
-  public long wallMs() {
+  long wallMs() {
     return world.clock().currentTimeMillis();
-  }
-
-  @Override
-  public void propose(byte[] command) {
-    cluster.table.propose(name, command);
-  }
-
-  @Override
-  public long clusterId() {
-    return directory.clusterId;
-  }
-
-  @Override
-  public void clusterId(long id) {
-    directory.clusterId = id;
   }
 
   @Override
   public Reply newReply() {
     return new Reply();
-  }
-
-  @Override
-  public void refused(String why) {
-    throw new AssertionError(name + " is refused: " + why);
-  }
-
-  @Override
-  public void removed() {
-    removed = true;
   }
 
   @Override
@@ -203,14 +199,4 @@ final class SimulatedCache implements ClusterHost, Network.Receiver {
 
   @Override
   public void replaced() {}
-
-  @Override
-  public void info(String text) {
-    cluster.note(name + ": " + text);
-  }
-
-  @Override
-  public void warn(String text) {
-    cluster.note(name + ": warning: " + text);
-  }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.cache.cluster.model.Input;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import java.time.Duration;
@@ -58,7 +59,7 @@ final class SimulatedTable {
     for (SimulatedCache voter : present) {
       boolean leads = voter == leader;
       if (leads ? believeToLead.add(voter) : believeToLead.remove(voter)) {
-        voter.run(() -> voter.node.leads(leads));
+        voter.deliver(new Input.LeadershipChanged(leads));
       }
     }
     tell();
@@ -69,7 +70,7 @@ final class SimulatedTable {
     OwnershipTable table = now;
     for (SimulatedCache voter : majority()) {
       if (!Objects.equals(told.put(voter, table.version()), table.version())) {
-        cluster.simulation.at(delay(), () -> voter.run(() -> voter.node.table(table)));
+        cluster.simulation.at(delay(), () -> voter.deliver(new Input.TableChanged(table)));
       }
     }
   }

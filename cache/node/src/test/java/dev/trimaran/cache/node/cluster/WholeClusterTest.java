@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.cluster.model.Input;
 import dev.trimaran.cache.cluster.table.RingRules;
 import java.util.List;
 import java.util.Set;
@@ -45,7 +46,7 @@ final class WholeClusterTest {
   void aStopFailsNoRequestAndAWaitGoesOn() {
     List<String> popped = story.begin(story.at(client.cache.name), "BLPOP jobs 0");
     SimulatedCache leaving = story.cluster.cache(primary);
-    leaving.run(leaving.node::leave);
+    leaving.deliver(new Input.Stopping());
     for (int i = 1; i <= 500; i++) {
       assertThat(story.ask(client, "INCR n")).isEqualTo(Integer.toString(i));
     }

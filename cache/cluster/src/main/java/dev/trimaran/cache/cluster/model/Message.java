@@ -1,0 +1,85 @@
+package dev.trimaran.cache.cluster.model;
+
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import java.util.List;
+
+/**
+ * The body of a frame between two nodes. Any frame may be lost, duplicated or reordered, so each
+ * message is either idempotent or names the state that it refers to. {@link MessageCodec} defines
+ * the bytes.
+ */
+public sealed interface Message {
+
+  /** Asks for a {@link Pong}. */
+  record Ping() implements Message {}
+
+  /** Answers a {@link Ping} with the sender's wall clock time. */
+  record Pong(long wallMs) implements Message {}
+
+  /** Says that the sender's event loop is busy but its process is alive. Sent by another thread. */
+  record Alive() implements Message {}
+
+  /** Carries only the frame header. The receiver replies with its table if that is newer. */
+  record Hello() implements Message {}
+
+  /** The sender's ownership table. */
+  record Table(OwnershipTable table) implements Message {}
+
+  /** An encoded table command, which the receiving voter proposes to the table's Raft group. */
+  record Proposal(byte[] command) implements Message {}
+
+  /** A message of the gossip protocol, which has its own versioned encoding. */
+  record Gossip(byte[] payload) implements Message {}
+
+  /**
+   * A segment of an ordered link. It carries replicated writes or client requests, so it stays in
+   * the buffer in which it arrived.
+   *
+   * @param link {@link FrameKind#STREAM} or {@link FrameKind#CLIENTS}
+   */
+  record Segment(FrameKind link, WireReader body) implements Message {}
+
+  /**
+   * Reports a node's progress to the primary of some of its replicas.
+   *
+   * @param excessBytes how much the primary should evict to bring the sender below its memory limit
+   * @param pastReserve whether the sender is so far above its limit that it accepts no more writes
+   */
+  record Acknowledgements(long excessBytes, boolean pastReserve, List<Acknowledgement> replicas)
+      implements Message {}
+
+  /** Asks the controller for a failover, because the sender cannot reach these primaries. */
+  record Missing(List<MissingPrimary> primaries) implements Message {}
+
+  /** Identifies a primary by its virtual node and the version of the row that names it. */
+  record MissingPrimary(int vnode, long rowVersion) {}
+
+  /** Asks a node to reject all earlier epochs of some virtual nodes, and to report its replicas. */
+  record Fence(List<NextEpoch> epochs) implements Message {}
+
+  /**
+   * The epoch that a failover is about to begin.
+   *
+   * @param rowVersion the version of the row that the failover replaces
+   */
+  record NextEpoch(int vnode, long rowVersion, int epoch) {}
+
+  /**
+   * Answers a {@link Fence}.
+   *
+   * @param loading whether the sender is still loading its files; if so, its positions are not
+   *     final
+   */
+  record Fenced(boolean loading, List<FencedReplica> replicas) implements Message {}
+
+  /**
+   * The state of a replica after it was fenced.
+   *
+   * @param complete whether the replica has every entry as of {@code last}
+   * @param last the version of the last write that it applied
+   */
+  record FencedReplica(int vnode, long rowVersion, boolean complete, long last) {}
+
+  /** Tells a primary that the sender stores a replica to which nobody replicates. */
+  record Unused(int vnode) implements Message {}
+}

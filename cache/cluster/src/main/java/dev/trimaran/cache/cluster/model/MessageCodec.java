@@ -1,0 +1,133 @@
+package dev.trimaran.cache.cluster.model;
+
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.cache.cluster.table.TableCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Encodes and decodes frames. A frame consists of its {@link FrameKind}, a {@link FrameHeader} and
+ * the fields of its {@link Message}. A list has no length; it extends to the end of the frame.
+ */
+public final class MessageCodec {
+
+  private MessageCodec() {}
+
+  /** Writes the start of a frame. */
+  public static Wire writeHeader(FrameKind kind, FrameHeader header, Wire out) {
+    return out.number(kind.ordinal())
+        .number(header.from())
+        .number(header.to())
+        .number(header.tableVersion());
+  }
+
+  /** Reads the header, which follows the number of the frame's kind. */
+  public static FrameHeader readHeader(WireReader in) {
+    return new FrameHeader(in.small(), in.small(), in.number());
+  }
+
+  /** Writes a whole frame. */
+  public static Wire write(FrameHeader header, Message message, Wire out) {
+    return switch (message) {
+      case Message.Ping _ -> writeHeader(FrameKind.PING, header, out);
+      case Message.Pong(long wallMs) -> writeHeader(FrameKind.PONG, header, out).number(wallMs);
+      case Message.Alive _ -> writeHeader(FrameKind.ALIVE, header, out);
+      case Message.Hello _ -> writeHeader(FrameKind.HELLO, header, out);
+      case Message.Table table ->
+          writeHeader(FrameKind.TABLE, header, out).bytes(TableCodec.encode(table.table()));
+      case Message.Proposal(byte[] command) ->
+          writeHeader(FrameKind.PROPOSAL, header, out).bytes(command);
+      case Message.Gossip(byte[] payload) ->
+          writeHeader(FrameKind.GOSSIP, header, out).bytes(payload);
+      case Message.Segment(FrameKind link, WireReader body) ->
+          writeHeader(link, header, out).raw(body.array(), body.offset(), body.length());
+      case Message.Acknowledgements all -> {
+        writeHeader(FrameKind.ACKNOWLEDGEMENT, header, out)
+            .number(all.excessBytes())
+            .flag(all.pastReserve());
+        all.replicas().forEach(each -> write(each, out));
+        yield out;
+      }
+      case Message.Missing missing -> {
+        writeHeader(FrameKind.MISSING, header, out);
+        missing.primaries().forEach(each -> out.number(each.vnode()).number(each.rowVersion()));
+        yield out;
+      }
+      case Message.Fence fence -> {
+        writeHeader(FrameKind.FENCE, header, out);
+        for (Message.NextEpoch each : fence.epochs()) {
+          out.number(each.vnode()).number(each.rowVersion()).number(each.epoch());
+        }
+        yield out;
+      }
+      case Message.Fenced fenced -> {
+        writeHeader(FrameKind.FENCED, header, out).flag(fenced.loading());
+        for (Message.FencedReplica each : fenced.replicas()) {
+          out.number(each.vnode())
+              .number(each.rowVersion())
+              .flag(each.complete())
+              .fixed(each.last());
+        }
+        yield out;
+      }
+      case Message.Unused(int vnode) -> writeHeader(FrameKind.UNUSED, header, out).number(vnode);
+    };
+  }
+
+  /**
+   * Reads the rest of a frame, after its header.
+   *
+   * @throws DecodeException if it contains a table or a table command that this release cannot read
+   */
+  public static Message read(FrameKind kind, WireReader in) throws DecodeException {
+    return switch (kind) {
+      case PING -> new Message.Ping();
+      case PONG -> new Message.Pong(in.number());
+      case ALIVE -> new Message.Alive();
+      case HELLO -> new Message.Hello();
+      case TABLE -> new Message.Table(TableCodec.decodeTable(in.bytes()));
+      case PROPOSAL -> {
+        byte[] command = in.bytes();
+        TableCodec.decodeCommand(command); // Every voter must be able to apply what is logged.
+        yield new Message.Proposal(command);
+      }
+      case GOSSIP -> new Message.Gossip(in.bytes());
+      case STREAM, CLIENTS -> new Message.Segment(kind, in.remainder());
+      case ACKNOWLEDGEMENT ->
+          new Message.Acknowledgements(
+              in.number(), in.flag(), list(in, () -> readAcknowledgement(in)));
+      case MISSING ->
+          new Message.Missing(list(in, () -> new Message.MissingPrimary(in.small(), in.number())));
+      case FENCE ->
+          new Message.Fence(
+              list(in, () -> new Message.NextEpoch(in.small(), in.number(), in.small())));
+      case FENCED ->
+          new Message.Fenced(
+              in.flag(),
+              list(
+                  in,
+                  () -> new Message.FencedReplica(in.small(), in.number(), in.flag(), in.fixed())));
+      case UNUSED -> new Message.Unused(in.small());
+    };
+  }
+
+  private static void write(Acknowledgement replica, Wire out) {
+    out.number(replica.vnode()).number(replica.epoch()).number(replica.promised());
+    out.fixed(replica.last()).flag(replica.complete());
+    out.number(replica.stamp()).flag(replica.agrees());
+  }
+
+  private static Acknowledgement readAcknowledgement(WireReader in) {
+    return new Acknowledgement(
+        in.small(), in.small(), in.small(), in.fixed(), in.flag(), in.number(), in.flag());
+  }
+
+  private static <T> List<T> list(WireReader in, Supplier<T> element) {
+    List<T> all = new ArrayList<>();
+    while (in.hasMore()) {
+      all.add(element.get());
+    }
+    return all;
+  }
+}
