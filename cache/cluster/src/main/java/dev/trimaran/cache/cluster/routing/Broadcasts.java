@@ -1,6 +1,5 @@
 package dev.trimaran.cache.cluster.routing;
 
-import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Wire;
@@ -47,10 +46,10 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
     settings = new ClusterSettings(router);
   }
 
-  private void send(Collection<Peer> to, int kind, Consumer<Wire> body) {
+  private void send(Collection<Peer> to, ClientMessageKind kind, Consumer<Wire> body) {
     for (Peer peer : to) {
       if (!peer.isSelf() && !peer.isLost()) {
-        body.accept(peer.clients().begin(kind));
+        body.accept(kind.begin(peer.clients()));
         peer.clients().end();
       }
     }
@@ -66,7 +65,9 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
     if (tracks != router.routed.hasTrackingClients() || listens != router.routed.hasSubscribers()) {
       tracks = router.routed.hasTrackingClients();
       listens = router.routed.hasSubscribers();
-      send(peers.all(), ClientMessages.INTEREST, out -> out.flag(tracks).flag(listens));
+      peers.all().stream()
+          .filter(peer -> !peer.isSelf() && !peer.isLost())
+          .forEach(peer -> new ClientMessage.Interest(tracks, listens).send(peer.clients()));
     }
   }
 
@@ -79,7 +80,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
       if (!peer.isSelf() && !peer.isLost() && greeted.add(peer)) {
         settings.greet(peer);
         if (tracks || listens) {
-          send(List.of(peer), ClientMessages.INTEREST, out -> out.flag(tracks).flag(listens));
+          new ClientMessage.Interest(tracks, listens).send(peer.clients());
           router.routed.invalidateTracked(); // It has reported nothing so far.
         }
       }
@@ -93,20 +94,17 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
     router.routed.invalidateTracked();
   }
 
-  void received(int kind, Peer from, WireReader message) {
-    switch (kind) {
-      case ClientMessages.INTEREST -> {
-        keep(tracking, from, message.flag());
-        keep(listening, from, message.flag());
-      }
-      case ClientMessages.MODIFIED ->
-          router.routed.modified(message.view(new View()), message.number());
-      case ClientMessages.FLUSHED -> router.routed.invalidateTracked();
-      case ClientMessages.PUBLISHED ->
-          router.routed.deliver(AUDIENCES.get(message.small()), message.bytes(), message.bytes());
-      case ClientMessages.BROADCAST -> settings.run(message);
-      default -> throw new InvariantViolation("unknown message kind on a client link: " + kind);
-    }
+  void received(Peer from, ClientMessage.Interest interest) {
+    keep(tracking, from, interest.tracking());
+    keep(listening, from, interest.events());
+  }
+
+  void receivedModified(WireReader body) {
+    router.routed.modified(body.view(new View()), body.number());
+  }
+
+  void receivedPublished(WireReader body) {
+    router.routed.deliver(AUDIENCES.get(body.small()), body.bytes(), body.bytes());
   }
 
   private static void keep(Set<Peer> all, Peer peer, boolean is) {
@@ -123,7 +121,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
   public void published(PubSub.Audience audience, byte[] channel, byte[] message) {
     send(
         audience == PubSub.Audience.EVENT ? listening : peers.all(),
-        ClientMessages.PUBLISHED,
+        ClientMessageKind.PUBLISHED,
         out -> out.number(audience.ordinal()).bytes(channel).bytes(message));
   }
 
@@ -137,14 +135,14 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
     if (!tracking.isEmpty()) {
       send(
           tracking,
-          ClientMessages.MODIFIED,
+          ClientMessageKind.MODIFIED,
           out -> out.bytes(key.array(), key.offset(), key.length()).number(router.running()));
     }
   }
 
   @Override
   public void flushed() {
-    send(tracking, ClientMessages.FLUSHED, _ -> {});
+    send(tracking, ClientMessageKind.FLUSHED, _ -> {});
   }
 
   @Override

@@ -29,10 +29,10 @@ final class ClusterSettings {
     peers = router.peers;
   }
 
-  private void send(Collection<Peer> to, int kind, Consumer<Wire> body) {
+  private void send(Collection<Peer> to, ClientMessageKind kind, Consumer<Wire> body) {
     for (Peer peer : to) {
       if (!peer.isSelf() && !peer.isLost()) {
-        body.accept(peer.clients().begin(kind));
+        body.accept(kind.begin(peer.clients()));
         peer.clients().end();
       }
     }
@@ -41,7 +41,7 @@ final class ClusterSettings {
   /** Lets the other nodes run a request that has run here. */
   void send(CommandSpec spec, Arguments request) {
     if (!spec.name().equals("config|set")) {
-      send(peers.all(), ClientMessages.BROADCAST, out -> out.number(0).request(0, request));
+      send(peers.all(), ClientMessageKind.BROADCAST, out -> out.number(0).request(0, request));
       return;
     }
     for (int i = 2; i + 1 < request.count(); i += 2) {
@@ -60,7 +60,7 @@ final class ClusterSettings {
   private void send(Collection<Peer> to, Parameter parameter) {
     send(
         to,
-        ClientMessages.BROADCAST,
+        ClientMessageKind.BROADCAST,
         out -> out.number(parameter.setMs()).request(0, parameter.request()));
   }
 

@@ -3,7 +3,6 @@ package dev.trimaran.cache.cluster.routing;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
-import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.WireReader;
@@ -176,9 +175,8 @@ final class Forwarding {
   boolean unblock(boolean asError) {
     for (Map.Entry<Peer, ArrayDeque<PendingRequest>> each : open.entrySet()) {
       if (!each.getValue().isEmpty() && each.getValue().getLast().blocks) {
-        Link link = each.getKey().clients();
-        link.begin(ClientMessages.UNBLOCK).number(client.client.session().id()).flag(asError);
-        link.end();
+        new ClientMessage.Unblock(client.client.session().id(), asError)
+            .send(each.getKey().clients());
         return true;
       }
     }
@@ -189,8 +187,7 @@ final class Forwarding {
   void close() {
     open.forEach((peer, unanswered) -> {
       client.router.sentTo(peer, -unanswered.size());
-      peer.clients().begin(ClientMessages.CLOSE).number(client.client.session().id());
-      peer.clients().end();
+      new ClientMessage.Close(client.client.session().id()).send(peer.clients());
     });
     open.clear();
   }

@@ -56,7 +56,7 @@ final class ProxyClient extends RoutedClient {
 
   /** Writes what {@link #received} reads. */
   static void forward(Link link, long id, PendingRequest pending, long definitions, long waitedMs) {
-    Wire out = link.begin(ClientMessages.REQUEST).number(id);
+    Wire out = ClientMessageKind.REQUEST.begin(link).number(id);
     out.number(pending.vnode + 1L).number(pending.epoch).number(definitions).number(waitedMs);
     out.number(pending.watches).bytes(pending.context);
     for (int i = 0; i < pending.requests.size(); i++) {
@@ -267,7 +267,10 @@ final class ProxyClient extends RoutedClient {
   }
 
   private Wire reply(boolean hasRun) {
-    return origin.clients().begin(ClientMessages.REPLY).number(client.session().id()).flag(hasRun);
+    return ClientMessageKind.REPLY
+        .begin(origin.clients())
+        .number(client.session().id())
+        .flag(hasRun);
   }
 
   /** Its own node sends it again. */

@@ -183,24 +183,30 @@ public final class Router implements Link.Listener {
 
   @Override
   public void received(Peer from, WireReader message) {
-    int kind = message.small();
-    switch (kind) {
-      case ClientMessages.REQUEST ->
+    switch (ClientMessageKind.read(message)) {
+      case REQUEST ->
           proxiesOf(from)
               .computeIfAbsent(message.number(), id -> new ProxyClient(this, from, id))
               .received(message);
-      case ClientMessages.REPLY -> {
+      case REPLY -> {
         ConnectedClient client = connected.get(message.number());
         if (client != null) {
           client.forwarding.replied(from, message);
         }
       }
-      case ClientMessages.CLOSE ->
-          Optional.ofNullable(proxiesOf(from).remove(message.number())).ifPresent(this::end);
-      case ClientMessages.UNBLOCK ->
-          Optional.ofNullable(proxiesOf(from).get(message.number()))
-              .ifPresent(proxy -> routed.unblock(proxy.client, message.flag()));
-      default -> broadcasts.received(kind, from, message);
+      case CLOSE ->
+          Optional.ofNullable(proxiesOf(from).remove(ClientMessage.Close.read(message).clientId()))
+              .ifPresent(this::end);
+      case UNBLOCK -> {
+        ClientMessage.Unblock unblock = ClientMessage.Unblock.read(message);
+        Optional.ofNullable(proxiesOf(from).get(unblock.clientId()))
+            .ifPresent(proxy -> routed.unblock(proxy.client, unblock.asError()));
+      }
+      case INTEREST -> broadcasts.received(from, ClientMessage.Interest.read(message));
+      case MODIFIED -> broadcasts.receivedModified(message);
+      case FLUSHED -> routed.invalidateTracked();
+      case PUBLISHED -> broadcasts.receivedPublished(message);
+      case BROADCAST -> broadcasts.settings.run(message);
     }
   }
 

@@ -1,0 +1,53 @@
+package dev.trimaran.cache.cluster.routing;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.cache.cluster.link.Link;
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.model.WireReader;
+import java.util.List;
+
+/**
+ * The first number of each message on the client link, which is the ordinal plus one. New kinds go
+ * at the end. Release 0.2.0 stops when it receives a kind after {@link #BROADCAST}, so the sender
+ * must check the peer's release.
+ *
+ * <p>Control messages are {@link ClientMessage} records. Messages that are sent for each request or
+ * key are written directly into the link's buffer, so that they allocate nothing.
+ */
+enum ClientMessageKind {
+  /** A client ID, the target of the requests, the client's session state, and the requests. */
+  REQUEST,
+  /** A client ID, whether the client's oldest open request has run, and if so its reply. */
+  REPLY,
+  /** See {@link ClientMessage.Close}. */
+  CLOSE,
+  /** See {@link ClientMessage.Unblock}. */
+  UNBLOCK,
+  /** See {@link ClientMessage.Interest}. */
+  INTEREST,
+  /** A key that has changed, and the ID of the client that changed it. */
+  MODIFIED,
+  /** Databases were flushed. The message has no body. */
+  FLUSHED,
+  /** An audience, a channel and a published message. */
+  PUBLISHED,
+  /** The time at which a request was made, and the request, which every node runs. */
+  BROADCAST;
+
+  private static final List<ClientMessageKind> ALL = List.of(values());
+
+  /** Begins a message of this kind. The caller writes the body and calls {@link Link#end}. */
+  Wire begin(Link link) {
+    return link.begin(ordinal() + 1);
+  }
+
+  static ClientMessageKind read(WireReader message) {
+    int code = message.small();
+    Checks.that(
+        code >= 1 && code <= ALL.size(),
+        "a client message must have a known kind",
+        code,
+        ALL.size());
+    return ALL.get(code - 1);
+  }
+}
