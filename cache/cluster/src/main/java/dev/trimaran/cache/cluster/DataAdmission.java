@@ -100,4 +100,7 @@ final class DataAdmission {
   long clusterId() {
     return clusterId;
   }
+
+  /** Takes part in the restore of a backup. Called also after the node has been admitted. */
+  void step(boolean loaded) {}
 }

@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.VNodeStore;
+import java.util.function.Consumer;
 
 /** Loads a node's replicas from its files, which may have been written outside the cluster. */
 public final class ReplicaLoader {
@@ -89,5 +90,10 @@ public final class ReplicaLoader {
         holding.last = OWN_DATA;
       }
     }
+  }
+
+  /** Writes the first records of a snapshot during a restore. Returns false at other times. */
+  boolean describeBackup(Consumer<Wire> records) {
+    return false;
   }
 }
