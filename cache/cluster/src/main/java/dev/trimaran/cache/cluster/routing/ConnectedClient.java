@@ -6,6 +6,7 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.engine.Client;
+import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
@@ -37,6 +38,7 @@ public final class ConnectedClient extends RoutedClient {
   /** The virtual nodes that it has written to, for {@code WAIT}. */
   final BitSet written = new BitSet();
 
+  private final KeylessCommands keyless = new KeylessCommands(this);
   private final Outbox connection;
 
   /** The next request, which cannot begin yet. */
@@ -122,7 +124,7 @@ public final class ConnectedClient extends RoutedClient {
     }
     CommandSpec spec = router.routed.find(request);
     if (spec == null || !client.session().authenticated()) {
-      return local(spec, request, Route.LOCAL);
+      return keyless.local(spec, request, Route.LOCAL);
     }
     if (router.routed.isPaused(client, spec, request, peers.wallMs())) {
       return false;
@@ -131,44 +133,29 @@ public final class ConnectedClient extends RoutedClient {
     if (client.queuedCount() >= 0) {
       return route == Route.EXEC ? exec(spec, request) : enqueue(spec, request, route);
     }
-    boolean isSpread = router.slots.isSpread();
     return switch (route) {
       case KEYS, SPLIT, POP, WATCH -> ofKeys(spec, request, route);
-      case DATABASE -> isSpread || redirects ? scatter(spec, request, route) : at(0, spec, request);
-      case NODE_DATA -> isSpread || redirects ? ofThisNode(spec, request) : at(0, spec, request);
       case SHARD -> ofShard(spec, request);
-      case WAIT, EVERY_NODE, INFO ->
-          peers.hasJoined() && Scatter.asksOthers(spec, request, redirects)
-              ? scatter(spec, request, route)
-              : local(spec, request, route);
-      case REFUSED -> refuse(request, ClusterErrors.NOT_IN_A_CLUSTER);
-      case LOCAL, BROADCAST, DEFINITION, EXEC -> local(spec, request, route);
+      default -> keyless.begin(spec, request, route);
     };
   }
 
-  private boolean local(@Nullable CommandSpec spec, Arguments request, Route route) {
-    if (spec != null && spec.is(Flag.ADMIN) && !queue.isEmpty()) {
-      return false; // SAVE and its like answer past the queue.
-    }
+  /** Runs a request on this node's engine, and leaves its reply staged. */
+  Outcome execute(@Nullable CommandSpec spec, Arguments request) {
     boolean wasQueueing = client.queuedCount() >= 0;
-    long refusals = spec == null ? 0 : spec.stats().rejected() + spec.stats().failed();
-    runLocal(request, route);
-    boolean hasRun =
-        spec != null && !wasQueueing && spec.stats().rejected() + spec.stats().failed() == refusals;
-    if (spec != null && hasRun && route == Route.BROADCAST && !redirects) {
-      router.broadcasts.send(spec, request);
-    }
+    Outcome outcome = router.run(this, request);
     boolean unwatches =
-        spec != null && hasRun && (spec.name().equals("unwatch") || spec.name().equals("reset"));
+        spec != null
+            && outcome == Outcome.SUCCEEDED
+            && (spec.name().equals("unwatch") || spec.name().equals("reset"));
     if (unwatches || (wasQueueing && client.queuedCount() < 0)) {
       transaction.end();
     }
     forwarding.sessionChanged();
-    router.broadcasts.checkInterest();
-    return true;
+    return outcome;
   }
 
-  private boolean refuse(Arguments request, CommandException error) {
+  boolean reject(Arguments request, CommandException error) {
     boolean wasQueueing = client.queuedCount() >= 0;
     router.routed.reject(client, request, staged, error, peers.wallMs());
     if (wasQueueing && client.queuedCount() < 0) {
@@ -183,13 +170,6 @@ public final class ConnectedClient extends RoutedClient {
     forwarding.sessionChanged();
   }
 
-  /** A file of all keys would have only this node's. */
-  private boolean ofThisNode(CommandSpec spec, Arguments request) {
-    return spec.name().equals("sync") && !redirects
-        ? refuse(request, ClusterErrors.NOT_IN_A_CLUSTER)
-        : local(spec, request, Route.LOCAL);
-  }
-
   /** Messages reach all nodes; clients of Redis Cluster still expect to be sent to the primary. */
   private boolean ofShard(CommandSpec spec, Arguments request) {
     int slot =
@@ -197,7 +177,7 @@ public final class ConnectedClient extends RoutedClient {
             ? RequestSlots.NONE
             : spec.name().equals("spublish") ? RequestSlots.of(request, 1) : slot(spec, request);
     CommandException error = misdirection(slot);
-    return error == null ? local(spec, request, Route.LOCAL) : refuse(request, error);
+    return error == null ? keyless.local(spec, request, Route.LOCAL) : reject(request, error);
   }
 
   private @Nullable CommandException misdirection(int slot) {
@@ -225,30 +205,18 @@ public final class ConnectedClient extends RoutedClient {
   private boolean ofKeys(CommandSpec spec, Arguments request, Route route) {
     int slot = route == Route.WATCH ? withTransaction(slot(spec, request)) : slot(spec, request);
     if (slot >= 0) {
-      return at(slot, spec, request);
+      return atSlot(slot, spec, request);
     }
     if (slot == RequestSlots.NONE) {
-      return local(spec, request, Route.LOCAL);
+      return keyless.local(spec, request, Route.LOCAL);
     }
     boolean isSplit = !redirects && (route == Route.SPLIT || route == Route.POP);
-    return isSplit ? scatter(spec, request, route) : refuse(request, ClusterErrors.CROSS_SLOT);
+    return isSplit
+        ? keyless.scatter(spec, request, route)
+        : reject(request, ClusterErrors.CROSS_SLOT);
   }
 
-  private boolean scatter(CommandSpec spec, Arguments request, Route route) {
-    if (!peers.hasJoined()) {
-      return waits(0, request);
-    }
-    if (!forwarding.isInOrder()) {
-      return false;
-    }
-    boolean silent = router.routed.dropsReply(client);
-    if (admit(request)) {
-      new Scatter(this, spec, request.detached(), silent).begin(route);
-    }
-    return true;
-  }
-
-  private boolean admit(Arguments request) {
+  boolean admit(Arguments request) {
     boolean admitted = router.routed.admit(client, request, staged, peers.wallMs());
     if (!admitted) {
       answerStaged();
@@ -258,34 +226,23 @@ public final class ConnectedClient extends RoutedClient {
 
   private boolean enqueue(CommandSpec spec, Arguments request, Route route) {
     if (router.routed.runsImmediately(spec)) {
-      return local(spec, request, Route.LOCAL);
+      return keyless.local(spec, request, Route.LOCAL);
     }
-    boolean isRefused =
-        switch (route) {
-          case REFUSED, DEFINITION, NODE_DATA -> true;
-          case BROADCAST -> !spec.name().equals("script|load");
-          case DATABASE -> router.slots.isSpread();
-          default -> false;
-        };
-    if (isRefused) {
-      return refuse(request, ClusterErrors.NOT_IN_A_TRANSACTION);
+    if (!keyless.isAllowedInTransaction(spec, route)) {
+      return reject(request, ClusterErrors.NOT_IN_A_TRANSACTION);
     }
-    boolean hasKeys =
-        route == Route.KEYS
-            || route == Route.SPLIT
-            || route == Route.POP
-            || route == Route.DATABASE;
+    boolean hasKeys = KeylessCommands.needsPrimary(route);
     int slot = hasKeys ? withTransaction(slot(spec, request)) : transaction.slot;
     boolean needsConnection = transaction.needsConnection || Route.needsConnection(spec);
     CommandException error =
         needsConnection && slot != RequestSlots.NONE ? ClusterErrors.MIXED : misdirection(slot);
     if (error != null) {
-      return refuse(request, error);
+      return reject(request, error);
     }
     transaction.slot = slot;
     transaction.needsConnection = needsConnection;
     transaction.writes |= Route.mayWrite(spec);
-    runLocal(request, Route.LOCAL);
+    runLocal(request);
     return true;
   }
 
@@ -296,21 +253,21 @@ public final class ConnectedClient extends RoutedClient {
       router.routed.invalidateWatch(client);
     }
     return slot == RequestSlots.NONE || router.routed.willAbort(client)
-        ? local(spec, request, Route.LOCAL)
-        : at(slot, spec, request);
+        ? keyless.local(spec, request, Route.LOCAL)
+        : atSlot(slot, spec, request);
   }
 
   /** A request for the primary of a slot. */
-  private boolean at(int slot, CommandSpec spec, Arguments request) {
+  boolean atSlot(int slot, CommandSpec spec, Arguments request) {
     int vnode = router.slots.vnode(slot);
     Peer owner = router.owner(vnode);
     Primary primary = router.primaries.of(vnode);
     if (owner == null || (owner.isSelf() && (primary == null || !primary.serves()))) {
-      return waits(vnode, request);
+      return rejectIfDown(vnode, request);
     }
     router.isUp(vnode);
     if (redirects && !owner.isSelf()) {
-      return refuse(request, ClusterErrors.moved(slot, owner.facts()));
+      return reject(request, ClusterErrors.moved(slot, owner.facts()));
     }
     boolean isExec = client.queuedCount() >= 0;
     boolean writes = isExec ? transaction.writes : Route.mayWrite(spec);
@@ -322,7 +279,7 @@ public final class ConnectedClient extends RoutedClient {
         return false;
       }
       if (writes && primary.lacksCopies() && consistency().write() != Consistency.Level.ONE) {
-        return refuse(request, ClusterErrors.NO_REPLICAS);
+        return reject(request, ClusterErrors.NO_REPLICAS);
       }
       here(primary, slot, spec, request, writes);
     } else {
@@ -339,8 +296,8 @@ public final class ConnectedClient extends RoutedClient {
     return true;
   }
 
-  private boolean waits(int vnode, Arguments request) {
-    return router.isDown(vnode) && refuse(request, ClusterErrors.DOWN);
+  boolean rejectIfDown(int vnode, Arguments request) {
+    return router.isDown(vnode) && reject(request, ClusterErrors.DOWN);
   }
 
   private List<Arguments> wholeTransaction(Arguments exec) {
@@ -353,7 +310,7 @@ public final class ConnectedClient extends RoutedClient {
   private void here(
       Primary primary, int slot, CommandSpec spec, Arguments request, boolean writes) {
     if (spec.name().equals("watch")) {
-      runLocal(request, Route.LOCAL);
+      runLocal(request);
       return;
     }
     List<Arguments> ofExec = client.queuedCount() >= 0 ? wholeTransaction(request) : null;

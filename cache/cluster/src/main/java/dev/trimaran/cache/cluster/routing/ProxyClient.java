@@ -135,7 +135,7 @@ final class ProxyClient extends RoutedClient {
     }
     if (next.vnode() == PendingRequest.NO_VNODE) {
       if (adopt(next.context())) {
-        runLocal(last, Route.LOCAL);
+        runLocal(last);
       }
       return true;
     }
@@ -183,7 +183,7 @@ final class ProxyClient extends RoutedClient {
     switch (Route.of(spec, last)) {
       case WATCH -> {
         watches++;
-        runLocal(last, Route.LOCAL);
+        runLocal(last);
       }
       case WAIT -> await(primary, last);
       default -> {

@@ -18,7 +18,6 @@ import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -135,20 +134,19 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     return last != null && (last.exclusive || last.isBehindExclusive);
   }
 
-  /** Runs a request that needs no primary. */
-  final void runLocal(Arguments request, Route route) {
-    if (route == Route.DEFINITION && ReleaseGate.rejects(request, router.peers.table())) {
-      staged.refused(ClusterErrors.LIBRARY_TOO_NEW);
-      answerStaged();
-      return;
-    }
-    SortedMap<String, String> before =
-        route == Route.DEFINITION ? router.routed.definitions() : null;
+  /** Runs a request that needs no primary, and answers it. */
+  final void runLocal(Arguments request) {
     router.run(this, request);
-    if (before != null) {
-      router.edits.edited(before);
-    }
-    PendingRequest.Condition stored = router.edits.take();
+    answerWhen(router.edits.take());
+  }
+
+  /**
+   * Answers with the staged reply as soon as a condition is met. No later request of this client
+   * starts before then.
+   *
+   * @param stored null if the reply waits only for earlier replies
+   */
+  final void answerWhen(PendingRequest.@Nullable Condition stored) {
     if (stored == null) {
       answerStaged();
       return;

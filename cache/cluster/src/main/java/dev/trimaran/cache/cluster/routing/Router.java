@@ -12,6 +12,7 @@ import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.engine.CacheEngine;
 import dev.trimaran.cache.core.engine.Client;
+import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.engine.RoutedEngine;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Slots;
@@ -130,11 +131,12 @@ public final class Router implements Link.Listener {
   }
 
   /** Runs a request on the engine, and ends its units. */
-  void run(RoutedClient client, Arguments request) {
+  Outcome run(RoutedClient client, Arguments request) {
     running = client.client.session().id();
-    engine.request(client.client, request, client.staged, peers.wallMs());
+    Outcome outcome = routed.run(client.client, request, client.staged, peers.wallMs());
     units.commit();
     running = 0;
+    return outcome;
   }
 
   /** Runs a request of another node, whose reply nobody reads. */

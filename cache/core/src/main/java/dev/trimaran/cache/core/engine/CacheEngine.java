@@ -288,6 +288,7 @@ public final class CacheEngine {
       checks.checkConnection(client, spec, request, reply);
       if (pauses.shouldPostpone(client, spec, request, nowMs)) {
         pauses.postpone(client, request.detached());
+        client.outcome = Outcome.BLOCKED;
         return spec;
       }
       admitted = true;
@@ -295,10 +296,13 @@ public final class CacheEngine {
       if (client.queueing && !Transactions.runsImmediately(spec)) {
         client.enqueue(spec, request.detached());
         reply.queued();
+        client.outcome = Outcome.QUEUED;
       } else {
         runner.run(client, spec, request, reply, true);
+        client.outcome = client.isBlocked() ? Outcome.BLOCKED : Outcome.SUCCEEDED;
       }
     } catch (CommandException rejection) {
+      client.outcome = admitted ? Outcome.FAILED : Outcome.REJECTED;
       reply.rewind(mark);
       CommandException error = admitted ? rejection : onRejected(client, spec, request, rejection);
       observer.counters.countError(error.text());

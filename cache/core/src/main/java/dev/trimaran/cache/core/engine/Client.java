@@ -37,6 +37,9 @@ public final class Client implements Subscriber, ClientState {
   boolean watchedKeyChanged;
   boolean postponed;
 
+  /** The outcome of the most recent request. */
+  Outcome outcome = Outcome.SUCCEEDED;
+
   private boolean inRequest;
 
   /**

@@ -82,6 +82,12 @@ public final class RoutedEngine {
     return engine.dispatcher().findValid(request);
   }
 
+  /** Runs a request as {@link CacheEngine#request} does, and returns its outcome. */
+  public Outcome run(Client client, Arguments request, Reply reply, long nowMs) {
+    engine.request(client, request, reply, nowMs);
+    return client.outcome;
+  }
+
   /** Returns whether a long-running script is blocking all other work. */
   public boolean isBusy() {
     return engine.scriptRun().isBusy();
