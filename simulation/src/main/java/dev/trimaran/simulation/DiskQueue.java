@@ -27,6 +27,9 @@ final class DiskQueue implements ScheduledEvent {
   private final SimulationContext context;
   private final Deque<Pending> pending = new ArrayDeque<>();
 
+  /** Identifies the scheduled event. {@link #drain} changes it to cancel that event. */
+  private long token;
+
   DiskQueue(Incarnation incarnation, SimulationContext context) {
     this.incarnation = incarnation;
     this.context = context;
@@ -44,7 +47,10 @@ final class DiskQueue implements ScheduledEvent {
   }
 
   @Override
-  public boolean run(long token) {
+  public boolean run(long eventToken) {
+    if (eventToken != token) {
+      return false;
+    }
     Pending done = pending.remove();
     long node = incarnation.node.id.value();
     IOException failure = null;
@@ -59,6 +65,13 @@ final class DiskQueue implements ScheduledEvent {
     }
     done.completion().done(failure);
     return true;
+  }
+
+  /** Runs all pending operations now. */
+  void drain() {
+    while (!pending.isEmpty()) {
+      run(++token);
+    }
   }
 
   /**
@@ -87,6 +100,6 @@ final class DiskQueue implements ScheduledEvent {
         sync
             ? context.draw(settings.minSyncNanos(), settings.maxSyncNanos())
             : context.draw(settings.minWriteNanos(), settings.maxWriteNanos());
-    incarnation.schedule(delay, this, 0);
+    incarnation.schedule(delay, this, token);
   }
 }

@@ -9,6 +9,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The simulated {@link Disk} of one {@link Incarnation}, which is one process of a node from its
@@ -94,6 +95,18 @@ final class SimulatedDisk implements Disk {
               return directory.hashCode();
             },
             completion);
+  }
+
+  /** Runs the queued operations at once, because virtual time cannot pass while a caller blocks. */
+  @Override
+  public void await(Consumer<Completion> operation) throws IOException {
+    requireAlive();
+    Disk.super.await(completion -> {
+      operation.accept(completion);
+      for (DiskQueue queue : queues) {
+        queue.drain();
+      }
+    });
   }
 
   @Override

@@ -2,6 +2,9 @@ package dev.trimaran.base.port;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A directory tree that belongs to one node. Paths are relative, use {@code /} as the separator,
@@ -57,6 +60,21 @@ public interface Disk {
 
   /** Makes the directory entries of {@code directory} durable. */
   void syncDirectory(String directory, IoQueue queue, Completion completion);
+
+  /**
+   * Starts an operation on this disk or one of its files, and blocks until it has finished. Use
+   * this only for rare, small operations.
+   *
+   * @throws IOException if the operation fails
+   */
+  default void await(Consumer<Completion> operation) throws IOException {
+    CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
+    operation.accept(outcome::complete);
+    IOException failure = outcome.join();
+    if (failure != null) {
+      throw failure;
+    }
+  }
 
   /** Returns the path of the root directory, for use in messages only. */
   default String place() {

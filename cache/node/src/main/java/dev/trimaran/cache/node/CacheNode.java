@@ -17,8 +17,8 @@ import dev.trimaran.cache.node.listener.TlsContexts;
 import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
-import dev.trimaran.cache.node.shell.ClusterLoop;
 import dev.trimaran.cache.node.shell.EngineLoop;
+import dev.trimaran.cache.node.shell.TcpBusPort;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -68,26 +68,31 @@ public final class CacheNode implements AutoCloseable {
     }
     loop = transport.loop("cache-loop", daemon);
     try {
+      EngineLoop.ProcessContext context =
+          new EngineLoop.ProcessContext(
+              outside.clock(), outside.randomness(), heap, this::failed, this::closeLater);
       execution =
-          new EngineLoop(
-              loop,
-              config,
-              new EngineLoop.ProcessContext(
-                  outside.clock(), outside.randomness(), heap, this::failed, this::closeLater),
-              setup);
+          setup == null
+              ? EngineLoop.standalone(loop, config, context)
+              : EngineLoop.clustered(
+                  loop,
+                  config,
+                  context,
+                  setup,
+                  receiver -> new TcpBusPort(loop, transport, setup, receiver));
     } catch (RuntimeException | Error e) {
       stopLoop(loop);
       throw e;
     }
     listener = new CacheListener(loop, transport, heap, execution, this::failed);
-    ClusterLoop cluster = execution.cluster();
     try {
       listener.limits(limits(config.listeners()));
       SslContext tls = tls(config);
-      if (cluster != null) {
-        cluster.listen();
-      }
-      onLoop(() -> execution.start(outside.disk(), listener));
+      execution.role().listen();
+      onLoop(() -> {
+        execution.start(outside.disk(), listener);
+        execution.load(outside.disk());
+      });
       awaitBaseSnapshot();
       for (InetSocketAddress address : config.listeners().addresses()) {
         addresses.add(open(address, tls));
@@ -259,7 +264,7 @@ public final class CacheNode implements AutoCloseable {
 
   /** Returns the node's recent cluster status, or an empty optional for a standalone node. */
   public Optional<RingStatus> ring() {
-    return Optional.ofNullable(execution.cluster()).map(ClusterLoop::status);
+    return execution.role().status();
   }
 
   /**
@@ -316,9 +321,8 @@ public final class CacheNode implements AutoCloseable {
 
   private void stop(boolean clean) {
     execution.ending();
-    ClusterLoop cluster = execution.cluster();
-    if (clean && cluster != null) {
-      cluster.leave();
+    if (clean) {
+      execution.role().leave().join();
     }
     listener.close();
     CountDownLatch persisted = new CountDownLatch(1);

@@ -11,6 +11,7 @@ import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.concurrent.Ticker;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class CacheListener {
   private static final int SWEEP_SECONDS = 1;
 
   private final EventLoop loop;
+  private final Ticker ticker;
   private final Transport transport;
   private final RequestHandler commands;
   private final Consumer<Throwable> onFailure;
@@ -73,6 +75,7 @@ public final class CacheListener {
     this.heap = heap;
     inputs = new InputPool(heap);
     this.loop = loop;
+    ticker = loop.ticker();
     this.transport = transport;
     this.commands = commands;
     this.onFailure = onFailure;
@@ -105,7 +108,7 @@ public final class CacheListener {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
-                    accepted(channel, tls);
+                    accept(channel, tls);
                   }
                 });
     Channel serverChannel = bootstrap.bind(address).syncUninterruptibly().channel();
@@ -126,13 +129,14 @@ public final class CacheListener {
       }
       serverChannels.clear();
     }
-    loop.submit(
-            () -> {
-              for (Connection connection : List.copyOf(connections)) {
-                connection.kill();
-              }
-            })
-        .syncUninterruptibly();
+    loop.submit(this::closeConnections).syncUninterruptibly();
+  }
+
+  /** Closes all connections. Call this on the event loop. */
+  public void closeConnections() {
+    for (Connection connection : List.copyOf(connections)) {
+      connection.kill();
+    }
   }
 
   /**
@@ -246,7 +250,12 @@ public final class CacheListener {
     catchingUp = wasCatchingUp;
   }
 
-  private void accepted(Channel channel, @Nullable SslContext tls) {
+  /**
+   * Serves a new connection. Call this on the event loop, before the channel becomes active.
+   *
+   * @param tls the TLS context, or null for plain TCP
+   */
+  public void accept(Channel channel, @Nullable SslContext tls) {
     int keepAlive = limits.keepAliveSeconds();
     if (keepAlive > 0) {
       channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
@@ -298,7 +307,7 @@ public final class CacheListener {
   }
 
   long nanoTime() {
-    return System.nanoTime();
+    return ticker.nanoTime();
   }
 
   void scheduleResume(Connection connection) {

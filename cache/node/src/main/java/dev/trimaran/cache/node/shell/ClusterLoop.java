@@ -6,18 +6,22 @@ import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.cluster.ClusterHost;
 import dev.trimaran.cache.cluster.ClusterNode;
+import dev.trimaran.cache.cluster.RingView;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.Effect;
 import dev.trimaran.cache.cluster.model.Input;
 import dev.trimaran.cache.cluster.routing.ConnectedClient;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.core.engine.CacheEngine;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.protocol.session.Session;
-import dev.trimaran.cache.node.bus.StallNotice;
+import dev.trimaran.cache.core.store.Store;
+import dev.trimaran.cache.core.store.StoreConfig;
+import dev.trimaran.cache.node.bus.Handshake;
 import dev.trimaran.cache.node.bus.TcpBus;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
@@ -25,9 +29,11 @@ import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.cache.node.cluster.TableGroup;
 import dev.trimaran.cache.node.listener.Connection;
 import dev.trimaran.cache.node.listener.HeapShare;
-import dev.trimaran.cache.node.listener.Transport;
+import dev.trimaran.cache.node.persistence.ClusterSource;
 import dev.trimaran.cache.node.persistence.Persistence;
 import dev.trimaran.cache.node.persistence.Replayer;
+import dev.trimaran.cache.node.persistence.SnapshotSource;
+import dev.trimaran.cache.node.persistence.StoreSource;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,6 +42,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * called <em>frames</em>, and incoming frames are queued. A single <em>flush</em> task passes the
  * queued frames to the {@code ClusterNode} and sends the frames that it produces.
  */
-public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
+public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   /** The file that records which cluster a data directory belongs to. */
   static final String ID_FILE = "cluster.id";
@@ -66,7 +73,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
    */
   record Context(
       EventLoop loop,
-      Transport transport,
+      BusPort.Factory bus,
       EngineLoop.ProcessContext process,
       BusyScript script,
       Executor whenDurable,
@@ -76,8 +83,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   private final Context context;
   private final Clock clock;
   private final long startNanos;
-  private final TcpBus bus;
-  private final StallNotice stalls;
+  private final BusPort bus;
   private final ClusterNode node;
   private final ArrayDeque<Input.Received> inbox = new ArrayDeque<>();
   private final Runnable flush = this::flush;
@@ -95,31 +101,52 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   private volatile RingStatus status =
       new RingStatus("the cache is loading its files", new LinkedHashMap<>());
 
-  ClusterLoop(ClusterSetup setup, Context context, ClusterNode.EngineFactory engine) {
+  ClusterLoop(ClusterSetup setup, Context context, StoreConfig store, EngineFactory factory) {
     this.setup = setup;
     this.context = context;
     clock = context.process().clock();
     startNanos = clock.nanoTime();
-    TcpBus.Identity identity = new TcpBus.Identity(setup.node().facts().bus(), setup.secret());
-    bus = new TcpBus(context.loop(), context.transport(), identity, this).with(setup.faults());
+    bus = context.bus().open(this);
+    StoreConfig shared =
+        store.withSharing(
+            new StoreConfig.Sharing(
+                setup.node().shape().slots(), Handshake.hashSeed(setup.secret())));
+    ClusterNode.EngineFactory engine =
+        (versions, journal) -> factory.create(shared, versions, journal);
     node = new ClusterNode(setup.node(), this, context.process().randomness(), engine);
-    stalls = new StallNotice(identity, setup.node().rules(), setup.faults());
   }
 
-  ClusterNode node() {
+  /** Returns the state machine that this class runs. */
+  public ClusterNode node() {
     return node;
   }
 
-  /**
-   * Starts accepting connections from other nodes. This method blocks, so it must not be called on
-   * the event loop.
-   */
-  public void listen() throws IOException {
-    bus.listen(setup.busListen());
+  @Override
+  public ClusterNode.EngineParts parts() {
+    return node.parts();
   }
 
-  /** Starts joining the cluster. Called before the stored data is loaded. */
-  void start(@Nullable Disk disk) throws IOException {
+  @Override
+  public SnapshotSource snapshotSource() {
+    CacheEngine engine = parts().engine();
+    Store store = parts().store();
+    StoreSource entries = new StoreSource(store, engine.libraries(), () -> 0, engine::changes);
+    return new ClusterSource(entries, node, store.vnodes());
+  }
+
+  @Override
+  public RingView view() {
+    return node.view();
+  }
+
+  @Override
+  public void listen() throws IOException {
+    bus.listen();
+  }
+
+  /** Starts joining the cluster. */
+  @Override
+  public void start(@Nullable Disk disk) throws IOException {
     TextFiles texts = disk == null ? null : new TextFiles(disk);
     files = texts;
     String id = texts == null ? null : texts.read(ID_FILE);
@@ -144,12 +171,17 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
             () -> context.script().runOrDefer(tick), 0, TICK_MS, TimeUnit.MILLISECONDS);
   }
 
+  @Override
+  public void replay(Persistence from, Runnable check, Runnable yieldToLoop) throws IOException {
+    from.start(replayer(check, yieldToLoop));
+  }
+
   /**
    * Returns a replayer that executes the requests stored on disk at startup. The replayer
    * periodically calls {@code yieldToLoop}, which lets the event loop run other tasks. The node can
    * therefore join the cluster while its data is still loading.
    */
-  Replayer replayer(Runnable check, Runnable yieldToLoop) {
+  private Replayer replayer(Runnable check, Runnable yieldToLoop) {
     long[] lastYieldMs = {monotonicMs()};
     return (timeMs, database, request) -> {
       check.run();
@@ -165,13 +197,14 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     };
   }
 
-  /** Called when the data has been loaded. */
-  void loaded(@Nullable Persistence active) {
+  @Override
+  public void loaded(@Nullable Persistence active) {
     persistence = active;
     runOnNode(() -> step(new Input.Loaded()));
   }
 
-  Client open(Connection connection, Outbox outbox) {
+  @Override
+  public Client open(Connection connection, Outbox outbox) {
     boolean isCluster =
         ((InetSocketAddress) connection.localAddress()).getPort()
             == setup.clusterListen().getPort();
@@ -180,8 +213,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
         .client();
   }
 
-  /** Starts a request. Returns whether the client's next request may run. */
-  boolean request(Client client, Arguments request) {
+  @Override
+  public boolean request(Client client, Arguments request, Reply reply, long nowMs) {
     if (client != lastClient && !context.script().isBusy()) {
       lastClient = client;
       // Update the node's cached time. Otherwise the request could run with a timestamp that is
@@ -193,15 +226,22 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   /** Commits changes caused by the passage of time, such as expired keys. */
-  void changed() {
+  @Override
+  public void changed() {
     runOnNode(node.primaries().units()::commit);
   }
 
-  static ConnectedClient connectedClient(Client client) {
+  @Override
+  public boolean owesReplies(Client client) {
+    return connectedClient(client).owesReplies();
+  }
+
+  private static ConnectedClient connectedClient(Client client) {
     return (ConnectedClient) client.session().outbox();
   }
 
-  void close(Client client) {
+  @Override
+  public void close(Client client) {
     runOnNode(() -> node.router().close(connectedClient(client)));
   }
 
@@ -217,7 +257,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     }
   }
 
-  private void stepLater(Input input) {
+  /** Passes an input to the node. May be called from any thread. */
+  public void stepLater(Input input) {
     context.script().execute(() -> runOnNode(() -> step(input)));
   }
 
@@ -258,7 +299,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
   private void tick() {
     runOnNode(() -> step(new Input.Tick()));
-    stalls.beat(node.aliveFrame(), node.addresses());
+    bus.beat(node.aliveFrame(), node.addresses());
     if (monotonicMs() - statusMs >= setup.node().rules().heartbeatMs()) {
       statusMs = monotonicMs();
       status = new RingStatus(node.view().obstacle(), node.view().numbers());
@@ -268,27 +309,37 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     }
   }
 
-  /** Returns the status, at most one heartbeat interval old. May be called from any thread. */
-  public RingStatus status() {
-    return status;
+  /** Returns the status, at most one heartbeat interval old. */
+  @Override
+  public Optional<RingStatus> status() {
+    return Optional.of(status);
   }
 
   /**
-   * Hands this node's shards over to other nodes, and waits until the handover is complete or times
-   * out. This method must not be called on the event loop.
+   * Hands this node's shards over to other nodes. The timeout runs on another thread, so that it
+   * also applies if the event loop is stuck.
    */
-  public void leave() {
+  @Override
+  public CompletableFuture<Void> leave() {
     stepLater(new Input.Stopping());
-    leftCluster
-        .completeOnTimeout(null, 5 * setup.node().rules().patienceMs(), TimeUnit.MILLISECONDS)
-        .join();
+    return leftCluster.completeOnTimeout(null, leaveTimeoutMs(), TimeUnit.MILLISECONDS);
   }
 
-  void close() {
+  /** Returns how long a planned shutdown waits for the handover. */
+  public long leaveTimeoutMs() {
+    return 5 * setup.node().rules().patienceMs();
+  }
+
+  /** Returns a future that completes when this node has handed over its shards. */
+  public CompletableFuture<Void> leftCluster() {
+    return leftCluster;
+  }
+
+  @Override
+  public void stop() {
     closed = true;
     leftCluster.complete(null);
     bus.close();
-    stalls.close();
   }
 
   /**

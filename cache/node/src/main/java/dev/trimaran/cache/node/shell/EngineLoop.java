@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node.shell;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
@@ -15,36 +17,27 @@ import dev.trimaran.cache.core.engine.EngineContext;
 import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.notification.KeyListener;
-import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.core.store.Store;
 import dev.trimaran.cache.core.store.StoreConfig;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
-import dev.trimaran.cache.node.bus.Handshake;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.execution.Inside;
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.Connection;
 import dev.trimaran.cache.node.listener.HeapShare;
 import dev.trimaran.cache.node.listener.RequestHandler;
-import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.cache.node.lua.LuaInterpreter;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
-import dev.trimaran.cache.node.persistence.ClusterSource;
 import dev.trimaran.cache.node.persistence.Persistence;
-import dev.trimaran.cache.node.persistence.SnapshotSource;
-import dev.trimaran.cache.node.persistence.StoreSource;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +48,9 @@ import org.slf4j.LoggerFactory;
  * Runs the {@link CacheEngine} on the event loop. The engine holds the data and executes commands.
  * This class passes it client requests, timer ticks and, at startup, the requests stored on disk. A
  * Lua script is called <em>busy</em> once it has exceeded its time limit.
+ *
+ * <p>Whatever differs between a standalone node and a cluster member is delegated to a {@link
+ * Role}.
  */
 public final class EngineLoop implements RequestHandler {
 
@@ -73,24 +69,21 @@ public final class EngineLoop implements RequestHandler {
   private final LuaInterpreter interpreter;
   private final BusyScript script;
   private final Alarm alarm;
-  private final Set<CompletableFuture<byte[]>> blocked = new HashSet<>();
+  private final InProcessClients inProcess;
   private final DurabilityQueue durabilityQueue = new DurabilityQueue();
   private final CacheShutdown shutdown;
   private final Saves saves;
   private final CacheProcess process;
   private final NodeParameters parameters;
-  private final SnapshotSource source;
-  private final @Nullable ClusterLoop cluster;
+  private final Role role;
   private final HeapShare heap;
   private final EntryMemory memory;
   private final Store store;
   private @Nullable Persistence persistence;
   private @Nullable CacheListener listener;
   private final ValueLimits limits = new ValueLimits();
-  private long version;
   private long nowMs;
   private boolean timeIsFresh;
-  private boolean closed;
   private long commands;
   private volatile CacheStats stats = CacheStats.NONE;
   private volatile ServerFigures metrics = ServerFigures.NONE;
@@ -109,13 +102,40 @@ public final class EngineLoop implements RequestHandler {
       Consumer<Throwable> onFailure,
       Runnable onEnd) {}
 
-  /**
-   * Creates an engine, which is empty until {@link #start} is called.
-   *
-   * @param setup the cluster setup, or null for a standalone node
-   */
-  public EngineLoop(
-      EventLoop loop, CacheConfig config, ProcessContext context, @Nullable ClusterSetup setup) {
+  /** Creates a standalone node, which is empty until {@link #load} is called. */
+  public static EngineLoop standalone(EventLoop loop, CacheConfig config, ProcessContext context) {
+    return new EngineLoop(
+        loop,
+        config,
+        context,
+        (shell, store) -> new Standalone(store, shell.journal, shell::createEngine));
+  }
+
+  /** Creates a cluster member, which is empty until {@link #load} is called. */
+  public static EngineLoop clustered(
+      EventLoop loop,
+      CacheConfig config,
+      ProcessContext context,
+      ClusterSetup setup,
+      BusPort.Factory bus) {
+    return new EngineLoop(
+        loop,
+        config,
+        context,
+        (shell, store) ->
+            new ClusterLoop(
+                setup,
+                new ClusterLoop.Context(
+                    loop, bus, context, shell.script, shell::whenDurable, shell::flushed),
+                store,
+                shell::createEngine));
+  }
+
+  private EngineLoop(
+      EventLoop loop,
+      CacheConfig config,
+      ProcessContext context,
+      BiFunction<EngineLoop, StoreConfig, Role> roles) {
     this.loop = loop;
     this.config = config;
     clock = context.clock();
@@ -132,40 +152,20 @@ public final class EngineLoop implements RequestHandler {
             new ProcessInfo(clock::currentTimeMillis, context.randomness()),
             new Microseconds(clock),
             script);
-    StoreConfig baseConfig = EntryMemory.config(config.memory());
-    ClusterNode.EngineParts parts;
-    if (setup == null) {
-      cluster = null;
-      parts = parts(baseConfig, () -> ++version, journal);
-    } else {
-      StoreConfig shared =
-          baseConfig.withSharing(
-              new StoreConfig.Sharing(
-                  setup.node().shape().slots(), Handshake.hashSeed(setup.secret())));
-      Transport transport = Transport.named(config.listeners().transport());
-      cluster =
-          new ClusterLoop(
-              setup,
-              new ClusterLoop.Context(
-                  loop, transport, context, script, this::whenDurable, this::flushed),
-              (versions, units) -> parts(shared, versions, units));
-      parts = cluster.node().parts();
-    }
-    engine = parts.engine();
-    store = parts.store();
+    role = roles.apply(this, EntryMemory.config(config.memory()));
+    engine = role.parts().engine();
+    store = role.parts().store();
+    inProcess = new InProcessClients(this, loop, script, engine);
     parameters = new NodeParameters(engine.settings());
     memory = new EntryMemory(engine.databases(), heap);
-    StoreSource entries =
-        new StoreSource(store, engine.libraries(), () -> version, engine::changes);
-    source = cluster == null ? entries : new ClusterSource(entries, cluster.node(), store.vnodes());
     alarm = new Alarm(loop, this::tick);
   }
 
-  private ClusterNode.EngineParts parts(
+  private ClusterNode.EngineParts createEngine(
       StoreConfig storeConfig, LongSupplier versions, Journal sink) {
     CommandTable table = AllCommands.table(limits);
     saves.register(table);
-    ClusterCommands.register(table, () -> cluster == null ? null : cluster.node().view());
+    ClusterCommands.register(table, () -> role.view());
     CacheEngine created =
         new CacheEngine(
             storeListener -> new Store(storeConfig, storeListener, versions, randomness),
@@ -175,31 +175,31 @@ public final class EngineLoop implements RequestHandler {
     return new ClusterNode.EngineParts(created, (Store) created.databases(), journal);
   }
 
-  /** Returns the cluster integration, or null for a standalone node. */
-  public @Nullable ClusterLoop cluster() {
-    return cluster;
+  /** Returns the part of the node that is specific to a standalone node or a cluster member. */
+  public Role role() {
+    return role;
   }
 
   /**
-   * Loads the files from disk and starts the timers.
+   * Performs the first step of the startup, in which a cluster member begins to join its cluster.
+   * {@link #load} is the second step.
    *
    * @param disk the disk, or null if nothing is persisted
    */
   public void start(@Nullable Disk disk, CacheListener serving) throws IOException {
     listener = serving;
     script.setListener(serving);
-    if (cluster != null) {
-      cluster.start(disk);
-    } else if (disk != null && disk.exists(ClusterLoop.ID_FILE)) {
-      throw new IOException(
-          disk.place()
-              + " belongs to a cache cluster: start it with its original --cache-vnodes. To run"
-              + " standalone, copy one of its snapshots to dump.rdb in an empty directory");
-    }
+    role.start(disk);
+  }
+
+  /** Loads the files from the disk that was passed to {@link #start}, and starts the timers. */
+  public void load(@Nullable Disk disk) throws IOException {
+    CacheListener serving = requireNonNull(listener, "start must be called before load");
     if (disk != null) {
       Persistence.PersistenceContext context =
           new Persistence.PersistenceContext(script, clock, onFailure, this::onDurable);
-      Persistence active = new Persistence(disk, config.durability(), source, context);
+      Persistence active =
+          new Persistence(disk, config.durability(), role.snapshotSource(), context);
       persistence = active;
       replay(active, serving);
       journal.attach(active, engine.databases());
@@ -233,9 +233,7 @@ public final class EngineLoop implements RequestHandler {
     ClientMemory clients = new ClientMemory(engine.settings(), serving, heap);
     repeat(clients::enforce, CLIENT_CHECK_MS, CLIENT_CHECK_MS);
     alarm.wakeAt(deadline(), clock.currentTimeMillis());
-    if (cluster != null) {
-      cluster.loaded(persistence);
-    }
+    role.loaded(persistence);
   }
 
   private void repeat(Runnable task, long firstMs, long everyMs) {
@@ -265,13 +263,7 @@ public final class EngineLoop implements RequestHandler {
   private void replay(Persistence from, CacheListener serving) throws IOException {
     store.maxBytes(0);
     process.replaying(true);
-    if (cluster == null) {
-      EngineReplayer replayer = new EngineReplayer(engine, memory::check);
-      from.start(replayer);
-      replayer.end();
-    } else {
-      from.start(cluster.replayer(memory::check, serving::serveOtherClients));
-    }
+    role.replay(from, memory::check, serving::serveOtherClients);
     process.replaying(false);
     store.maxBytes(config.memory().maxBytes());
   }
@@ -282,7 +274,7 @@ public final class EngineLoop implements RequestHandler {
       engine.databases().now(clock.currentTimeMillis());
     }
     Outbox outbox = new ConnectionOutbox(connection, saves::isWaiting);
-    connection.attach(cluster == null ? engine.open(outbox) : cluster.open(connection, outbox));
+    connection.attach(role.open(connection, outbox));
   }
 
   @Override
@@ -291,13 +283,9 @@ public final class EngineLoop implements RequestHandler {
       nowMs = clock.currentTimeMillis();
       timeIsFresh = true;
     }
-    Client client = client(connection);
     commands++;
-    if (cluster != null) {
-      return cluster.request(client, arguments) && !saves.isWaiting(connection);
-    }
-    engine.request(client, arguments, connection.reply(), nowMs);
-    return !client.isBlocked() && !saves.isWaiting(connection);
+    return role.request(client(connection), arguments, connection.reply(), nowMs)
+        && !saves.isWaiting(connection);
   }
 
   @Override
@@ -343,19 +331,13 @@ public final class EngineLoop implements RequestHandler {
 
   @Override
   public boolean owesReplies(Connection connection) {
-    return cluster != null
-        && connection.attachment() instanceof Client client
-        && ClusterLoop.connectedClient(client).owesReplies();
+    return connection.attachment() instanceof Client client && role.owesReplies(client);
   }
 
   @Override
   public void closed(Connection connection) {
     runOrDefer(() -> {
-      if (cluster == null) {
-        engine.close(client(connection));
-      } else {
-        cluster.close(client(connection));
-      }
+      role.close(client(connection));
       saves.remove(connection);
     });
   }
@@ -378,51 +360,20 @@ public final class EngineLoop implements RequestHandler {
 
   /** Opens an in-process client for a database. May be called from any thread. */
   public Inside inside(int database) {
-    Checks.argument(cluster == null, "a cluster node does not support in-process clients");
-    InProcessClient client = new InProcessClient(this, database);
+    Checks.argument(
+        role instanceof Standalone, "a cluster node does not support in-process clients");
+    InProcessClient client = new InProcessClient(inProcess, database);
     return new Inside(client::ask, client::close);
   }
 
-  CompletableFuture<byte[]> ask(InProcessClient requester, List<Arguments> requests) {
-    CompletableFuture<byte[]> future = new CompletableFuture<>();
-    loop.execute(() ->
-        runOrDefer(() -> {
-          if (closed || script.isAborted()) {
-            future.completeExceptionally(new IllegalStateException("the cache is closed"));
-            return;
-          }
-          if (requester.enqueue(requests, future)) {
-            proceed(requester);
-          } else {
-            blocked.add(future);
-          }
-        }));
-    return future;
+  /** Returns the current time, which applies to the next burst of in-process requests. */
+  long readClock() {
+    nowMs = clock.currentTimeMillis();
+    return nowMs;
   }
 
-  /**
-   * Runs an in-process client's queued requests until one blocks. A queue is needed because many
-   * threads share a client and {@code CLIENT PAUSE} can delay any request.
-   */
-  private void proceed(InProcessClient requester) {
-    nowMs = clock.currentTimeMillis();
-    Client client = requester.client(engine);
-    Reply reply = requester.outbox.reply();
-    for (InProcessClient.Exchange next = requester.current();
-        next != null;
-        next = requester.advance()) {
-      while (!client.isBlocked() && next.hasRequest()) {
-        commands++;
-        engine.request(client, next.take(reply), reply, nowMs);
-      }
-      if (client.isBlocked()) {
-        blocked.add(next.future);
-        requester.outbox.onUnblocked(
-            () -> loop.execute(() -> runOrDefer(() -> proceed(requester))));
-        break;
-      }
-      complete(next.future, next.result(reply));
-    }
+  /** Called after a burst of in-process requests, which may have unblocked other clients. */
+  void endInProcessBurst() {
     engine.endBatch();
     alarm.wakeAt(deadline(), nowMs);
     if (listener != null) {
@@ -430,13 +381,8 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  /** Completes the future once the changes are as durable as the sync policy requires. */
-  private void complete(CompletableFuture<byte[]> future, byte[] bytes) {
-    blocked.remove(future);
-    whenDurable(() -> future.complete(bytes));
-  }
-
-  private void whenDurable(Runnable task) {
+  /** Runs a task once all changes so far are as durable as the sync policy requires. */
+  void whenDurable(Runnable task) {
     Persistence active = persistence;
     if (active == null || active.settle()) {
       task.run();
@@ -465,15 +411,6 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  void closeInProcess(InProcessClient requester) {
-    loop.execute(() ->
-        runOrDefer(() -> {
-          if (requester.client != null) {
-            engine.close(requester.client);
-          }
-        }));
-  }
-
   private long deadline() {
     long next = engine.nextTick();
     return next == Keyspace.NO_EXPIRY ? Alarm.NEVER : next;
@@ -483,9 +420,7 @@ public final class EngineLoop implements RequestHandler {
     runOrDefer(() -> {
       nowMs = clock.currentTimeMillis();
       engine.tick(nowMs);
-      if (cluster != null) {
-        cluster.changed();
-      }
+      role.changed();
       settle();
       alarm.wakeAt(deadline(), nowMs);
     });
@@ -506,11 +441,12 @@ public final class EngineLoop implements RequestHandler {
       persistence.everySecond();
     }
     saves.settle();
-    process.updateRates(commands);
+    long total = commands + inProcess.commands();
+    process.updateRates(total);
     memory.warnIfNearlyFull();
     settle();
     if (listener != null) {
-      stats = Stats.of(store, listener, persistence, commands);
+      stats = Stats.of(store, listener, persistence, total);
       metrics = engine.metrics();
     }
   }
@@ -541,9 +477,7 @@ public final class EngineLoop implements RequestHandler {
    * @param consistent whether the in-memory state is consistent; if not, no snapshot is written
    */
   public void close(boolean consistent, Runnable done) {
-    if (cluster != null) {
-      cluster.close();
-    }
+    role.stop();
     if (script.isBusy()) {
       boolean isHalfWritten = engine.hasPartialScriptWrites();
       if (isHalfWritten) {
@@ -555,13 +489,7 @@ public final class EngineLoop implements RequestHandler {
       script.abort(() -> close(consistent && !isHalfWritten, done));
       return;
     }
-    // Reject further requests, because their changes would be missing from the log and the final
-    // snapshot.
-    closed = true;
-    for (CompletableFuture<byte[]> waiting : List.copyOf(blocked)) {
-      waiting.completeExceptionally(new IllegalStateException("the cache is closed"));
-    }
-    blocked.clear();
+    inProcess.closeAll();
     Persistence active = persistence;
     if (active == null) {
       done.run();
@@ -579,9 +507,7 @@ public final class EngineLoop implements RequestHandler {
 
   /** Frees the off-heap memory of scripts. This must be the last call. */
   public void release() {
-    if (cluster != null) {
-      cluster.close();
-    }
+    role.stop();
     runOrDefer(interpreter::close);
   }
 

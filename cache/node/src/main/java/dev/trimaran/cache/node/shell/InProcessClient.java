@@ -67,7 +67,7 @@ final class InProcessClient {
     }
   }
 
-  private final EngineLoop execution;
+  private final InProcessClients execution;
 
   private final int database;
 
@@ -79,7 +79,7 @@ final class InProcessClient {
   /** The engine's state for this client. It is created on the event loop by the first request. */
   @Nullable Client client;
 
-  InProcessClient(EngineLoop execution, int database) {
+  InProcessClient(InProcessClients execution, int database) {
     this.execution = execution;
     this.database = database;
   }
@@ -121,7 +121,7 @@ final class InProcessClient {
 
   void close() {
     try {
-      execution.closeInProcess(this);
+      execution.close(this);
     } catch (RejectedExecutionException e) {
       client = null; // The event loop has already stopped.
     }

@@ -2,7 +2,6 @@ package dev.trimaran.cache.node.shell;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.cache.core.commands.acl.Users;
@@ -16,8 +15,6 @@ import dev.trimaran.cache.core.protocol.resp.RequestLimits;
 import dev.trimaran.cache.core.protocol.resp.RequestParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,23 +59,14 @@ final class TextFiles {
     String temporary = name + ".tmp";
     try {
       DiskFile file = disk.open(temporary, Disk.IoQueue.LOG);
-      awaitCompletion(done -> file.truncate(0, done));
-      awaitCompletion(done -> file.write(0, UTF_8.encode(text), done));
-      awaitCompletion(file::sync);
+      disk.await(done -> file.truncate(0, done));
+      disk.await(done -> file.write(0, UTF_8.encode(text), done));
+      disk.await(file::sync);
       file.close();
-      awaitCompletion(done -> disk.rename(temporary, name, Disk.IoQueue.LOG, done));
-      awaitCompletion(done -> disk.syncDirectory("", Disk.IoQueue.LOG, done));
+      disk.await(done -> disk.rename(temporary, name, Disk.IoQueue.LOG, done));
+      disk.await(done -> disk.syncDirectory("", Disk.IoQueue.LOG, done));
     } catch (IOException e) {
       throw new CommandException("ERR %s cannot be written: %s".formatted(name, e.getMessage()));
-    }
-  }
-
-  private static void awaitCompletion(Consumer<Completion> operation) throws IOException {
-    CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
-    operation.accept(outcome::complete);
-    IOException failure = outcome.join();
-    if (failure != null) {
-      throw failure;
     }
   }
 

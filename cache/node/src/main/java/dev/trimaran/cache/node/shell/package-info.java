@@ -22,6 +22,12 @@
  * each blocks only the client that sent it. {@link dev.trimaran.cache.node.shell.Saves} replies to
  * that client when the disk operation has finished.
  *
+ * <p>The shell reaches the outside world only through ports: Netty's {@code EventLoop}, {@code
+ * Clock}, {@code Disk}, {@link dev.trimaran.cache.node.shell.BusPort} and {@code TableGroup}. The
+ * cluster simulation therefore runs this same code, in virtual time. {@link
+ * dev.trimaran.cache.node.shell.Role} holds the differences between a standalone node and a cluster
+ * member.
+ *
  * <p>See {@code docs/internals/cache.md} for details.
  */
 @NullMarked

@@ -2,7 +2,6 @@ package dev.trimaran.cache.node.cluster;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.cluster.model.Input;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.NetworkFaults;
 import dev.trimaran.simulation.Simulation;
@@ -55,12 +54,7 @@ final class Faults {
     NetworkFaults network = simulation.network();
     switch (random.nextInt(12)) {
       case 0, 1 -> lasting(name, "kill", () -> cluster.kill(name), () -> restart(name));
-      case 2 ->
-          lasting(
-              name,
-              "stop",
-              () -> cluster.cache(name).deliver(new Input.Stopping()),
-              () -> restart(name));
+      case 2 -> lasting(name, "stop", () -> cluster.cache(name).stop(), () -> restart(name));
       case 3, 4 -> away(name, "pause", () -> simulation.pause(id), () -> simulation.resume(id));
       case 5 -> away(name, "isolate", () -> network.isolate(id), () -> heal(id));
       case 6, 7 -> {

@@ -141,8 +141,8 @@ final class PlantedBugsTest {
         ClusterBug.COPY_REMOVES,
         copies(2),
         story -> {
-          story.ask(story.at("n1"), "SET k v PX 60000");
           story.simulation.clockJump(SimulatedCluster.id(story.copy("k")), Duration.ofHours(1));
+          story.ask(story.at("n1"), "SET k v PX 60000");
           story.run(1000);
           return story.cluster.cache(story.copy("k")).store.vnodes().count() == 1;
         });

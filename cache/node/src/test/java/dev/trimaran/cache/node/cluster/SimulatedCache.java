@@ -1,202 +1,215 @@
 package dev.trimaran.cache.node.cluster;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
 
-import dev.trimaran.base.NodeId;
+import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.port.Loops;
-import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
-import dev.trimaran.cache.cluster.ClusterCommands;
-import dev.trimaran.cache.cluster.ClusterHost;
 import dev.trimaran.cache.cluster.ClusterNode;
 import dev.trimaran.cache.cluster.NodeSettings;
-import dev.trimaran.cache.cluster.model.Effect;
 import dev.trimaran.cache.cluster.model.Input;
-import dev.trimaran.cache.core.commands.spec.CommandTable;
-import dev.trimaran.cache.core.engine.AllCommands;
-import dev.trimaran.cache.core.engine.CacheEngine;
-import dev.trimaran.cache.core.engine.EngineContext;
-import dev.trimaran.cache.core.engine.Journal;
-import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.model.Slots;
-import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.Store;
-import dev.trimaran.cache.core.store.StoreConfig;
-import dev.trimaran.cache.core.store.packed.ValueLimits;
-import java.nio.ByteBuffer;
+import dev.trimaran.cache.node.listener.CacheListener;
+import dev.trimaran.cache.node.listener.HeapShare;
+import dev.trimaran.cache.node.listener.Transport;
+import dev.trimaran.cache.node.model.CacheConfig;
+import dev.trimaran.cache.node.shell.ClusterLoop;
+import dev.trimaran.cache.node.shell.EngineLoop;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.SequencedSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
-/** One process of a simulated cluster: the real node and engine, on simulated ports. */
-final class SimulatedCache implements ClusterHost, Network.Receiver {
+/**
+ * One process of a simulated cluster. It assembles the same shell, listener and persistence as
+ * {@code CacheNode}, but on a simulated event loop, disk, network and client sockets.
+ */
+final class SimulatedCache {
 
-  private static final long TICK_NANOS = 20_000_000;
+  private static final long HEAP_BYTES = 1L << 30;
+  private static final int PLAIN_PORT = 1;
+  private static final int CLUSTER_PORT = 2;
+  private static final int BUS_PORT = 3;
 
-  /** What outlives a process. Records are as safe as with {@code appendfsync always}. */
-  static final class Directory {
-    final List<byte[]> records = new ArrayList<>();
-    long clusterId;
+  private enum State {
+    LOADING,
+    SERVING,
+    CLOSING,
+    EXITED
   }
 
   final String name;
   final ClusterNode node;
   final Store store;
-  final List<SimulatedClient> clients = new ArrayList<>();
+  final SequencedSet<SimulatedClient> clients = new LinkedHashSet<>();
+
+  /** The clients that have replies to read, or whose connection has been closed. */
+  final SequencedSet<SimulatedClient> readable = new LinkedHashSet<>();
+
   private final SimulatedCluster cluster;
   private final World world;
-  private final Directory directory;
-  private final CacheEngine engine;
-  private final ArrayDeque<Runnable> inbox = new ArrayDeque<>();
-  private final Loops.Loop loop;
-  private final long startNanos;
-  private long tickNanos;
-  private boolean removed;
-  private boolean hasMore;
+  private final SimulatedEventLoop loop;
+  private final Loops.Loop scheduled;
+  private final EngineLoop execution;
+  private final ClusterLoop member;
+  private final CacheListener listener;
+  private final BiConsumer<Level, String> log;
+  private final List<SimulatedClient> waitingToConnect = new ArrayList<>();
+  private @Nullable SimulatedBus bus;
+  private State state = State.LOADING;
+  private int nextClientPort = 1024;
 
-  SimulatedCache(
-      SimulatedCluster cluster, NodeSettings settings, Directory directory, long loadMs) {
+  /**
+   * Starts a process.
+   *
+   * @param loadMs how long the process takes to read its files
+   */
+  SimulatedCache(SimulatedCluster cluster, NodeSettings settings, CacheConfig config, long loadMs) {
     this.cluster = cluster;
-    this.directory = directory;
     name = settings.facts().name();
+    log = (level, text) -> cluster.logged(name, level, text);
     world = cluster.simulation.world(SimulatedCluster.id(name));
-    startNanos = world.clock().nanoTime();
-    tickNanos = startNanos;
-    node = new ClusterNode(settings, this, world.randomness(), this::engine);
-    engine = node.parts().engine();
+    scheduled = world.loops().start("cache", this::poll, this::failed);
+    loop = new SimulatedEventLoop(world.clock(), scheduled::wake);
+    HeapShare heap = new HeapShare(HEAP_BYTES);
+    execution =
+        EngineLoop.clustered(
+            loop,
+            config,
+            new EngineLoop.ProcessContext(
+                world.clock(), world.randomness(), heap, this::failed, this::close),
+            new ClusterSetup(
+                settings,
+                SimulatedSocket.address(CLUSTER_PORT),
+                SimulatedSocket.address(BUS_PORT),
+                "",
+                settings.facts().voter() ? cluster.table.group(this) : null,
+                LinkFaults.NONE),
+            receiver -> bus = new SimulatedBus(world.network(), loop, receiver));
+    member = (ClusterLoop) execution.role();
+    node = member.node();
     store = node.parts().store();
-    node.time(monotonicMs(), wallMs());
-    step(new Input.Started(directory.clusterId));
-    world.network().open(this);
-    loop = world.loops().start("cache", this::poll, cause -> cluster.failure = cause);
-    cluster.simulation.at(Duration.ofMillis(loadMs), () -> run(this::load));
+    listener = new CacheListener(loop, Transport.NIO, heap, execution, this::failed);
+    member.leftCluster().thenRun(this::close);
+    bus().listen();
+    runIo(() -> execution.start(world.disk(), listener));
+    cluster.simulation.at(Duration.ofMillis(loadMs), () -> runIo(this::load));
   }
 
-  private ClusterNode.EngineParts engine(LongSupplier versions, Journal journal) {
-    ValueLimits limits = new ValueLimits();
-    CommandTable table = AllCommands.table(limits);
-    ClusterCommands.register(table, () -> node.view());
-    StoreConfig config =
-        StoreConfig.defaults()
-            .withMaxBytes(cluster.shape.maxBytes())
-            .withSharing(new StoreConfig.Sharing(new Slots(cluster.shape.vnodes()), 7));
-    CacheEngine made =
-        new CacheEngine(
-            listener -> new Store(config, listener, versions, world.randomness()),
-            table,
-            limits,
-            EngineContext.of(world.randomness(), journal));
-    return new ClusterNode.EngineParts(made, (Store) made.databases(), new NoSnapshots());
+  private interface Io {
+    void run() throws IOException;
   }
 
-  private static final class NoSnapshots implements Journal {
-    @Override
-    public void append(int database, Arguments request) {}
-
-    @Override
-    public void begin() {}
-
-    @Override
-    public void end() {}
+  private void runIo(Io task) {
+    run(() -> {
+      try {
+        task.run();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
-  private void load() {
-    for (byte[] record : directory.records) {
-      node.holdings().replay(0, 0, Arguments.of("@CLUSTER".getBytes(US_ASCII), record));
+  private void load() throws IOException {
+    if (state == State.LOADING) {
+      execution.load(world.disk());
+      state = State.SERVING;
+      waitingToConnect.forEach(SimulatedClient::transmit);
+      waitingToConnect.clear();
     }
-    step(new Input.Loaded());
   }
 
-  /** Runs something on its loop, unless the process has ended by then. */
+  SimulatedBus bus() {
+    return requireNonNull(bus);
+  }
+
+  /** Returns whether the process has loaded its files and is not yet closing them. */
+  boolean isServing() {
+    return state == State.SERVING;
+  }
+
+  /** Runs a task on the event loop, unless the process has exited by then. */
   void run(Runnable task) {
-    inbox.add(task);
-    loop.wake();
+    loop.execute(task);
+  }
+
+  /** Passes an input to the cluster state machine. */
+  void deliver(Input input) {
+    member.stepLater(input);
+  }
+
+  /** Accepts a connection. Returns null if the node does not listen for clients at present. */
+  @Nullable SimulatedSocket accept(
+      SimulatedClient client, Session.Port port, Consumer<String> onWrite, Runnable onClose) {
+    if (state != State.SERVING) {
+      waitingToConnect.add(client);
+      return null;
+    }
+    int number = port == Session.Port.CLUSTER ? CLUSTER_PORT : PLAIN_PORT;
+    SimulatedSocket socket = new SimulatedSocket(number, nextClientPort++, onWrite, onClose);
+    listener.accept(socket, null);
+    loop.register(socket);
+    return socket;
   }
 
   private long poll(long nowNanos) {
-    node.time(monotonicMs(), wallMs());
-    for (int left = inbox.size(); left > 0; left--) {
-      inbox.remove().run();
+    long next;
+    CapturedLogs.SINK.set(log);
+    try {
+      next = loop.poll(nowNanos);
+    } finally {
+      CapturedLogs.SINK.set(null);
     }
-    if (nowNanos - tickNanos >= 0) {
-      tickNanos = nowNanos + TICK_NANOS;
-      engine.tick(wallMs());
-      node.primaries().units().commit();
-      step(new Input.Tick());
+    while (!readable.isEmpty()) {
+      readable.removeFirst().receive();
     }
-    hasMore = false;
-    step(new Input.Flush());
-    List.copyOf(clients).forEach(SimulatedClient::receive);
     cluster.polled(this);
-    if (removed || node.hasLeft()) {
+    if (state == State.EXITED && cluster.running.get(name) == this) {
       cluster.kill(name);
     }
-    return hasMore ? nowNanos : tickNanos;
+    return next;
   }
 
-  @Override
-  public void received(NodeId from, ByteBuffer frame) {
-    byte[] bytes = new byte[frame.remaining()];
-    frame.get(bytes);
-    deliver(new Input.Received("n" + from.value(), bytes));
+  /** Simulates SIGTERM: the node hands its shards over, closes its files and exits. */
+  void stop() {
+    deliver(new Input.Stopping());
+    cluster.simulation.at(Duration.ofMillis(member.leaveTimeoutMs()), this::close);
   }
 
-  @Override
-  public void unreachable(NodeId peer) {
-    deliver(new Input.Unreachable("n" + peer.value()));
-  }
-
-  void deliver(Input input) {
-    run(() -> step(input));
-  }
-
-  private void step(Input input) {
-    for (Effect effect : node.step(input)) {
-      switch (effect) {
-        case Effect.Send send ->
-            world
-                .network()
-                .send(SimulatedCluster.id(send.address()), ByteBuffer.wrap(send.frame()));
-        case Effect.Propose(byte[] command) -> cluster.table.propose(name, command);
-        case Effect.StoreClusterId(long id) -> directory.clusterId = id;
-        case Effect.Info(String text) -> cluster.note(name + ": " + text);
-        case Effect.Warn(String text) -> cluster.note(name + ": warning: " + text);
-        case Effect.Refused(String reason) ->
-            throw new AssertionError(name + " is refused: " + reason);
-        case Effect.Removed _ -> removed = true;
-        case Effect.FlushAgain _ -> hasMore = true;
+  private void close() {
+    run(() -> {
+      if (state == State.LOADING) {
+        state = State.EXITED;
+      } else if (state == State.SERVING) {
+        state = State.CLOSING;
+        execution.ending();
+        listener.closeConnections();
+        run(() -> execution.close(true, () -> run(() -> state = State.EXITED)));
       }
+    });
+  }
+
+  /** Called after the simulation has ended this process. */
+  void ended() {
+    state = State.EXITED;
+    execution.release();
+    List.copyOf(clients).forEach(SimulatedClient::broken);
+  }
+
+  private void failed(Throwable cause) {
+    if (cause instanceof RefusedByClusterException && cluster.allowsRefusals) {
+      log.accept(Level.ERROR, "the cache is stopping: " + cause.getMessage());
+      state = State.EXITED;
+    } else if (cluster.failure == null) {
+      cluster.failure = new AssertionError(name + " has failed: " + cause, cause);
     }
   }
-
-  long monotonicMs() {
-    return 1 + (world.clock().nanoTime() - startNanos) / 1_000_000;
-  }
-
-  long wallMs() {
-    return world.clock().currentTimeMillis();
-  }
-
-  @Override
-  public Reply newReply() {
-    return new Reply();
-  }
-
-  @Override
-  public void append(byte[] record, int offset, int length) {
-    if (cluster.shape.logs()) {
-      directory.records.add(Arrays.copyOfRange(record, offset, offset + length));
-    }
-  }
-
-  @Override
-  public boolean isTakingSnapshot() {
-    return false;
-  }
-
-  @Override
-  public void replaced() {}
 }

@@ -1,37 +1,31 @@
 package dev.trimaran.cache.node.cluster;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import dev.trimaran.cache.cluster.routing.ConnectedClient;
-import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.protocol.reply.Reply;
-import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A connection to a simulated node. It may send requests before earlier ones are answered. */
-final class SimulatedClient implements Outbox {
+/**
+ * A client of a simulated node, which may pipeline requests. If the node is still loading its
+ * files, the client connects when the node starts listening.
+ */
+final class SimulatedClient {
 
-  /** The reply to a request whose node has ended. */
+  /** The reply to a request whose connection has been closed. */
   static final String CLOSED = "-the connection is closed";
 
   final SimulatedCache cache;
 
-  /** What has come while no request was open. */
+  /** RESP3 push messages, and everything that arrived while no request was outstanding. */
   final List<String> messages = new ArrayList<>();
 
-  private final Reply replies = new Reply();
-  private final ArrayDeque<Arguments> unsent = new ArrayDeque<>();
+  private final StringBuilder unsent = new StringBuilder();
+  private final StringBuilder received = new StringBuilder();
   private final ArrayDeque<Consumer<String>> waiting = new ArrayDeque<>();
   private final Session.Port port;
-  private @Nullable ConnectedClient routed;
-  private boolean halted;
+  private @Nullable SimulatedSocket socket;
   private boolean closed;
   private int read;
 
@@ -42,64 +36,112 @@ final class SimulatedClient implements Outbox {
   }
 
   /**
-   * Sends a request of words.
+   * Sends a request whose words are separated by spaces.
    *
-   * @param then gets a string as it is, an error with its {@code -}, {@code nil}, or {@code [a, b]}
+   * @param then receives a string as it is, an error with its leading {@code -}, {@code nil}, or an
+   *     array as {@code [a, b]}
    */
   void ask(String request, Consumer<String> then) {
-    unsent.add(Arguments.of(request.split(" ")));
+    ask(List.of(request.split(" ")), then);
+  }
+
+  /** Sends a request whose words may contain spaces. */
+  void ask(List<String> words, Consumer<String> then) {
+    if (unsent.isEmpty()) {
+      cache.run(this::transmit);
+    }
+    unsent.append('*').append(words.size()).append("\r\n");
+    for (String word : words) {
+      unsent.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+    }
     waiting.add(then);
-    cache.run(this::proceed);
   }
 
-  private void proceed() {
-    if (routed == null) {
-      routed = cache.node.router().open(this, port);
+  /** Passes the unsent requests to the node. Runs on the node's event loop. */
+  void transmit() {
+    if (socket == null && !closed) {
+      socket = cache.accept(this, port, this::written, this::closedByNode);
     }
-    while (!halted && !unsent.isEmpty()) {
-      halted = !routed.request(unsent.remove());
+    if (closed) {
+      cache.readable.add(this);
+    } else if (socket != null && !unsent.isEmpty()) {
+      socket.receive(unsent.toString());
+    } else {
+      return;
     }
+    unsent.setLength(0);
   }
 
+  private void written(String bytes) {
+    received.append(bytes);
+    cache.readable.add(this);
+  }
+
+  private void closedByNode() {
+    closed = true;
+    cache.readable.add(this);
+  }
+
+  /** Closes the connection. */
+  void close() {
+    cache.run(() -> {
+      if (socket == null) {
+        closedByNode();
+      } else {
+        socket.close();
+      }
+    });
+  }
+
+  /** Passes the received replies to their callbacks. */
   void receive() {
-    List<String> all = new ArrayList<>();
-    for (read = 0; read < replies.length(); ) {
-      all.add(next());
+    for (read = 0; read < received.length(); ) {
+      Consumer<String> then = received.charAt(read) == '>' ? null : waiting.poll();
+      String reply = next();
+      if (then == null) {
+        messages.add(reply);
+      } else {
+        then.accept(reply);
+      }
     }
-    replies.clear();
-    all.forEach(reply ->
-        Objects.requireNonNullElse(waiting.poll(), (Consumer<String>) messages::add).accept(reply));
+    received.setLength(0);
+    if (closed) {
+      broken();
+    }
   }
 
   private String next() {
-    int begin = read;
-    while (replies.array()[read] != '\r') {
-      read++;
-    }
-    String line = new String(replies.array(), begin + 1, read - begin - 1, ISO_8859_1);
-    read += 2;
-    return switch (replies.array()[begin]) {
+    char type = received.charAt(read);
+    int end = received.indexOf("\r", read);
+    String line = received.substring(read + 1, end);
+    read = end + 2;
+    return switch (type) {
       case '-' -> "-" + line;
-      case '$' -> line.equals("-1") ? "nil" : bulk(Integer.parseInt(line));
-      case '*' ->
-          line.equals("-1")
-              ? "nil"
-              : IntStream.range(0, Integer.parseInt(line))
-                  .mapToObj(_ -> next())
-                  .toList()
-                  .toString();
+      case '_' -> "nil";
+      case '$', '=' -> line.equals("-1") ? "nil" : bulk(Integer.parseInt(line));
+      case '*', '~', '>' -> line.equals("-1") ? "nil" : array(Integer.parseInt(line));
+      case '%' -> array(2 * Integer.parseInt(line));
       default -> line;
     };
   }
 
-  private String bulk(int length) {
-    read += length + 2;
-    return new String(replies.array(), read - length - 2, length, ISO_8859_1);
+  private String array(int length) {
+    List<String> elements = new ArrayList<>();
+    for (int i = 0; i < length; i++) {
+      elements.add(next());
+    }
+    return elements.toString();
   }
 
-  /** Its node has ended. */
+  private String bulk(int length) {
+    read += length + 2;
+    return received.substring(read - length - 2, read - 2);
+  }
+
+  /** Fails the outstanding requests, because the connection has been closed. */
   void broken() {
     closed = true;
+    cache.clients.remove(this);
     while (!waiting.isEmpty()) {
       waiting.remove().accept(CLOSED);
     }
@@ -108,21 +150,4 @@ final class SimulatedClient implements Outbox {
   boolean isClosed() {
     return closed;
   }
-
-  @Override
-  public Reply reply() {
-    return replies;
-  }
-
-  @Override
-  public void wrote() {}
-
-  @Override
-  public void unblocked() {
-    halted = false;
-    cache.run(this::proceed);
-  }
-
-  @Override
-  public void close() {}
 }

@@ -25,21 +25,29 @@ import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.Store;
+import dev.trimaran.cache.core.store.StoreConfig;
 import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.node.model.CacheConfig;
+import dev.trimaran.cache.node.model.CacheConfig.Durability;
+import dev.trimaran.cache.node.model.SyncPolicy;
+import dev.trimaran.simulation.DiskFaults;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /** The nodes of a simulated cluster, and the invariants that hold after each of their steps. */
 final class SimulatedCluster {
@@ -48,10 +56,45 @@ final class SimulatedCluster {
   private static final boolean PRINTS = Boolean.getBoolean("cluster.print");
 
   /**
-   * @param logs whether nodes keep an append log
-   * @param maxBytes of each store; 0 for no limit
+   * The configuration that all nodes share.
+   *
+   * @param maxBytes the memory limit of each node, or 0 for no limit
+   * @param policy the eviction policy
    */
-  record Shape(int vnodes, int copies, boolean logs, long maxBytes, RingRules rules) {
+  record Shape(
+      int vnodes,
+      int copies,
+      Durability durability,
+      long maxBytes,
+      String policy,
+      RingRules rules) {
+
+    static final Durability FSYNC_ALWAYS = new Durability(true, SyncPolicy.ALWAYS, List.of());
+
+    /**
+     * Creates a shape. If {@code logs} is set, nodes keep a log with {@code appendfsync always}.
+     */
+    Shape(int vnodes, int copies, boolean logs, long maxBytes, RingRules rules) {
+      this(
+          vnodes,
+          copies,
+          logs ? FSYNC_ALWAYS : Durability.NONE,
+          maxBytes,
+          StoreConfig.defaults().policy().text(),
+          rules);
+    }
+
+    boolean logs() {
+      return durability.appendOnly();
+    }
+
+    Shape with(Durability other) {
+      return new Shape(vnodes, copies, other, maxBytes, policy, rules);
+    }
+
+    Shape withMemory(long limit, String evictionPolicy) {
+      return new Shape(vnodes, copies, durability, limit, evictionPolicy, rules);
+    }
 
     static Shape usual(int vnodes) {
       return new Shape(vnodes, 2, false, 0, RingRules.USUAL);
@@ -61,8 +104,9 @@ final class SimulatedCluster {
       return new Shape(
           vnodes,
           copies,
-          logs,
+          durability,
           maxBytes,
+          policy,
           new RingRules(
               rules.minCopies(),
               rules.timeoutMs(),
@@ -71,6 +115,8 @@ final class SimulatedCluster {
               bugs));
     }
   }
+
+  record LogLine(String node, Level level, String text) {}
 
   private record Epoch(int vnode, int number) {}
 
@@ -85,7 +131,16 @@ final class SimulatedCluster {
   final Set<Integer> excused = new TreeSet<>();
 
   @Nullable Throwable failure;
-  private final Map<String, SimulatedCache.Directory> directories = new TreeMap<>();
+
+  /** Everything that the nodes have logged. A test may clear this list. */
+  final List<LogLine> log = new ArrayList<>();
+
+  /** Whether a node that the cluster rejects just exits. By default, the test fails. */
+  boolean allowsRefusals;
+
+  /** The passwords in the nodes' configurations, by node name. They apply from the next start. */
+  final Map<String, String> passwords = new TreeMap<>();
+
   private final Map<Epoch, Member> served = new HashMap<>();
 
   SimulatedCluster(Simulation simulation, Shape shape, int nodes) {
@@ -120,8 +175,25 @@ final class SimulatedCluster {
     }
   }
 
+  void logged(String node, Level level, String text) {
+    log.add(new LogLine(node, level, text));
+    note(node + " " + level + ": " + text);
+  }
+
+  /** Returns the text of all log lines. */
+  List<String> logLines() {
+    return log.stream().map(LogLine::text).toList();
+  }
+
+  /** Returns the text of all warnings and errors in the log. */
+  List<String> warnings() {
+    return log.stream().filter(line -> line.level() != Level.INFO).map(LogLine::text).toList();
+  }
+
   /**
-   * @param loadMs how long it reads its files
+   * Starts a node.
+   *
+   * @param loadMs how long the node takes to read its files
    */
   void start(String name, long loadMs) {
     note("starts " + name);
@@ -134,18 +206,55 @@ final class SimulatedCluster {
             shape.rules(),
             Consistency.DEFAULT,
             false);
-    SimulatedCache.Directory directory =
-        directories.computeIfAbsent(name, _ -> new SimulatedCache.Directory());
-    running.put(name, new SimulatedCache(this, settings, directory, loadMs));
+    CacheConfig config =
+        new CacheConfig(
+            new CacheConfig.Listeners(List.of(), "nio", Optional.empty(), 10_000, 0),
+            new CacheConfig.Memory(
+                shape.maxBytes(), shape.policy(), StoreConfig.defaults().databases()),
+            shape.durability(),
+            Optional.ofNullable(passwords.get(name)),
+            "",
+            "yes");
+    running.put(name, new SimulatedCache(this, settings, config, loadMs));
   }
 
+  /** Simulates SIGKILL. Everything that the node has written stays readable. */
   void kill(String name) {
+    end(name, "exit of ", simulation::kill);
+  }
+
+  /** Simulates a power loss. Whatever the node has not synced to disk may be lost. */
+  void powerLoss(String name) {
+    end(name, "power loss of ", simulation::crash);
+  }
+
+  private void end(String name, String event, Consumer<NodeId> how) {
     SimulatedCache cache = running.remove(name);
     if (cache != null) {
-      note("ends " + name);
-      simulation.kill(id(name));
-      cache.clients.forEach(SimulatedClient::broken);
+      note(event + name);
+      how.accept(id(name));
+      cache.ended();
     }
+  }
+
+  /** Simulates SIGTERM, and runs until the node has exited. */
+  void stop(String name) {
+    cache(name).stop();
+    assertThat(simulation.runUntil(() -> !running.containsKey(name), Duration.ofMinutes(1)))
+        .as("%s exits", name)
+        .isTrue();
+  }
+
+  /** Kills the node if it is running, and deletes its cache directory. */
+  void loseDirectory(String name) {
+    kill(name);
+    note("lost directory of " + name);
+    disk(name).wipe();
+  }
+
+  /** Returns access to the files in a node's cache directory. */
+  DiskFaults disk(String name) {
+    return simulation.disk(id(name));
   }
 
   SimulatedCache cache(String name) {
@@ -158,10 +267,15 @@ final class SimulatedCluster {
 
   /** Sends a request, and runs until its reply has come. */
   String ask(SimulatedClient client, String request) {
+    return ask(client, List.of(request.split(" ")));
+  }
+
+  /** Sends a request whose words may contain spaces, and runs until its reply has come. */
+  String ask(SimulatedClient client, List<String> request) {
     List<String> reply = new ArrayList<>();
     client.ask(request, reply::add);
     assertThat(simulation.runUntil(() -> !reply.isEmpty(), Duration.ofSeconds(60)))
-        .as("%s is answered", request)
+        .as("%s is answered", request.getFirst())
         .isTrue();
     return reply.getFirst();
   }

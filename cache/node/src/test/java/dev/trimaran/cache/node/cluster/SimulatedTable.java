@@ -2,7 +2,6 @@ package dev.trimaran.cache.node.cluster;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.cluster.model.Input;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import java.time.Duration;
@@ -16,8 +15,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands for the table's Raft group, with all that one may do: it takes commands late, twice or
- * never, tells voters late, and leaves a leader that was cut off in its belief.
+ * A model of the Raft group that stores the ownership table. Like the real group, it may commit
+ * commands late or never, notify voters late, and leave a partitioned leader believing that it
+ * leads.
  */
 final class SimulatedTable {
 
@@ -26,14 +26,15 @@ final class SimulatedTable {
   private final SimulatedCluster cluster;
   private final Randomness random;
 
-  /** The voters that are cut off from the others, or paused. */
+  /** The voters that are partitioned from the others, or paused. */
   final Set<String> away = new TreeSet<>();
 
-  /** How likely a command is to be lost, and as likely to come seconds late. */
+  /** The probability that a command is lost, and also that it is delayed by seconds. */
   double mishaps;
 
   OwnershipTable now = OwnershipTable.EMPTY;
   private final Map<SimulatedCache, Long> told = new HashMap<>();
+  private final Map<SimulatedCache, TableGroup.Listener> listeners = new HashMap<>();
   private final Set<SimulatedCache> believeToLead = new HashSet<>();
   private @Nullable SimulatedCache leader;
 
@@ -43,10 +44,29 @@ final class SimulatedTable {
     elect();
   }
 
+  /** Returns the port through which a voter reaches the group. */
+  TableGroup group(SimulatedCache voter) {
+    return new TableGroup() {
+      @Override
+      public void listen(Listener listener) {
+        listeners.put(voter, listener);
+      }
+
+      @Override
+      public void propose(byte[] command) {
+        SimulatedTable.this.propose(voter.name, command);
+      }
+    };
+  }
+
+  private TableGroup.Listener listener(SimulatedCache voter) {
+    return Objects.requireNonNull(listeners.get(voter));
+  }
+
   private List<SimulatedCache> majority() {
     List<SimulatedCache> present =
         cluster.running.values().stream()
-            .filter(cache -> SimulatedCluster.isVoter(cache.name) && !away.contains(cache.name))
+            .filter(cache -> listeners.containsKey(cache) && !away.contains(cache.name))
             .toList();
     return present.size() > SimulatedCluster.VOTERS / 2 ? present : List.of();
   }
@@ -59,7 +79,7 @@ final class SimulatedTable {
     for (SimulatedCache voter : present) {
       boolean leads = voter == leader;
       if (leads ? believeToLead.add(voter) : believeToLead.remove(voter)) {
-        voter.deliver(new Input.LeadershipChanged(leads));
+        listener(voter).leads(leads);
       }
     }
     tell();
@@ -70,7 +90,7 @@ final class SimulatedTable {
     OwnershipTable table = now;
     for (SimulatedCache voter : majority()) {
       if (!Objects.equals(told.put(voter, table.version()), table.version())) {
-        cluster.simulation.at(delay(), () -> voter.deliver(new Input.TableChanged(table)));
+        cluster.simulation.at(delay(), () -> listener(voter).changed(table));
       }
     }
   }
