@@ -8,7 +8,10 @@ import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Lets an engine be made before the journal that needs the engine. */
+/**
+ * Breaks a cycle in construction: the engine needs a journal, and the real journal needs the
+ * engine.
+ */
 final class LateJournal implements Journal {
 
   private @Nullable Units units;

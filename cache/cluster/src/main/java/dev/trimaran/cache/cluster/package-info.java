@@ -1,16 +1,16 @@
 /**
- * A node of a cache cluster as one pure object, and the commands that show the cluster.
+ * A node of a cache cluster, without I/O, and the commands that report on the cluster.
  *
  * <pre>{@code
- * frames, tables, requests, time --> ClusterNode --> frames, proposals, records, replies
- *                                         |
- *      Peers -- Gossip -- Controller -- Primaries, Copies -- Router -- the engine
+ * Input, client requests, time --> ClusterNode --> Effect, log records, replies
+ *                                       |
+ *          link -- gossip -- failover -- replication -- routing -- the engine
  * }</pre>
  *
- * <p>The shell passes in what has arrived, then calls {@code flush} once: all that a burst has
- * written to a peer leaves as one frame. The simulator drives the same object.
+ * <p>Start with {@link dev.trimaran.cache.cluster.ClusterNode}, which documents the order of work
+ * in a batch.
  *
- * <p>More in docs/internals/cache-cluster.md.
+ * <p>See {@code docs/internals/cache-cluster.md} for details.
  */
 @NullMarked
 package dev.trimaran.cache.cluster;

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.cluster.link;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.FrameKind;
 import dev.trimaran.cache.cluster.model.Wire;
@@ -10,29 +11,37 @@ import java.util.ArrayDeque;
 import java.util.TreeMap;
 
 /**
- * Messages to one peer and from it, each once and in order. The link cuts them into numbered
- * frames, and keeps those until the peer has acknowledged them. It sends one again only when the
- * peer reports a gap, so a slow connection gets nothing twice.
+ * A reliable, ordered channel of messages to and from one peer. The link splits messages into
+ * numbered frames, and keeps each frame until the peer has acknowledged it. It retransmits only
+ * when the peer reports a gap, so a slow connection does not receive duplicates.
+ *
+ * <p>When either end gives up on the other, it resets the link and starts a new <i>generation</i>.
+ * Frames of earlier generations are ignored from then on.
  */
 public final class Link {
 
-  /** Uses the links of one kind. */
+  /** Receives the messages of all links of one kind. */
   public interface Listener {
 
-    /** A message, valid until this returns. */
+    /** Handles a message, whose bytes are valid only during the call. */
     void received(Peer from, WireReader message);
 
-    /** What was under way in either direction may be lost, and will never arrive later. */
+    /** Signals that messages in flight, in either direction, were discarded and will not arrive. */
     void reset(Peer peer);
   }
 
   private static final int FRAME_BYTES = 128 << 10;
 
-  /** The receiver acknowledges unasked after so many bytes. */
+  /** The receiver sends an acknowledgement without being asked after this many bytes. */
   private static final int ACKNOWLEDGE_BYTES = 512 << 10;
 
-  private static final int MOST_EARLY = 256;
-  private static final int MOST_REPEATED = 64;
+  /** The most frames that are buffered behind a gap. Later ones are dropped and retransmitted. */
+  private static final int MAX_OUT_OF_ORDER = 256;
+
+  /** The most frames that are retransmitted for one report of a gap. */
+  private static final int MAX_RETRANSMITTED = 64;
+
+  // The flags of a frame: it has data, it requests an acknowledgement, it reports a gap.
   private static final int DATA = 1;
   private static final int ASKS = 2;
   private static final int GAP = 4;
@@ -49,7 +58,7 @@ public final class Link {
   private long generation;
   private int messageBegin;
 
-  /** Numbers of frames; bytes of messages: 0 <= acknowledgedBytes <= sentBytes. */
+  /** The number of the last frame sent in this generation. Frames are numbered from 1. */
   private long lastSent;
 
   private long sentBytes;
@@ -66,7 +75,7 @@ public final class Link {
     this.listener = listener;
   }
 
-  /** Begins a message of a kind; {@link #end} follows. */
+  /** Begins a message of the given type. The caller writes its body and calls {@link #end}. */
   public Wire begin(int type) {
     messageBegin = out.beginMessage();
     return out.number(type);
@@ -76,19 +85,19 @@ public final class Link {
     out.endMessage(messageBegin);
   }
 
-  /** Sends a message that is complete. */
+  /** Sends a message that is already encoded. */
   public void send(byte[] message, int offset, int length) {
     messageBegin = out.beginMessage();
     out.raw(message, offset, length);
     end();
   }
 
-  /** Bytes of all messages so far. */
+  /** Returns the number of bytes ever written to this link. */
   public long written() {
     return sentBytes + out.length();
   }
 
-  /** How many of those the peer has, or will never get. */
+  /** Returns how many of the written bytes were acknowledged, or discarded by a reset. */
   public long acknowledged() {
     return acknowledgedBytes;
   }
@@ -97,12 +106,12 @@ public final class Link {
     return written() - acknowledgedBytes;
   }
 
-  /** Lets the peer acknowledge at once what was written so far. */
+  /** Asks the peer to acknowledge immediately everything written so far. */
   public void ask() {
     asks = true;
   }
 
-  /** Sends what was written. */
+  /** Sends the messages that were written since the last flush. */
   void flush() {
     for (int at = 0; at < out.length(); at += FRAME_BYTES) {
       int size = Math.min(FRAME_BYTES, out.length() - at);
@@ -121,14 +130,26 @@ public final class Link {
     }
   }
 
-  /** Finds out whether anything was lost, or the peer has given up. */
+  /** Requests an acknowledgement, which reveals lost frames and a reset by the peer. */
   void heartbeat() {
     asks |= lastSent > 0 || lastReceived > 0 || generation > 0;
   }
 
-  /** Reports a gap that is still there. */
+  /** Reports a gap again, because the report or the retransmission may have been lost. */
   void tick() {
+    check();
     owesStatus |= lastKnown > lastReceived;
+  }
+
+  private void check() {
+    Checks.that(acknowledgedBytes <= sentBytes, "only sent bytes are acknowledged");
+    Checks.that(
+        unacknowledged.isEmpty() == (acknowledgedBytes == sentBytes),
+        "a frame is kept exactly until it is acknowledged");
+    Checks.that(lastReceived <= lastKnown, "a received frame is known to exist");
+    Checks.that(
+        early.isEmpty() || early.firstKey() > lastReceived + 1,
+        "only frames behind a gap are buffered");
   }
 
   boolean isWaiting() {
@@ -158,7 +179,7 @@ public final class Link {
     acknowledged(frame.number(), (flags & GAP) != 0);
     lastKnown = Math.max(lastKnown, number);
     owesStatus |= (flags & ASKS) != 0;
-    if ((flags & DATA) != 0 && number > lastReceived && number <= lastReceived + MOST_EARLY) {
+    if ((flags & DATA) != 0 && number > lastReceived && number <= lastReceived + MAX_OUT_OF_ORDER) {
       early.put(number, frame.rest());
       deliver();
     }
@@ -169,7 +190,7 @@ public final class Link {
       acknowledgedBytes += unacknowledged.removeFirst().bytes();
     }
     if (gap) {
-      unacknowledged.stream().limit(MOST_REPEATED).forEach(sent -> transmit(sent.frame()));
+      unacknowledged.stream().limit(MAX_RETRANSMITTED).forEach(sent -> transmit(sent.frame()));
     }
   }
 
@@ -190,7 +211,7 @@ public final class Link {
     }
   }
 
-  /** Passes on the messages that are complete; returns their bytes. */
+  /** Delivers the complete messages in a buffer, and returns their total length. */
   private int messages(byte[] array, int offset, int length) {
     int used = 0;
     while (length - used >= Integer.BYTES) {
@@ -204,7 +225,7 @@ public final class Link {
     return used;
   }
 
-  /** Gives up all that is under way. */
+  /** Discards everything in flight, and starts a new generation. */
   void reset() {
     begin(generation + 1);
   }

@@ -9,12 +9,14 @@ import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.RingNode;
 
 /**
- * One run of a node, this one included, as this node sees it. A peer is <i>lost</i> when it refuses
- * connections or leaves pings unanswered, until it answers again.
+ * This node's view of one run of a node, which may be itself. A peer is <i>lost</i> from the moment
+ * it refuses a connection or leaves pings unanswered for the failure timeout, until it answers
+ * again. Only peers that this node depends on are pinged, so the traffic does not grow with the
+ * size of the cluster.
  */
 public final class Peer {
 
-  /** A peer is pinged for so many heartbeats after it was last needed. */
+  /** A peer is pinged for this many heartbeats after it was last needed. */
   private static final int NEEDED_BEATS = 3;
 
   private final Peers peers;
@@ -27,11 +29,11 @@ public final class Peer {
   private long pingedMs = Long.MIN_VALUE / 2;
   private long clockAheadMs;
 
-  Peer(Peers peers, RingNode node, Link.Listener ofStream, Link.Listener ofClients) {
+  Peer(Peers peers, RingNode node, Link.Listener streamListener, Link.Listener clientsListener) {
     this.peers = peers;
     this.node = node;
-    stream = new Link(this, FrameKind.STREAM, ofStream);
-    clients = new Link(this, FrameKind.CLIENTS, ofClients);
+    stream = new Link(this, FrameKind.STREAM, streamListener);
+    clients = new Link(this, FrameKind.CLIENTS, clientsListener);
   }
 
   public Member member() {
@@ -62,14 +64,12 @@ public final class Peer {
     return node.run() == peers.self().run();
   }
 
-  /** How far its wall clock is ahead of this node's, by its last answer. */
+  /** Returns how far the peer's wall clock was ahead of this node's at its last answer. */
   public long clockAheadMs() {
     return clockAheadMs;
   }
 
-  /**
-   * This node depends on the peer now, and wants to know when it is lost. Call this at each tick.
-   */
+  /** Keeps monitoring the peer. Code that depends on the peer calls this at every tick. */
   public void need() {
     if (!isNeeded()) {
       answeredMs = peers.now();
@@ -131,8 +131,8 @@ public final class Peer {
     }
   }
 
-  /** Its silence so far does not count. */
-  void forgive() {
+  /** Restarts the failure timeout, because the silence so far does not indicate a failure. */
+  void restartTimeout() {
     answeredMs = peers.now();
   }
 

@@ -21,17 +21,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster as this node knows it: the newest table, a {@link Peer} for each run in it, and the
- * time. Each frame carries the version of its sender's table, so a node with an older one gets the
- * newer at once.
+ * This node's view of the cluster: the latest table, a {@link Peer} for each run in that table, and
+ * the current time. Every frame carries the version of its sender's table, so a node with an
+ * outdated table receives the newer one immediately.
  */
 public final class Peers {
 
-  /** Takes the frames that are no matter of links and pings. */
+  /** Receives the messages that are not handled by links and pings. */
   public interface Receiver {
 
     /**
-     * @param from null for a node that has not joined, or that this node's table lacks
+     * @param from null if the sender has not joined, or is not in this node's table
      */
     void received(@Nullable Peer from, Message message);
   }
@@ -52,11 +52,13 @@ public final class Peers {
   private final Map<Integer, Peer> byRun = new LinkedHashMap<>();
   private final ArrayDeque<byte[]> toSelf = new ArrayDeque<>();
 
-  /** When an address was last told of a difference between the tables. */
+  /**
+   * When each address was last told that the tables differ. This limits the rate of such frames.
+   */
   private final Map<String, Long> toldMs = new HashMap<>();
 
-  private Link.Listener ofStream = NOBODY;
-  private Link.Listener ofClients = NOBODY;
+  private Link.Listener streamListener = NOBODY;
+  private Link.Listener clientsListener = NOBODY;
   private Receiver receiver = (_, _) -> {};
   private OwnershipTable table = OwnershipTable.EMPTY;
   private Member self = Member.NOBODY;
@@ -67,7 +69,7 @@ public final class Peers {
   private long changes;
 
   /**
-   * @param address of this node's bus
+   * @param address the address of this node's bus
    */
   public Peers(Bus bus, String address, RingRules rules) {
     this.bus = bus;
@@ -75,28 +77,31 @@ public final class Peers {
     this.rules = rules;
   }
 
-  /** Sets who gets messages and frames; before the first table. */
+  /** Sets the receivers of messages. Must be called before the first table arrives. */
   public void listen(Link.Listener stream, Link.Listener clients, Receiver frames) {
-    ofStream = stream;
-    ofClients = clients;
+    streamListener = stream;
+    clientsListener = clients;
     receiver = frames;
   }
 
   /**
-   * @param monotonicMs above 0
+   * Sets the clocks.
+   *
+   * @param monotonicMs a monotonic time, greater than 0
    */
   public void time(long monotonicMs, long sinceEpochMs) {
     nowMs = monotonicMs;
     wallMs = sinceEpochMs;
-    // Not at the next tick: a flush may come first, and would blame the copies for the silence.
+    // This process was paused. That must be noticed now, not at the next tick, because a flush
+    // could come first and mistake the pause for a failure of the replicas.
     if (nowMs - tickedMs > rules.timeoutMs() / 2) {
       pausedUntilMs = nowMs;
-      byRun.values().forEach(Peer::forgive);
+      byRun.values().forEach(Peer::restartTimeout);
       toldMs.clear();
     }
   }
 
-  /** Milliseconds of a monotonic clock. */
+  /** Returns the monotonic time in milliseconds. */
   public long now() {
     return nowMs;
   }
@@ -105,9 +110,7 @@ public final class Peers {
     return wallMs;
   }
 
-  /**
-   * When this node last went on after it had stood still; others are not to blame for that time.
-   */
+  /** Returns when this process last resumed after a pause. Timeouts count from that time. */
   public long pausedUntil() {
     return pausedUntilMs;
   }
@@ -120,7 +123,7 @@ public final class Peers {
     return table;
   }
 
-  /** This run; {@link Member#NOBODY} until it has joined. */
+  /** Returns this run, or {@link Member#NOBODY} until the node has joined. */
   public Member self() {
     return self;
   }
@@ -129,7 +132,7 @@ public final class Peers {
     return self.run() != 0;
   }
 
-  /** A number that grows with each new table, and whenever a peer is lost or found. */
+  /** Returns a counter that increases with each new table, and when a peer is lost or found. */
   public long changes() {
     return changes;
   }
@@ -138,7 +141,7 @@ public final class Peers {
     changes++;
   }
 
-  /** The peer of a run that has not ended, or null. */
+  /** Returns the peer for a run, or null if the run has ended. */
   public @Nullable Peer of(Member member) {
     return of(member.run());
   }
@@ -151,7 +154,7 @@ public final class Peers {
     return byRun.values();
   }
 
-  /** Takes a newer table. */
+  /** Adopts a newer table, in which this run is {@code me}. */
   public void table(OwnershipTable next, Member me) {
     table = next;
     self = me;
@@ -162,7 +165,8 @@ public final class Peers {
     ended.forEach(Peer::lose);
     for (RingNode node : next.nodes().values()) {
       if (hasJoined() && next.running(node.member()) != null) {
-        byRun.computeIfAbsent(node.run(), _ -> new Peer(this, node, ofStream, ofClients));
+        byRun.computeIfAbsent(
+            node.run(), _ -> new Peer(this, node, streamListener, clientsListener));
       }
     }
   }
@@ -212,7 +216,7 @@ public final class Peers {
     if (kind != null && (header.to() == 0 || header.to() == self.run())) {
       dispatch(byRun.get(header.from()), MessageCodec.read(kind, in));
     }
-    // The frames of a link may have waited, and show an older table than their sender has.
+    // A link's frames may be retransmissions, whose table version is outdated.
     boolean isFresh = kind != FrameKind.STREAM && kind != FrameKind.CLIENTS;
     if (version > table.version()
         || (version < table.version() && isFresh && kind != FrameKind.TABLE)) {
@@ -224,7 +228,7 @@ public final class Peers {
     switch (message) {
       case Message.Ping _ when from != null -> from.send(new Message.Pong(wallMs));
       case Message.Pong pong when from != null -> from.answered(pong.wallMs());
-      case Message.Alive _ when from != null -> from.forgive();
+      case Message.Alive _ when from != null -> from.restartTimeout();
       case Message.Segment(FrameKind link, WireReader body) when from != null ->
           (link == FrameKind.STREAM ? from.stream() : from.clients()).received(body);
       case Message other -> receiver.received(from, other);
@@ -244,7 +248,7 @@ public final class Peers {
     }
   }
 
-  /** A connection to an address was refused. */
+  /** Marks the peer at an address as lost, because it refused a connection. */
   public void unreachable(String to) {
     byRun.values().stream().filter(peer -> peer.facts().bus().equals(to)).forEach(Peer::lose);
   }
@@ -254,7 +258,7 @@ public final class Peers {
     byRun.values().forEach(Peer::tick);
   }
 
-  /** The addresses of all other nodes that are not lost. */
+  /** Returns the addresses of all other nodes that are not lost. */
   public List<String> addresses() {
     return byRun.values().stream()
         .filter(peer -> !peer.isSelf() && !peer.isLost())
@@ -262,7 +266,7 @@ public final class Peers {
         .toList();
   }
 
-  /** Sends what was written to links; returns whether this node has sent anything to itself. */
+  /** Flushes all links. Returns whether any frame was delivered to this node itself. */
   public boolean flush() {
     for (Peer peer : byRun.values()) {
       peer.stream().flush();

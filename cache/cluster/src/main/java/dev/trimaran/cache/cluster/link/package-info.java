@@ -1,5 +1,5 @@
 /**
- * How the nodes of a cluster talk: frames that may be lost, and on them links that lose nothing.
+ * Communication between nodes: unreliable frames, and reliable links on top of them.
  *
  * <pre>{@code
  * replication --> Link (STREAM)  --+
@@ -7,9 +7,9 @@
  * fences, acknowledgements, gossip +
  * }</pre>
  *
- * <p>Each frame names the runs of both ends, so nothing that was meant for an earlier start of a
- * process reaches a later one. A link delivers its messages once and in order, until either end
- * gives up. Then both begin a new generation, and those who use the link begin again too.
+ * <p>Each frame names the run IDs of both ends, so a frame meant for one run of a process never
+ * reaches a later run. A link delivers its messages exactly once and in order, until either end
+ * gives up on the other. Both ends then start a new generation, and notify the users of the link.
  */
 @NullMarked
 package dev.trimaran.cache.cluster.link;

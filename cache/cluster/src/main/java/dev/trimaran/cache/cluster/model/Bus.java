@@ -1,20 +1,20 @@
 package dev.trimaran.cache.cluster.model;
 
-/** The port to the other nodes. It may lose, repeat and reorder frames, but never alters one. */
+/** Sends frames to other nodes. Frames may be lost, duplicated or reordered, but not altered. */
 public interface Bus {
 
   /** Frames of one channel do not wait behind those of another. */
   enum Channel {
-    /** Small frames that must not be late. */
+    /** Small frames that are sensitive to delay. */
     CONTROL,
-    /** Acknowledgements of copies; they leave when the append log is as safe as it promises. */
+    /** Replicas' acknowledgements. They wait until the log is as durable as its policy requires. */
     ACKNOWLEDGEMENTS,
-    /** Effects and entries. */
+    /** Replicated writes and the entries of resyncs. */
     STREAM,
-    /** Requests of clients, and replies; they leave as acknowledgements do. */
+    /** Client requests and replies. They wait for the log, as acknowledgements do. */
     CLIENTS
   }
 
-  /** Sends a frame, which nobody changes afterwards; never waits. */
+  /** Sends a frame without blocking. The array must not be modified afterwards. */
   void send(String address, Channel channel, byte[] frame);
 }

@@ -4,14 +4,14 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.StringJoiner;
 
-/** Takes what an operator should read in the log. */
+/** Receives messages for the server log. */
 public interface Notices {
 
   void info(String text);
 
   void warn(String text);
 
-  /** The numbers of virtual nodes as ranges: {@code 0-3, 7}. */
+  /** Formats virtual node numbers as ranges, such as {@code 0-3,7}. */
   static String ranges(Collection<Integer> vnodes) {
     BitSet all = new BitSet();
     vnodes.forEach(all::set);

@@ -7,9 +7,7 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.Arrays;
 
-/**
- * Collects bytes for another node in an array that is reused. Numbers of 64 bits are little-endian.
- */
+/** A reusable buffer in which messages are encoded. Fixed-width numbers are little-endian. */
 public final class Wire implements EntryRequests.Sink {
 
   private static final int FIRST_BYTES = 256;
@@ -30,7 +28,7 @@ public final class Wire implements EntryRequests.Sink {
     return Arrays.copyOf(array, length);
   }
 
-  /** Forgets all bytes, and frees a large array. */
+  /** Empties the buffer, and releases its array if that is large. */
   public Wire clear() {
     length = 0;
     if (array.length > KEPT_BYTES) {
@@ -43,7 +41,7 @@ public final class Wire implements EntryRequests.Sink {
     return number(is ? 1 : 0);
   }
 
-  /** Seven bits a byte, the lowest first: small numbers are short. */
+  /** Writes a varint: seven bits in each byte, least significant first. */
   public Wire number(long value) {
     reserve(10);
     long rest = value;
@@ -62,7 +60,7 @@ public final class Wire implements EntryRequests.Sink {
     return this;
   }
 
-  /** Bytes without their length. */
+  /** Writes bytes without a length prefix. */
   public Wire raw(byte[] bytes, int offset, int size) {
     reserve(size);
     System.arraycopy(bytes, offset, array, length, size);
@@ -100,7 +98,7 @@ public final class Wire implements EntryRequests.Sink {
     bytes(bytes, offset, size);
   }
 
-  /** Leaves room for the length of what follows; returns where. */
+  /** Reserves a length prefix. Returns the position to pass to {@link #endMessage}. */
   public int beginMessage() {
     reserve(Integer.BYTES);
     length += Integer.BYTES;
@@ -111,7 +109,7 @@ public final class Wire implements EntryRequests.Sink {
     LittleEndian.putInt(array, begin - Integer.BYTES, length - begin);
   }
 
-  /** Forgets the first bytes. */
+  /** Removes bytes from the start of the buffer. */
   public void drop(int size) {
     if (size == length) {
       clear();

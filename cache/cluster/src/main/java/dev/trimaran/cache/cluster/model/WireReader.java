@@ -7,7 +7,7 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.store.packed.View;
 
-/** Reads what a {@link Wire} has written. Peers have proved who they are, so damage is a bug. */
+/** Reads what a {@link Wire} has written. Peers are authenticated, so malformed input is a bug. */
 public final class WireReader {
 
   private final byte[] array;
@@ -30,12 +30,12 @@ public final class WireReader {
     return array;
   }
 
-  /** Where all of it begins, read or not. */
+  /** Returns the offset of the whole message, including the bytes already read. */
   public int offset() {
     return begin;
   }
 
-  /** The length of all of it, read or not. */
+  /** Returns the length of the whole message, including the bytes already read. */
   public int length() {
     return end - begin;
   }
@@ -80,7 +80,7 @@ public final class WireReader {
     return new String(bytes(), UTF_8);
   }
 
-  /** All that was not read yet. */
+  /** Consumes and returns the unread bytes. */
   public View rest() {
     int size = end - at;
     return new View().of(array, skip(size), size);
@@ -92,7 +92,7 @@ public final class WireReader {
     return new WireReader(array, skip(size), size);
   }
 
-  /** Reads a request into views of this array; returns its database. */
+  /** Reads a request without copying its arguments, and returns its database number. */
   public int request(Arguments into) {
     int database = small();
     into.begin(array);
