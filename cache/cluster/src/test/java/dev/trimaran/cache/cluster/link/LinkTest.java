@@ -1,0 +1,83 @@
+package dev.trimaran.cache.cluster.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NodeFacts;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.RingShape;
+import dev.trimaran.cache.cluster.table.TableCommand;
+import dev.trimaran.cache.core.model.Slots;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class LinkTest implements Link.Listener {
+
+  private record Frame(String from, byte[] bytes) {}
+
+  private final Random random = new Random(1);
+  private final List<Frame> inFlight = new ArrayList<>();
+  private final List<Integer> delivered = new ArrayList<>();
+  private final OwnershipTable table = OwnershipTable.EMPTY.apply(join("a")).apply(join("b"));
+  private final Peers sender = peers(new Member("a", 1));
+  private final Peers receiver = peers(new Member("b", 2));
+
+  private static TableCommand join(String name) {
+    NodeFacts facts = new NodeFacts(name, name, name, name, "", 1, true, NodeFacts.RELEASE);
+    return new TableCommand.Join(facts, 1, 0, new RingShape(new Slots(1), 2, 2));
+  }
+
+  private Peers peers(Member self) {
+    Peers peers =
+        new Peers(
+            (_, _, bytes) -> inFlight.add(new Frame(self.node(), bytes)),
+            self.node(),
+            RingRules.USUAL);
+    peers.listen(this, this, (_, _) -> {});
+    peers.table(table, self);
+    return peers;
+  }
+
+  @Override
+  public void received(Peer from, WireReader message) {
+    delivered.add(message.small());
+  }
+
+  @Override
+  public void reset(Peer peer) {
+    throw new AssertionError("the link was reset");
+  }
+
+  @Test
+  void messagesArriveOnceAndInOrderWhenFramesAreLostDuplicatedAndReordered()
+      throws DecodeException {
+    Link link = Objects.requireNonNull(sender.of(2)).stream();
+    for (int round = 0; round < 300; round++) {
+      if (round < 100) {
+        link.begin(round).bytes(new byte[round % 10 == 0 ? 300_000 : 10]);
+        link.end();
+      }
+      for (Peers peers : List.of(sender, receiver)) {
+        peers.time(1 + 20L * round, 0);
+        peers.tick();
+        peers.flush();
+      }
+      while (!inFlight.isEmpty()) {
+        Frame frame = inFlight.remove(random.nextInt(inFlight.size()));
+        int times = random.nextInt(10) == 0 ? 0 : 1 + random.nextInt(2);
+        for (int i = 0; i < times; i++) {
+          (frame.from().equals("a") ? receiver : sender).received(frame.from(), frame.bytes());
+        }
+      }
+    }
+    assertThat(delivered).isEqualTo(IntStream.range(0, 100).boxed().toList());
+    assertThat(link.underWay()).isZero();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.trimaran.cache.cluster.model;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.base.codec.DecodeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.EnumMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Compares the codec with frames that were recorded from release 0.2.0. */
+class MessageCodecTest {
+
+  private static final Map<FrameKind, byte[]> RECORDED = new EnumMap<>(FrameKind.class);
+
+  @BeforeAll
+  static void readRecordedFrames() throws IOException {
+    try (InputStream in =
+        requireNonNull(MessageCodecTest.class.getResourceAsStream("frames-0.2.0.txt"))) {
+      new String(in.readAllBytes(), US_ASCII)
+          .lines()
+          .filter(line -> !line.startsWith("#"))
+          .map(line -> line.split(" ", 2))
+          .forEach(words ->
+              RECORDED.put(FrameKind.valueOf(words[0]), HexFormat.of().parseHex(words[1])));
+    }
+  }
+
+  private static Message decode(FrameKind kind) throws DecodeException {
+    byte[] frame = requireNonNull(RECORDED.get(kind));
+    WireReader in = new WireReader(frame);
+    assertThat(FrameKind.of(in.small())).isEqualTo(kind);
+    FrameHeader header = MessageCodec.readHeader(in);
+    Message message = MessageCodec.read(kind, in);
+    assertThat(MessageCodec.write(header, message, new Wire()).copy())
+        .as("%s", kind)
+        .isEqualTo(frame);
+    return message;
+  }
+
+  @Test
+  void everyReleasedFrameIsEncodedAgainWithTheSameBytes() throws DecodeException {
+    assertThat(RECORDED).hasSize(FrameKind.UNUSED.ordinal() + 1);
+    for (FrameKind kind : RECORDED.keySet()) {
+      decode(kind);
+    }
+  }
+
+  @Test
+  void fieldsKeepTheirMeaning() throws DecodeException {
+    assertThat(decode(FrameKind.FENCE))
+        .isEqualTo(new Message.Fence(List.of(new Message.NextEpoch(0, 0, 1))));
+    assertThat(decode(FrameKind.MISSING))
+        .isEqualTo(new Message.Missing(List.of(new Message.MissingPrimary(0, 2))));
+    assertThat(((Message.Acknowledgements) decode(FrameKind.ACKNOWLEDGEMENT)).replicas())
+        .containsExactly(new Acknowledgement(0, 2, 2, 2L << 40 | 6, true, 276_627_457, true));
+  }
+
+  @Test
+  void aKindOfALaterReleaseIsUnknown() {
+    assertThat(FrameKind.of(127)).isNull();
+  }
+}
