@@ -112,10 +112,10 @@ final class CacheClusterCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (!List.of("trimaran", "redis").containsAll(options.rivals)
+    if (!List.of("trimaran", "released", "redis").containsAll(options.rivals)
         || !List.of(0, 2).contains(options.rivals.size())) {
       throw new IllegalArgumentException(
-          "--rivals must name two servers, each either trimaran or redis");
+          "--rivals must name two servers, each of which is trimaran, released or redis");
     }
     if (!List.of(1, 2).containsAll(copies)) {
       throw new IllegalArgumentException("--copies must be 1, 2 or 1,2");
