@@ -228,6 +228,9 @@ public final class ClusterNode {
       case Message.Fence fence -> copies.fenced(from, fence);
       case Message.Fenced answer -> controller.fenced(from, answer);
       case Message.Unused(int vnode) -> primaries.offered(from, vnode);
+      case Message.Query query -> router.queries().received(from, query);
+      case Message.Answer answer -> router.queries().received(from, answer);
+      case Message.Busy report -> router.queries().received(from, report);
       case Message.Gossip(byte[] payload) -> receivedGossip(from, payload);
       case Message.Ping _, Message.Pong _, Message.Alive _, Message.Segment _ -> {}
       case Message.Hello _, Message.Table _, Message.Proposal _ -> {}

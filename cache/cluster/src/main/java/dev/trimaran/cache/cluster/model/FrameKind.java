@@ -23,7 +23,10 @@ public enum FrameKind {
   MISSING,
   FENCE,
   FENCED,
-  UNUSED;
+  UNUSED,
+  QUERY,
+  ANSWER,
+  BUSY;
 
   private static final List<FrameKind> ALL = List.of(values());
 

@@ -82,4 +82,22 @@ public sealed interface Message {
 
   /** Tells a primary that the sender stores a replica to which nobody replicates. */
   record Unused(int vnode) implements Message {}
+
+  /** Asks a node for something that it can report even while a script blocks its event loop. */
+  record Query(long id, Topic topic, boolean resp3) implements Message {}
+
+  /** The subject of a {@link Query}. The ordinal is sent, so new topics go at the end. */
+  enum Topic {
+    /** The statistics that {@code INFO} adds up over the cluster. */
+    TOTALS,
+    SCRIPT_KILL,
+    FUNCTION_KILL,
+    FUNCTION_STATS
+  }
+
+  /** Answers the {@link Query} with the same ID. */
+  record Answer(long id, byte[] payload) implements Message {}
+
+  /** Answers a {@link Ping} while a script or function is running past its time limit. */
+  record Busy(boolean isFunction) implements Message {}
 }

@@ -71,6 +71,11 @@ public final class MessageCodec {
         }
         yield out;
       }
+      case Message.Query(long id, Message.Topic topic, boolean resp3) ->
+          writeHeader(FrameKind.QUERY, header, out).number(id).number(topic.ordinal()).flag(resp3);
+      case Message.Answer(long id, byte[] payload) ->
+          writeHeader(FrameKind.ANSWER, header, out).number(id).bytes(payload);
+      case Message.Busy busy -> writeHeader(FrameKind.BUSY, header, out).flag(busy.isFunction());
       case Message.Unused(int vnode) -> writeHeader(FrameKind.UNUSED, header, out).number(vnode);
     };
   }
@@ -108,8 +113,19 @@ public final class MessageCodec {
               list(
                   in,
                   () -> new Message.FencedReplica(in.small(), in.number(), in.flag(), in.fixed())));
+      case QUERY -> new Message.Query(in.number(), topic(in.small()), in.flag());
+      case ANSWER -> new Message.Answer(in.number(), in.bytes());
+      case BUSY -> new Message.Busy(in.flag());
       case UNUSED -> new Message.Unused(in.small());
     };
+  }
+
+  private static Message.Topic topic(int number) throws DecodeException {
+    Message.Topic[] all = Message.Topic.values();
+    if (number >= all.length) {
+      throw new DecodeException("unknown query topic " + number);
+    }
+    return all[number];
   }
 
   private static void write(Acknowledgement replica, Wire out) {

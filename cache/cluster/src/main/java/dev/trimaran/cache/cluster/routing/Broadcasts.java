@@ -1,54 +1,83 @@
 package dev.trimaran.cache.cluster.routing;
 
+import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.commands.pubsub.PubSub;
+import dev.trimaran.cache.core.commands.pubsub.SubscriberCounts;
+import dev.trimaran.cache.core.commands.pubsub.SubscriptionKind;
+import dev.trimaran.cache.core.commands.server.Monitors;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.engine.NodeActivity;
 import dev.trimaran.cache.core.engine.OtherNodes;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.Name;
 import dev.trimaran.cache.core.protocol.session.Consistency;
+import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * What a node tells all others: published messages, scripts and parameters; and, to those that have
- * asked, which keys have changed. So each node serves the subscribers and the tracking of its own
- * connections, wherever the keys are.
+ * Sends this node's notifications to the other nodes, and delivers theirs to the local clients.
+ * Published messages and subscriber counts go to every node. Changed keys, keyspace events and
+ * {@code MONITOR} lines go only to the nodes that have declared an {@linkplain
+ * ClientMessage.Interest interest} in them. Each node can therefore serve its own connections,
+ * wherever the keys are stored.
+ *
+ * <ol>
+ *   <li>A peer receives this node's whole state on each new link, and after that every change. A
+ *       reset loses messages, so changes alone would leave the peer with wrong counts.
+ *   <li>A command that changes this state replies only once the reachable peers have the change.
+ *       Otherwise a {@code PUBLISH} on another node could miss a confirmed subscriber in its count.
+ * </ol>
  */
-final class Broadcasts implements OtherNodes, PubSub.Relay {
+final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
 
   private static final List<PubSub.Audience> AUDIENCES = List.of(PubSub.Audience.values());
 
   private final Router router;
   private final Peers peers;
+  private final NodeActivity activity;
+  private final RemoteSubscribers subscribers = new RemoteSubscribers();
+
+  // The peers that have declared each interest.
   private final Set<Peer> tracking = new LinkedHashSet<>();
   private final Set<Peer> listening = new LinkedHashSet<>();
+  private final Set<Peer> monitoring = new LinkedHashSet<>();
 
-  /** The peers that know this node's interest and parameters. */
-  private final Set<Peer> greeted = new HashSet<>();
+  /** The peers whose current link has carried this node's whole state. None of them is lost. */
+  private final Set<Peer> greeted = new LinkedHashSet<>();
 
   /** Shares the link of this class, which passes its messages and events on. */
   final ClusterSettings settings;
 
-  private boolean tracks;
-  private boolean listens;
+  private ClientMessage.Interest interest = ClientMessage.Interest.NONE;
+  private long changes;
 
   Broadcasts(Router router) {
     this.router = router;
     peers = router.peers;
     settings = new ClusterSettings(router);
+    activity = new NodeActivity(router.engine);
+    activity.monitors().relay(this);
+  }
+
+  private static boolean isReachable(Peer peer) {
+    return !peer.isSelf() && !peer.isLost();
   }
 
   private void send(Collection<Peer> to, ClientMessageKind kind, Consumer<Wire> body) {
     for (Peer peer : to) {
-      if (!peer.isSelf() && !peer.isLost()) {
+      if (isReachable(peer)) {
         body.accept(kind.begin(peer.clients()));
         peer.clients().end();
       }
@@ -60,43 +89,106 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
     settings.send(spec, request);
   }
 
-  /** Tells the others when the first client tracks or subscribes, and when the last has stopped. */
+  /** Notifies the other nodes if the notifications that the local clients need have changed. */
   void checkInterest() {
-    if (tracks != router.routed.hasTrackingClients() || listens != router.routed.hasSubscribers()) {
-      tracks = router.routed.hasTrackingClients();
-      listens = router.routed.hasSubscribers();
-      peers.all().stream()
-          .filter(peer -> !peer.isSelf() && !peer.isLost())
-          .forEach(peer -> new ClientMessage.Interest(tracks, listens).send(peer.clients()));
+    boolean tracks = router.routed.hasTrackingClients();
+    boolean listens = router.routed.hasSubscribers();
+    boolean monitors = activity.monitors().wantsRemoteLines();
+    if (tracks != interest.tracking()
+        || listens != interest.events()
+        || monitors != interest.monitor()) {
+      interest = new ClientMessage.Interest(tracks, listens, monitors);
+      greeted.forEach(peer -> interest.send(peer.clients()));
+      changes++;
     }
+  }
+
+  /** Returns how often this node's interest or subscriber counts have changed. */
+  long changes() {
+    return changes;
+  }
+
+  /**
+   * Returns a condition that holds once the reachable peers have all changes so far, or after one
+   * failure timeout.
+   */
+  BooleanSupplier confirmation() {
+    greetNewPeers();
+    Map<Link, Long> written = new LinkedHashMap<>();
+    for (Peer peer : greeted) {
+      peer.clients().ask();
+      written.put(peer.clients(), peer.clients().written());
+    }
+    long deadlineMs = peers.now() + peers.rules().timeoutMs();
+    return () -> {
+      written.entrySet().removeIf(link -> link.getKey().acknowledged() >= link.getValue());
+      return written.isEmpty() || peers.now() >= deadlineMs;
+    };
   }
 
   void tick() {
     checkInterest();
+    greetNewPeers();
+    if (!interest.equals(ClientMessage.Interest.NONE) || activity.pubSub().shards() > 0) {
+      peers.all().forEach(Peer::need);
+    }
+    subscribers.tick();
+  }
+
+  private void greetNewPeers() {
     for (Peer peer : peers.all()) {
-      if (tracks || listens) {
-        peer.need();
-      }
-      if (!peer.isSelf() && !peer.isLost() && greeted.add(peer)) {
-        settings.greet(peer);
-        if (tracks || listens) {
-          new ClientMessage.Interest(tracks, listens).send(peer.clients());
-          router.routed.invalidateTracked(); // It has reported nothing so far.
-        }
+      if (isReachable(peer) && greeted.add(peer)) {
+        greet(peer);
       }
     }
   }
 
+  private void greet(Peer peer) {
+    settings.greet(peer);
+    if (!interest.equals(ClientMessage.Interest.NONE)) {
+      interest.send(peer.clients());
+      router.routed.invalidateTracked(); // The peer has not reported its changed keys so far.
+    }
+    for (SubscriptionKind kind : SubscriptionKind.values()) {
+      activity
+          .pubSub()
+          .localCounts(kind)
+          .forEach((name, count) -> report(peer, new ClientMessage.Subscribers(kind, name, count)));
+    }
+  }
+
+  private static void report(Peer peer, ClientMessage.Subscribers count) {
+    if (NodeQueries.isSupportedBy(peer)) {
+      count.send(peer.clients());
+    }
+  }
+
+  /** Called when the link to a peer was reset, which may have lost messages in both directions. */
   void reset(Peer peer) {
-    tracking.remove(peer);
-    listening.remove(peer);
+    received(peer, ClientMessage.Interest.NONE);
+    subscribers.reset(peer);
     greeted.remove(peer);
     router.routed.invalidateTracked();
   }
 
-  void received(Peer from, ClientMessage.Interest interest) {
-    keep(tracking, from, interest.tracking());
-    keep(listening, from, interest.events());
+  // Messages from other nodes.
+
+  void received(Peer from, ClientMessage.Interest theirs) {
+    include(tracking, from, theirs.tracking());
+    include(listening, from, theirs.events());
+    include(monitoring, from, theirs.monitor());
+  }
+
+  private static void include(Set<Peer> set, Peer peer, boolean isMember) {
+    if (isMember) {
+      set.add(peer);
+    } else {
+      set.remove(peer);
+    }
+  }
+
+  void received(Peer from, ClientMessage.Subscribers count) {
+    subscribers.received(from, count);
   }
 
   void receivedModified(WireReader body) {
@@ -107,15 +199,11 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
     router.routed.deliver(AUDIENCES.get(body.small()), body.bytes(), body.bytes());
   }
 
-  private static void keep(Set<Peer> all, Peer peer, boolean is) {
-    if (is) {
-      all.add(peer);
-    } else {
-      all.remove(peer);
-    }
+  void receivedMonitored(WireReader body) {
+    activity.monitors().deliver(body.text());
   }
 
-  // Reports of the engine.
+  // Calls from the engine.
 
   @Override
   public void published(PubSub.Audience audience, byte[] channel, byte[] message) {
@@ -128,6 +216,41 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
   @Override
   public boolean wantsEvents() {
     return !listening.isEmpty();
+  }
+
+  @Override
+  public void subscribersChanged(SubscriptionKind kind, Name name, int count) {
+    greeted.forEach(peer -> report(peer, new ClientMessage.Subscribers(kind, name, count)));
+    changes++;
+  }
+
+  @Override
+  public Collection<SubscriberCounts> remoteSubscribers() {
+    return subscribers.all();
+  }
+
+  @Override
+  public boolean hasMonitors() {
+    return !monitoring.isEmpty();
+  }
+
+  @Override
+  public void send(String line) {
+    send(monitoring, ClientMessageKind.MONITORED, out -> out.text(line));
+  }
+
+  /**
+   * The client's own node reports {@code MULTI} and the requests that run on every node. The
+   * requests that a node runs on its own behalf, with the client ID 0, are not reported at all.
+   */
+  @Override
+  public boolean isRepeated(Session from, CommandSpec spec) {
+    if (from.inScript() || activity.hasClient(from.id())) {
+      return false;
+    }
+    return from.id() == 0
+        || spec.name().equals("multi")
+        || CommandScopes.route(spec) == Route.EVERY_NODE;
   }
 
   @Override

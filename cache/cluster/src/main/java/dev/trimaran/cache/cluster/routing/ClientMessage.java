@@ -1,7 +1,10 @@
 package dev.trimaran.cache.cluster.routing;
 
 import dev.trimaran.cache.cluster.link.Link;
+import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.core.commands.pubsub.SubscriptionKind;
+import dev.trimaran.cache.core.model.Name;
 
 /** A control message on the client link. Each record reads the body that {@link #send} writes. */
 sealed interface ClientMessage {
@@ -27,13 +30,24 @@ sealed interface ClientMessage {
    *
    * @param tracking whether a client has tracking enabled, and so needs the names of changed keys
    * @param events whether a client has subscriptions, and so may need keyspace events
+   * @param monitor whether a client is in {@code MONITOR} mode. Release 0.2.0 neither sends nor
+   *     reads this last flag.
    */
-  record Interest(boolean tracking, boolean events) implements ClientMessage {
+  record Interest(boolean tracking, boolean events, boolean monitor) implements ClientMessage {
 
-    static final Interest NONE = new Interest(false, false);
+    static final Interest NONE = new Interest(false, false, false);
 
     static Interest read(WireReader body) {
-      return new Interest(body.flag(), body.flag());
+      return new Interest(body.flag(), body.flag(), body.hasMore() && body.flag());
+    }
+  }
+
+  /** The number of subscribers that the sender now has for a channel or pattern. */
+  record Subscribers(SubscriptionKind kind, Name name, int count) implements ClientMessage {
+
+    static Subscribers read(WireReader body) {
+      return new Subscribers(
+          SubscriptionKind.values()[body.small()], new Name(body.bytes()), body.small());
     }
   }
 
@@ -42,8 +56,18 @@ sealed interface ClientMessage {
       case Close(long clientId) -> ClientMessageKind.CLOSE.begin(link).number(clientId);
       case Unblock(long clientId, boolean asError) ->
           ClientMessageKind.UNBLOCK.begin(link).number(clientId).flag(asError);
-      case Interest(boolean tracking, boolean events) ->
-          ClientMessageKind.INTEREST.begin(link).flag(tracking).flag(events);
+      case Interest(boolean tracking, boolean events, boolean monitor) -> {
+        Wire out = ClientMessageKind.INTEREST.begin(link).flag(tracking).flag(events);
+        if (monitor) {
+          out.flag(true);
+        }
+      }
+      case Subscribers(SubscriptionKind kind, Name name, int count) ->
+          ClientMessageKind.SUBSCRIBERS
+              .begin(link)
+              .number(kind.ordinal())
+              .bytes(name.bytes())
+              .number(count);
     }
     link.end();
   }

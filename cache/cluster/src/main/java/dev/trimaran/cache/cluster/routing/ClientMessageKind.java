@@ -32,7 +32,11 @@ enum ClientMessageKind {
   /** An audience, a channel and a published message. */
   PUBLISHED,
   /** The time at which a request was made, and the request, which every node runs. */
-  BROADCAST;
+  BROADCAST,
+  /** See {@link ClientMessage.Subscribers}. */
+  SUBSCRIBERS,
+  /** A line for the clients in {@code MONITOR} mode. */
+  MONITORED;
 
   private static final List<ClientMessageKind> ALL = List.of(values());
 

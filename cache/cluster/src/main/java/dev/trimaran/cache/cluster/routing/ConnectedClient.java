@@ -297,7 +297,7 @@ public final class ConnectedClient extends RoutedClient {
   }
 
   boolean rejectIfDown(int vnode, Arguments request) {
-    return router.isDown(vnode) && reject(request, ClusterErrors.DOWN);
+    return router.isDown(vnode) && reject(request, router.queries().unavailable(vnode));
   }
 
   private List<Arguments> wholeTransaction(Arguments exec) {
@@ -394,6 +394,15 @@ public final class ConnectedClient extends RoutedClient {
   @Override
   public boolean unblockRemote(boolean asError) {
     return forwarding.unblock(asError);
+  }
+
+  @Override
+  public boolean isBlockedRemotely() {
+    return queue.stream()
+        .anyMatch(each ->
+            each.blocks
+                && each.state != PendingRequest.State.AWAITING
+                && each.state != PendingRequest.State.DONE);
   }
 
   @Override

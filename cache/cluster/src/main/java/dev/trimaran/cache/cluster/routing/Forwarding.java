@@ -162,7 +162,7 @@ final class Forwarding {
     if (owner == null
         || (oldest.cameBack && peers.table().row(oldest.vnode).epoch() <= oldest.epoch)) {
       if (client.router.isDown(oldest.vnode)) {
-        oldest.fail(ClusterErrors.DOWN);
+        oldest.fail(client.router.queries().unavailable(oldest.vnode));
       }
     } else if (oldest.slot >= 0 && !owner.isSelf()) {
       oldest.fail(ClusterErrors.moved(oldest.slot, owner.facts()));

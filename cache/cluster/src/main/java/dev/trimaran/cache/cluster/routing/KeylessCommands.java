@@ -4,7 +4,10 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.model.Arguments;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeylessCommands {
 
+  /** Commands that would change only one node if they ran inside {@code EXEC}. */
+  private static final Set<String> CHANGING_EVERY_NODE =
+      Set.of("client|kill", "client|unblock", "client|pause", "client|unpause", "slowlog|reset");
+
   private final ConnectedClient client;
   private final Router router;
+
+  /** The query for the {@code INFO} request that is waiting to start, if any. */
+  private NodeQueries.@Nullable Poll totals;
 
   KeylessCommands(ConnectedClient client) {
     this.client = client;
@@ -30,9 +40,17 @@ final class KeylessCommands {
     return switch (route) {
       case DATABASE -> isPerNode ? scatter(spec, request, route) : client.atSlot(0, spec, request);
       case NODE_DATA -> isPerNode ? onThisNode(spec, request) : client.atSlot(0, spec, request);
-      case WAIT, EVERY_NODE, INFO ->
-          router.peers.hasJoined() && Scatter.asksOthers(spec, request, client.redirects)
+      case WAIT ->
+          router.peers.hasJoined() && Scatter.isValidWait(request)
               ? scatter(spec, request, route)
+              : local(spec, request, route);
+      case EVERY_NODE ->
+          coversCluster(spec) ? scatter(spec, request, route) : local(spec, request, route);
+      case RUNNING_SCRIPT ->
+          coversCluster(spec) ? findRunningScript(spec, request) : local(spec, request, route);
+      case INFO ->
+          router.peers.hasJoined() && !client.redirects
+              ? info(spec, request)
               : local(spec, request, route);
       case REFUSED -> client.reject(request, ClusterErrors.NOT_IN_A_CLUSTER);
       case LOCAL, BROADCAST, DEFINITION, EXEC -> local(spec, request, route);
@@ -41,11 +59,17 @@ final class KeylessCommands {
     };
   }
 
+  private boolean coversCluster(CommandSpec spec) {
+    return router.peers.hasJoined()
+        && CommandScopes.of(spec, client.client.session().port()) == CommandScopes.Scope.CLUSTER;
+  }
+
   /** Returns whether a command may be queued in a transaction. */
   boolean isAllowedInTransaction(CommandSpec spec, Route route) {
     return switch (route) {
       case REFUSED, DEFINITION, NODE_DATA -> false;
       case BROADCAST -> spec.name().equals("script|load");
+      case EVERY_NODE -> !coversCluster(spec) || !CHANGING_EVERY_NODE.contains(spec.name());
       case DATABASE -> !router.slots.isSpread();
       default -> true;
     };
@@ -75,6 +99,7 @@ final class KeylessCommands {
     }
     SortedMap<String, String> before =
         route == Route.DEFINITION ? router.routed.definitions() : null;
+    long changes = router.broadcasts.changes();
     Outcome outcome = client.execute(spec, request);
     if (before != null) {
       router.edits.edited(before);
@@ -85,8 +110,81 @@ final class KeylessCommands {
         && !client.redirects) {
       router.broadcasts.send(spec, request);
     }
-    client.answerWhen(router.edits.take());
+    answer(router.edits.take(), changes);
+    return true;
+  }
+
+  /**
+   * Answers a request that has run on this node.
+   *
+   * @param changesBefore {@link Broadcasts#changes} before the request ran
+   */
+  private void answer(PendingRequest.@Nullable Condition stored, long changesBefore) {
     router.broadcasts.checkInterest();
+    if (stored != null || router.broadcasts.changes() == changesBefore) {
+      client.answerWhen(stored);
+      return;
+    }
+    BooleanSupplier isConfirmed = router.broadcasts.confirmation();
+    PendingRequest pending = client.add(PendingRequest.State.AWAITING, PendingRequest.NO_VNODE);
+    byte[] reply = client.takeStaged();
+    client.charge(pending, reply.length);
+    pending.condition =
+        _ -> {
+          if (isConfirmed.getAsBoolean()) {
+            pending.done(reply);
+          }
+          return pending.state == PendingRequest.State.DONE;
+        };
+  }
+
+  /** Runs {@code INFO} on this node, once the other nodes have reported their totals. */
+  private boolean info(CommandSpec spec, Arguments request) {
+    boolean hasKeyspace = InfoTotals.selects(request, "keyspace");
+    if (!router.peers.all().stream().allMatch(NodeQueries::isSupportedBy)) {
+      totals = null;
+      return hasKeyspace ? scatter(spec, request, Route.INFO) : local(spec, request, Route.INFO);
+    }
+    if (!hasKeyspace && !InfoTotals.selects(request, "clients")) {
+      return local(spec, request, Route.INFO);
+    }
+    if (!client.queue.isEmpty()) {
+      return false; // The totals must include the client's earlier writes.
+    }
+    NodeQueries.Poll poll = totals == null ? router.queries().askForTotals() : totals;
+    totals = poll.isComplete() ? null : poll;
+    if (totals == null) {
+      router
+          .engine
+          .counters()
+          .withOtherNodes(InfoTotals.sum(poll.answers()), () -> local(spec, request, Route.INFO));
+    }
+    return totals == null;
+  }
+
+  /** Replies with the answer of a node that is running a script, or else with any answer. */
+  private boolean findRunningScript(CommandSpec spec, Arguments request) {
+    boolean silent = router.routed.dropsReply(client.client);
+    if (!client.admit(request)) {
+      return true;
+    }
+    NodeQueries.Poll poll = router.queries().askAboutScript(spec, client.staged.resp3());
+    PendingRequest pending = client.add(PendingRequest.State.AWAITING, PendingRequest.NO_VNODE);
+    pending.silent = silent;
+    pending.exclusive = true;
+    pending.condition =
+        _ -> {
+          Optional<byte[]> running =
+              poll.answers().stream().filter(NodeReplies::reportsRunningScript).findFirst();
+          if (running.isPresent() || poll.isComplete()) {
+            router.queries().cancel(poll);
+            pending.done(
+                running
+                    .or(() -> poll.answers().stream().findFirst())
+                    .orElseGet(() -> ClusterErrors.bytes(ClusterErrors.DOWN)));
+          }
+          return pending.state == PendingRequest.State.DONE;
+        };
     return true;
   }
 

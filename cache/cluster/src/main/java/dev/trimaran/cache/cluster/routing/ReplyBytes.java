@@ -2,12 +2,13 @@ package dev.trimaran.cache.cluster.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.text.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads the few forms of replies that a {@link Scatter} merges. */
+/** Reads encoded RESP replies of other nodes, so that they can be merged. */
 final class ReplyBytes {
 
   private ReplyBytes() {}
@@ -20,12 +21,12 @@ final class ReplyBytes {
     return reply[0] == '_' || ((reply[0] == '*' || reply[0] == '$') && reply[1] == '-');
   }
 
-  /** An integer, or the length that an array or a string begins with. */
+  /** Returns the value of an integer reply. */
   static long integer(byte[] reply) {
     return number(reply, 0);
   }
 
-  /** The elements of an array, each as a reply. */
+  /** Returns the elements of an array, or the keys and values of a map, each as a reply. */
   static List<byte[]> elements(byte[] array) {
     List<byte[]> elements = new ArrayList<>();
     for (int at = afterLine(array, 0); at < array.length; ) {
@@ -36,7 +37,18 @@ final class ReplyBytes {
     return elements;
   }
 
-  /** A bulk string or a verbatim one. */
+  static void writeArray(List<byte[]> elements, Reply out) {
+    out.array(elements.size());
+    elements.forEach(out::raw);
+  }
+
+  /** Returns the value of a RESP3 double, or of the bulk string that replaces it in RESP2. */
+  static double decimal(byte[] reply) {
+    return Double.parseDouble(
+        reply[0] == ',' ? new String(reply, 1, reply.length - 3, UTF_8) : text(reply));
+  }
+
+  /** Returns the content of a bulk string or a verbatim string. */
   static String text(byte[] reply) {
     int from = afterLine(reply, 0) + (reply[0] == '=' ? "txt:".length() : 0);
     return new String(reply, from, reply.length - 2 - from, UTF_8);
@@ -44,7 +56,12 @@ final class ReplyBytes {
 
   private static int after(byte[] bytes, int at) {
     int end = afterLine(bytes, at);
-    long size = bytes[at] == '$' || bytes[at] == '*' ? number(bytes, at) : -1;
+    long size =
+        switch (bytes[at]) {
+          case '$', '*' -> number(bytes, at);
+          case '%' -> 2 * number(bytes, at);
+          default -> 0;
+        };
     if (bytes[at] == '$') {
       return size < 0 ? end : end + (int) size + 2;
     }

@@ -62,6 +62,7 @@ public final class Router implements Link.Listener {
   final Randomness randomness;
   final TableEdits edits;
   final Broadcasts broadcasts;
+  private final NodeQueries queries;
   private final Supplier<Reply> replies;
   private final Map<Long, ConnectedClient> connected = new LinkedHashMap<>();
   private final Map<Peer, Map<Long, ProxyClient>> proxies = new LinkedHashMap<>();
@@ -97,12 +98,17 @@ public final class Router implements Link.Listener {
     downSeenMs = new long[slots.vnodes()];
     edits = new TableEdits(peers, routed, context.table(), context.notices());
     broadcasts = new Broadcasts(this);
+    queries = new NodeQueries(this);
     ofNode = routed.openProxy(0, new Session(0).outbox());
     routed.connect(broadcasts, broadcasts);
   }
 
   public TableEdits edits() {
     return edits;
+  }
+
+  public NodeQueries queries() {
+    return queries;
   }
 
   public int proxies() {
@@ -205,6 +211,8 @@ public final class Router implements Link.Listener {
             .ifPresent(proxy -> routed.unblock(proxy.client, unblock.asError()));
       }
       case INTEREST -> broadcasts.received(from, ClientMessage.Interest.read(message));
+      case SUBSCRIBERS -> broadcasts.received(from, ClientMessage.Subscribers.read(message));
+      case MONITORED -> broadcasts.receivedMonitored(message);
       case MODIFIED -> broadcasts.receivedModified(message);
       case FLUSHED -> routed.invalidateTracked();
       case PUBLISHED -> broadcasts.receivedPublished(message);
@@ -253,6 +261,7 @@ public final class Router implements Link.Listener {
       }
     });
     broadcasts.tick();
+    queries.tick();
     if (peers.now() - sweptMs >= IDLE_MS / 4) {
       sweptMs = peers.now();
       for (Map<Long, ProxyClient> some : proxies.values()) {

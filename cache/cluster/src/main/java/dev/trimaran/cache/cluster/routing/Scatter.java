@@ -20,10 +20,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -37,8 +35,6 @@ final class Scatter {
   private static final long POLL_MS = 50;
 
   private static final Word COUNT = Word.of("COUNT");
-  private static final Set<String> WITH_KEYSPACE =
-      Set.of("all", "everything", "default", "keyspace");
 
   private final ConnectedClient client;
   private final CommandSpec spec;
@@ -61,20 +57,12 @@ final class Scatter {
     reply.resp3(client.staged.resp3());
   }
 
-  /** Whether a request that is no matter of keys needs the other nodes, and is well formed. */
-  static boolean asksOthers(CommandSpec spec, Arguments request, boolean redirects) {
+  /** Returns whether the arguments of {@code WAIT} are valid. */
+  static boolean isValidWait(Arguments request) {
     View word = new View();
-    return switch (spec.name()) {
-      case "wait" ->
-          word.of(request, 1).isInteger() && word.of(request, 2).isInteger() && word.integer() >= 0;
-      case "info" ->
-          !redirects
-              && (request.count() == 1
-                  || IntStream.range(1, request.count())
-                      .anyMatch(
-                          i -> WITH_KEYSPACE.contains(request.text(i).toLowerCase(Locale.ROOT))));
-      default -> !redirects;
-    };
+    return word.of(request, 1).isInteger()
+        && word.of(request, 2).isInteger()
+        && word.integer() >= 0;
   }
 
   void begin(Route route) {
@@ -324,29 +312,7 @@ final class Scatter {
 
   private void everyNode() {
     askNodes(request);
-    merge(
-        replies -> {
-          List<byte[]> sound = replies.stream().filter(each -> !ReplyBytes.isError(each)).toList();
-          if (sound.isEmpty() || sound.getFirst()[0] == '+') {
-            reply.raw(sound.isEmpty() ? replies.getFirst() : sound.getFirst());
-          } else if (sound.getFirst()[0] == ':') {
-            add(sound);
-          } else {
-            knownToAll(sound.stream().map(ReplyBytes::elements).toList());
-          }
-        },
-        true);
-  }
-
-  private void knownToAll(List<List<byte[]>> byNode) {
-    reply.array(byNode.getFirst().size());
-    IntStream.range(0, byNode.getFirst().size())
-        .forEach(i ->
-            reply.integer(
-                byNode.stream()
-                    .mapToLong(known -> ReplyBytes.integer(known.get(i)))
-                    .min()
-                    .orElse(0)));
+    merge(replies -> NodeReplies.merge(spec, request, replies, reply), true);
   }
 
   /** The figures of this node, but the keys of all. */
@@ -358,7 +324,7 @@ final class Scatter {
             reply.raw(replies.getFirst());
           } else {
             reply.verbatim(
-                KeyspaceInfo.merge(
+                InfoTotals.mergeTexts(
                     replies.stream()
                         .filter(each -> !ReplyBytes.isError(each))
                         .map(ReplyBytes::text)

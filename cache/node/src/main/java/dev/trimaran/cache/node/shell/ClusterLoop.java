@@ -343,15 +343,21 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * Queues a frame from another node. While a Lua script is running past its time limit, frames are
-   * dropped instead. The sender resends them later, unless the cluster has replaced this node by
-   * then.
+   * Queues a frame from another node. While a Lua script is running past its time limit, only pings
+   * and queries such as {@code SCRIPT KILL} are answered, and other frames are dropped. The sender
+   * resends them later, unless the cluster has replaced this node by then.
    */
   @Override
   public void received(String from, byte[] frame) {
     if (!context.script().isBusy()) {
       inbox.add(new Input.Received(from, frame));
       flushSoon();
+      return;
+    }
+    byte[] answer = node.router().queries().answerWhileBusy(frame);
+    if (answer != null) {
+      bus.send(from, Bus.Channel.CONTROL, answer);
+      bus.flush();
     }
   }
 

@@ -68,7 +68,7 @@ public final class ClientLine {
     if (clientState.queuedCount() >= 0) {
       flags.append('x');
     }
-    if (clientState.blocked()) {
+    if (session.isBlocked()) {
       flags.append('b');
     }
     flags.append(clientState.trackingFlags());

@@ -3,11 +3,12 @@ package dev.trimaran.cache.core.commands.pubsub;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.commands.scan.Pattern;
-import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Name;
 import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -43,6 +44,12 @@ public final class PubSub {
 
     /** Returns whether a subscriber on another node may want keyspace events. */
     boolean wantsEvents();
+
+    /** Reports the new number of local subscribers of a channel or pattern. */
+    void subscribersChanged(SubscriptionKind kind, Name name, int subscribers);
+
+    /** Returns the subscriber counts of the other nodes. */
+    Collection<SubscriberCounts> remoteSubscribers();
   }
 
   private static final byte[] MESSAGE = "message".getBytes(US_ASCII);
@@ -100,6 +107,7 @@ public final class PubSub {
   void subscribe(SubscriptionKind kind, Subscriber listener, Name name) {
     if (kind.namesIn(listener.subscriptions()).add(name)) {
       subscribers(kind).computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(listener);
+      reportSubscribers(kind, name);
     }
     confirm(kind, kind.subscribed, listener, name.bytes());
   }
@@ -139,9 +147,35 @@ public final class PubSub {
   private void remove(SubscriptionKind kind, Subscriber listener, Name name) {
     kind.namesIn(listener.subscriptions()).remove(name);
     Set<Subscriber> subscribers = subscribers(kind).get(name);
-    if (subscribers != null && subscribers.remove(listener) && subscribers.isEmpty()) {
-      subscribers(kind).remove(name);
+    if (subscribers != null && subscribers.remove(listener)) {
+      if (subscribers.isEmpty()) {
+        subscribers(kind).remove(name);
+      }
+      reportSubscribers(kind, name);
     }
+  }
+
+  private void reportSubscribers(SubscriptionKind kind, Name name) {
+    if (relay != null) {
+      relay.subscribersChanged(kind, name, subscribers(kind).getOrDefault(name, Set.of()).size());
+    }
+  }
+
+  /** Returns the number of local subscribers of each channel or pattern of the given kind. */
+  public Map<Name, Integer> localCounts(SubscriptionKind kind) {
+    Map<Name, Integer> counts = new LinkedHashMap<>();
+    subscribers(kind).forEach((name, subscribers) -> counts.put(name, subscribers.size()));
+    return counts;
+  }
+
+  /**
+   * Returns the subscriber counts of the other nodes that a session's commands include. Redis
+   * Cluster clients add up the replies of all nodes themselves, so their port includes none.
+   */
+  Collection<SubscriberCounts> remoteCounts(Session session) {
+    return relay == null || session.port() == Session.Port.CLUSTER
+        ? List.of()
+        : relay.remoteSubscribers();
   }
 
   private static void confirm(
@@ -220,19 +254,5 @@ public final class PubSub {
     reply.bulk(channel);
     reply.bulk(message);
     listener.wrote();
-  }
-
-  /**
-   * Returns the names of the channels that have subscriptions of the given kind and match a glob
-   * pattern. The pattern is the argument at {@code patternIndex}; if that argument is absent, every
-   * channel matches.
-   */
-  List<Name> names(SubscriptionKind kind, Arguments args, int patternIndex) {
-    List<Name> names = new ArrayList<>(subscribers(kind).keySet());
-    if (patternIndex < args.count()) {
-      View pattern = new View().of(args, patternIndex);
-      names.removeIf(name -> !Pattern.matches(pattern, new View().of(name.bytes())));
-    }
-    return names;
   }
 }

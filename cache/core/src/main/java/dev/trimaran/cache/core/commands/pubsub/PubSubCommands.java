@@ -6,6 +6,7 @@ import static dev.trimaran.cache.core.commands.spec.Flag.NOSCRIPT;
 import static dev.trimaran.cache.core.commands.spec.Flag.PUBSUB;
 import static dev.trimaran.cache.core.commands.spec.Flag.STALE;
 
+import dev.trimaran.cache.core.commands.scan.Pattern;
 import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.CommandTable;
@@ -17,7 +18,8 @@ import dev.trimaran.cache.core.commands.spec.KeyUse;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Name;
 import dev.trimaran.cache.core.protocol.reply.Reply;
-import java.util.List;
+import dev.trimaran.cache.core.store.packed.View;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -46,24 +48,12 @@ public final class PubSubCommands {
     table.add(
         spec("publish", 3, "2.0.0", PUBSUB, LOADING, STALE, FAST)
             .docs("Publishes a message to a channel.", "channel message")
-            .build(call ->
-                call.reply()
-                    .integer(
-                        pubSub.publish(
-                            PubSub.Audience.CHANNEL,
-                            call.arguments().copy(1),
-                            call.arguments().copy(2)))));
+            .build(call -> commands.publish(call, PubSub.Audience.CHANNEL)));
     table.add(
         spec("spublish", 3, "7.0.0", PUBSUB, LOADING, STALE, FAST)
             .key(KeyUse.CHANNEL)
             .docs("Publishes a message to a shard channel.", "shardchannel message")
-            .build(call ->
-                call.reply()
-                    .integer(
-                        pubSub.publish(
-                            PubSub.Audience.SHARD,
-                            call.arguments().copy(1),
-                            call.arguments().copy(2)))));
+            .build(call -> commands.publish(call, PubSub.Audience.SHARD)));
     table.add(commands.container());
   }
 
@@ -110,7 +100,7 @@ public final class PubSubCommands {
                 "numpat",
                 2,
                 "",
-                call -> call.reply().integer(pubSub.subscribers(SubscriptionKind.PATTERN).size())))
+                call -> call.reply().integer(names(call, SubscriptionKind.PATTERN).size())))
         .with(
             subcommand(
                 "numsub", -2, "[channel ...]", call -> counts(call, SubscriptionKind.CHANNEL)))
@@ -136,13 +126,33 @@ public final class PubSubCommands {
     return CommandSpec.named(name).arity(arity).flags(flags).group(Group.PUBSUB, since);
   }
 
+  private void publish(Call call, PubSub.Audience audience) {
+    byte[] channel = call.arguments().copy(1);
+    long deliveries = pubSub.publish(audience, channel, call.arguments().copy(2));
+    for (SubscriberCounts node : pubSub.remoteCounts(call.session())) {
+      deliveries += node.deliveries(audience, new Name(channel));
+    }
+    call.reply().integer(deliveries);
+  }
+
+  /** Returns the channels or patterns that have subscribers. */
+  private Set<Name> names(Call call, SubscriptionKind kind) {
+    Set<Name> names = new LinkedHashSet<>(pubSub.subscribers(kind).keySet());
+    pubSub.remoteCounts(call.session()).forEach(node -> names.addAll(node.of(kind).keySet()));
+    return names;
+  }
+
   private void channels(Call call, SubscriptionKind kind) {
     if (call.count() > 3) {
       throw new CommandException(
           "ERR unknown subcommand or wrong number of arguments for '%s'. Try PUBSUB HELP."
               .formatted(call.arguments().text(1)));
     }
-    List<Name> names = pubSub.names(kind, call.arguments(), 2);
+    Set<Name> names = names(call, kind);
+    if (call.count() == 3) {
+      View pattern = new View().of(call.arguments(), 2);
+      names.removeIf(name -> !Pattern.matches(pattern, new View().of(name.bytes())));
+    }
     call.reply().array(names.size());
     names.forEach(name -> call.reply().bulk(name.bytes()));
   }
@@ -153,7 +163,11 @@ public final class PubSubCommands {
     for (int i = 2; i < call.count(); i++) {
       Name name = Name.of(call.arguments(), i);
       reply.bulk(name.bytes());
-      reply.integer(pubSub.subscribers(kind).getOrDefault(name, Set.of()).size());
+      long count = pubSub.subscribers(kind).getOrDefault(name, Set.of()).size();
+      for (SubscriberCounts node : pubSub.remoteCounts(call.session())) {
+        count += node.of(kind).getOrDefault(name, 0);
+      }
+      reply.integer(count);
     }
   }
 }

@@ -10,9 +10,10 @@ import java.util.function.ToIntFunction;
 /**
  * The kind of a subscription: to a channel, to a channel pattern, or to a shard channel. The server
  * confirms each subscribe and unsubscribe request with a message that contains a type name and a
- * subscription count. Each constant defines these type names and how the count is computed.
+ * subscription count. Each constant defines these type names and how the count is computed. The
+ * nodes of a cluster exchange the ordinal, so new kinds go at the end.
  */
-enum SubscriptionKind {
+public enum SubscriptionKind {
   CHANNEL("subscribe", "unsubscribe", s -> s.channels, s -> s.channels() + s.patterns()),
   PATTERN("psubscribe", "punsubscribe", s -> s.patterns, s -> s.channels() + s.patterns()),
   SHARD("ssubscribe", "sunsubscribe", s -> s.shards, Subscriptions::shards);

@@ -18,6 +18,7 @@ public final class Counters {
   private final Map<String, LongSupplier> extraFields = new LinkedHashMap<>();
   private final Map<String, Supplier<Map<String, String>>> sections = new TreeMap<>();
   private final List<Runnable> resets = new ArrayList<>();
+  private NodeTotals otherNodes = NodeTotals.NONE;
   private long commands;
   private long errorCount;
 
@@ -66,6 +67,17 @@ public final class Counters {
   /** Returns the sections added by other components, by name. */
   Map<String, Supplier<Map<String, String>>> sections() {
     return sections;
+  }
+
+  /** Runs a request during which {@code INFO} adds the totals of other nodes to its own. */
+  public void withOtherNodes(NodeTotals totals, Runnable request) {
+    otherNodes = totals;
+    request.run();
+    otherNodes = NodeTotals.NONE;
+  }
+
+  NodeTotals otherNodes() {
+    return otherNodes;
   }
 
   /** Adds an action to run on each {@link #reset}. */

@@ -4,7 +4,6 @@ import dev.trimaran.cache.core.commands.settings.Percentiles;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.CommandStats;
 import dev.trimaran.cache.core.store.keyspace.Databases;
-import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -139,18 +138,9 @@ final class InfoCounts {
 
   private void keyspace(InfoText text) {
     text.section("Keyspace");
-    for (int i = 0; i < server.databases().count(); i++) {
-      Keyspace keys = server.databases().database(i);
-      if (keys.size() > 0) {
-        text.line(
-            "db" + i,
-            String.format(
-                Locale.ROOT,
-                "keys=%d,expires=%d,avg_ttl=%d",
-                keys.size(),
-                keys.volatileSize(),
-                keys.averageTtlMs()));
-      }
-    }
+    new NodeTotals(0, NodeTotals.keys(server.databases()))
+        .plus(server.counters().otherNodes())
+        .databases()
+        .forEach((number, keys) -> text.line("db" + number, keys.infoValue()));
   }
 }

@@ -67,10 +67,10 @@ final class InfoSections {
   }
 
   private void clients(InfoText text) {
-    long blocked = 0;
+    long blocked = server.counters().otherNodes().blockedClients();
     long timed = 0;
     for (Session session : server.sessions().all()) {
-      blocked += session.clientState().blocked() ? 1 : 0;
+      blocked += session.isBlocked() ? 1 : 0;
       timed += session.clientState().hasTimeout() ? 1 : 0;
     }
     text.section("Clients")

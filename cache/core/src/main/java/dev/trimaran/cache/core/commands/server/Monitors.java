@@ -19,10 +19,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Monitors {
 
+  /** Connects the monitors to the other nodes of a cluster. */
+  public interface Relay {
+
+    /** Returns whether another node has a monitor. */
+    boolean hasMonitors();
+
+    /** Sends a line to the nodes that have a monitor. */
+    void send(String line);
+
+    /** Returns whether a request only repeats one that the client's own node has reported. */
+    boolean isRepeated(Session from, CommandSpec spec);
+  }
+
   private final LongUnaryOperator micros;
   private final Set<Session> sessions = new LinkedHashSet<>();
   private final List<String> deferredLines = new ArrayList<>();
   private @Nullable Session requester;
+  private @Nullable Relay relay;
 
   /**
    * Creates an empty set of monitors.
@@ -33,8 +47,28 @@ public final class Monitors {
     this.micros = micros;
   }
 
+  public void relay(Relay newRelay) {
+    relay = newRelay;
+  }
+
+  /** Returns whether there is no monitor on this node or on any other. */
   public boolean isEmpty() {
-    return sessions.isEmpty();
+    return sessions.isEmpty() && (relay == null || !relay.hasMonitors());
+  }
+
+  /** Returns whether a monitor on this node receives the requests of other nodes. */
+  public boolean wantsRemoteLines() {
+    return !sessions.isEmpty() && sessions.stream().anyMatch(Monitors::receivesRemoteLines);
+  }
+
+  /** Redis Cluster clients monitor each node separately. */
+  private static boolean receivesRemoteLines(Session session) {
+    return session.port() != Session.Port.CLUSTER && !session.isClosing();
+  }
+
+  /** Delivers the line for a request that has run on another node. */
+  public void deliver(String line) {
+    sessions.stream().filter(Monitors::receivesRemoteLines).forEach(each -> send(each, line));
   }
 
   void add(Session session) {
@@ -53,14 +87,16 @@ public final class Monitors {
    * must already have redacted any passwords with {@link Secrets}.
    */
   public void send(Session from, CommandSpec spec, Arguments request) {
-    if (!spec.is(Flag.ADMIN) && !spec.is(Flag.SKIP_MONITOR)) {
+    if (!spec.is(Flag.ADMIN)
+        && !spec.is(Flag.SKIP_MONITOR)
+        && (relay == null || !relay.isRepeated(from, spec))) {
       broadcast(from, request);
     }
   }
 
   /** Sends a request to the monitors regardless of its command flags. */
   public void broadcast(Session from, Arguments request) {
-    if (sessions.isEmpty()) {
+    if (isEmpty()) {
       return;
     }
     long now = micros.applyAsLong(from.lastRequestMs());
@@ -75,6 +111,9 @@ public final class Monitors {
             from.inScript() ? "lua" : from.outbox().remoteAddress()));
     for (int i = 0; i < request.count(); i++) {
       line.append(' ').append(Quoted.of(request.copy(i)));
+    }
+    if (relay != null && relay.hasMonitors()) {
+      relay.send(line.toString());
     }
     for (Session session : sessions) {
       if (session.isClosing()) {

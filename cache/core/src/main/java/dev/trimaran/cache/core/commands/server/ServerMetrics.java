@@ -57,7 +57,7 @@ public final class ServerMetrics {
     Databases databases = server.databases();
     long blocked = 0;
     for (Session session : server.sessions().all()) {
-      blocked += session.clientState().blocked() ? 1 : 0;
+      blocked += session.isBlocked() ? 1 : 0;
     }
     Map<String, Long> fields = new HashMap<>();
     fields.put("connected_clients", (long) server.sessions().count());

@@ -30,6 +30,11 @@ public interface Outbox {
     return false;
   }
 
+  /** Returns whether this client waits in a blocking command that was sent to another node. */
+  default boolean isBlockedRemotely() {
+    return false;
+  }
+
   /** Returns the client's address and TCP port, as shown by {@code CLIENT LIST}. */
   default String remoteAddress() {
     return "127.0.0.1:0";

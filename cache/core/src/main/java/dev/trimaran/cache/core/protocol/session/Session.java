@@ -81,6 +81,11 @@ public final class Session {
     return clientState.channels() + clientState.patterns() + clientState.shards() > 0;
   }
 
+  /** Returns whether the client waits in a blocking command, on this node or on another. */
+  public boolean isBlocked() {
+    return clientState.blocked() || outbox.isBlockedRemotely();
+  }
+
   public int database() {
     return database;
   }
