@@ -6,11 +6,12 @@ import dev.trimaran.cache.core.protocol.session.Consistency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The condition of a reply: all that it rests on is on enough members, and for a read with QUORUM a
- * quorum has confirmed the primary since.
+ * The replication progress that a reply waits for. See {@link ReplyConditions}.
  *
- * @param level of a write; null for a read, which waits for a quorum whatever {@code min-copies} is
- * @param round the stamp that a quorum must answer; 0 for none
+ * @param version the primary's version that enough replicas must have
+ * @param level the consistency of a write; null for a read, which waits for a quorum regardless of
+ *     {@code min-copies}
+ * @param round the probe round that a quorum must answer, or 0 for none
  */
 record Awaited(
     Peers peers,
@@ -29,12 +30,12 @@ record Awaited(
   @Override
   public boolean isMet(PendingRequest request) {
     if (holds()) {
-      request.state = PendingRequest.State.DONE;
-    } else if (primary.hasEnded() && !request.writes) {
-      request.comeBack();
+      request.release();
+    } else if (primary.hasEnded() && !request.writes()) {
+      request.interrupt();
     } else if (primary.hasEnded() || peers.now() - sinceMs >= peers.rules().patienceMs()) {
-      request.fail(request.writes ? ClusterErrors.UNSURE : ClusterErrors.DOWN);
+      request.fail(request.writes() ? ClusterErrors.UNSURE : ClusterErrors.DOWN);
     }
-    return request.state != PendingRequest.State.AWAITING;
+    return request.state() != PendingRequest.State.AWAITING;
   }
 }

@@ -1,50 +1,47 @@
 package dev.trimaran.cache.cluster.routing;
 
-import dev.trimaran.cache.cluster.link.Peer;
-import dev.trimaran.cache.cluster.replication.Primary;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
-import dev.trimaran.cache.core.commands.spec.Flag;
-import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.model.Word;
-import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.protocol.session.Session;
-import dev.trimaran.cache.core.store.packed.View;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client with a connection to this node: finds out where each of its requests must run. */
+/**
+ * A client whose connection is on this node. This class applies backpressure to the connection and
+ * passes each request to {@link KeyedCommands} or {@link KeylessCommands}.
+ */
 public final class ConnectedClient extends RoutedClient {
 
-  /** No request begins while replies of so many bytes wait, or so many requests are elsewhere. */
-  private static final long MOST_QUEUED_BYTES = 1 << 20;
+  /** No request starts while the queued replies use this much memory. */
+  private static final long MAX_QUEUED_BYTES = 1 << 20;
 
-  private static final int MOST_SENT = 256;
-  private static final Arguments MULTI = Arguments.of("MULTI");
-  private static final Word SELECT = Word.of("SELECT");
+  /** No request starts while this many requests are unanswered at other nodes. */
+  private static final int MAX_FORWARDED = 256;
 
-  /** Whether it has come to the cluster port, and is told where to go. */
+  /** Whether the client uses the cluster port, where it is redirected with {@code MOVED}. */
   final boolean redirects;
 
   final Forwarding forwarding = new Forwarding(this);
   final OpenTransaction transaction = new OpenTransaction();
-
-  /** The virtual nodes that it has written to, for {@code WAIT}. */
-  final BitSet written = new BitSet();
+  final WrittenVNodes written = new WrittenVNodes(peers, router.slots.vnodes());
 
   private final KeylessCommands keyless = new KeylessCommands(this);
+  private final KeyedCommands keyed = new KeyedCommands(this, keyless);
   private final Outbox connection;
 
-  /** The next request, which cannot begin yet. */
+  /** The next request, if it cannot start yet. */
   private @Nullable Arguments held;
 
-  private boolean halted;
+  /** The time from which the timeout of {@link #held} is measured. */
+  private long heldSinceMs;
+
+  /** Whether the connection has stopped reading and waits for {@link Outbox#unblocked}. */
+  private boolean suspended;
+
+  /** Whether the connection closes as soon as the queued replies have been sent. */
   private boolean closing;
 
   ConnectedClient(Router router, Outbox connection, Session.Port port) {
@@ -62,18 +59,17 @@ public final class ConnectedClient extends RoutedClient {
     return connection;
   }
 
-  /** Whether replies will follow, other than that to a request which waits for a key. */
+  /** Returns whether replies will follow, not counting one to a request that waits for a key. */
   public boolean owesReplies() {
     PendingRequest oldest = queue.peekFirst();
-    return oldest == null
-        ? held != null
-        : !oldest.blocks || oldest.state == PendingRequest.State.AWAITING;
+    return oldest == null ? held != null : !oldest.waitsForKey();
   }
 
   /**
-   * Begins a request, which is valid until this returns.
+   * Starts a request. The arguments need to stay valid only until this method returns.
    *
-   * @return whether the next may follow; else the connection waits for {@link Outbox#unblocked}
+   * @return whether the next request may follow; if not, the connection waits for {@link
+   *     Outbox#unblocked}
    */
   public boolean request(Arguments request) {
     if (router.routed.isBusy()) {
@@ -83,18 +79,19 @@ public final class ConnectedClient extends RoutedClient {
     }
     if (!begin(request)) {
       held = request.detached();
+      heldSinceMs = peers.now();
       router.attend(this);
     }
-    halted = !mayBegin();
-    return !halted;
+    suspended = !mayBegin();
+    return !suspended;
   }
 
   private boolean mayBegin() {
     return held == null
         && !closing
         && !isExclusive()
-        && queuedBytes < MOST_QUEUED_BYTES
-        && forwarding.sent() < MOST_SENT;
+        && queuedBytes() < MAX_QUEUED_BYTES
+        && forwarding.openCount() < MAX_FORWARDED;
   }
 
   @Override
@@ -102,12 +99,12 @@ public final class ConnectedClient extends RoutedClient {
     Arguments next = held;
     if (next != null && begin(next)) {
       held = null;
-      connection.wrote(); // A client that has closed its side may now be owed nothing.
+      connection.wrote(); // A half-closed connection may now have no reply to wait for.
     }
     if (closing && queue.isEmpty()) {
       connection.close();
-    } else if (halted && mayBegin()) {
-      halted = false;
+    } else if (suspended && mayBegin()) {
+      suspended = false;
       connection.unblocked();
     }
   }
@@ -117,105 +114,71 @@ public final class ConnectedClient extends RoutedClient {
     return held != null;
   }
 
-  /** Runs, sends or refuses a request; false where it must wait. */
+  /** Runs, forwards or rejects a request. Returns false if the request must wait. */
   private boolean begin(Arguments request) {
     if (staged.length() > 0) {
-      answerStaged(); // A message has come first.
+      answerStaged(); // A push message arrived before this request.
     }
     CommandSpec spec = router.routed.find(request);
     if (spec == null || !client.session().authenticated()) {
       return keyless.local(spec, request, Route.LOCAL);
     }
     if (router.routed.isPaused(client, spec, request, peers.wallMs())) {
+      heldSinceMs = peers.now(); // As in Redis, a timeout starts after CLIENT PAUSE has ended.
       return false;
     }
     Route route = Route.of(spec, request);
-    if (client.queuedCount() >= 0) {
-      return route == Route.EXEC ? exec(spec, request) : enqueue(spec, request, route);
+    if (isInTransaction()) {
+      return route == Route.EXEC ? keyed.exec(spec, request) : keyed.enqueue(spec, request, route);
     }
     return switch (route) {
-      case KEYS, SPLIT, POP, WATCH -> ofKeys(spec, request, route);
-      case SHARD -> ofShard(spec, request);
+      case KEYS, SPLIT, POP, WATCH -> keyed.begin(spec, request, route);
+      case SHARD -> keyed.beginSharded(spec, request);
       default -> keyless.begin(spec, request, route);
     };
   }
 
   /** Runs a request on this node's engine, and leaves its reply staged. */
   Outcome execute(@Nullable CommandSpec spec, Arguments request) {
-    boolean wasQueueing = client.queuedCount() >= 0;
+    boolean wasQueueing = isInTransaction();
     Outcome outcome = router.run(this, request);
     boolean unwatches =
         spec != null
             && outcome == Outcome.SUCCEEDED
             && (spec.name().equals("unwatch") || spec.name().equals("reset"));
-    if (unwatches || (wasQueueing && client.queuedCount() < 0)) {
+    if (unwatches || (wasQueueing && !isInTransaction())) {
       transaction.end();
     }
     forwarding.sessionChanged();
     return outcome;
   }
 
+  /** Answers a request with an error, without running it. Always returns true. */
   boolean reject(Arguments request, CommandException error) {
-    boolean wasQueueing = client.queuedCount() >= 0;
+    boolean wasQueueing = isInTransaction();
     router.routed.reject(client, request, staged, error, peers.wallMs());
-    if (wasQueueing && client.queuedCount() < 0) {
+    if (wasQueueing && !isInTransaction()) {
       endTransaction();
     }
     answerStaged();
     return true;
   }
 
-  private void endTransaction() {
+  void endTransaction() {
     transaction.end();
     forwarding.sessionChanged();
   }
 
-  /** Messages reach all nodes; clients of Redis Cluster still expect to be sent to the primary. */
-  private boolean ofShard(CommandSpec spec, Arguments request) {
-    int slot =
-        !redirects
-            ? RequestSlots.NONE
-            : spec.name().equals("spublish") ? RequestSlots.of(request, 1) : slot(spec, request);
-    CommandException error = misdirection(slot);
-    return error == null ? keyless.local(spec, request, Route.LOCAL) : reject(request, error);
+  boolean isInTransaction() {
+    return client.queuedCount() >= 0;
   }
 
-  private @Nullable CommandException misdirection(int slot) {
-    if (slot == RequestSlots.SEVERAL) {
-      return ClusterErrors.CROSS_SLOT;
-    }
-    Peer owner = redirects && slot >= 0 ? router.owner(router.slots.vnode(slot)) : null;
-    return owner == null || owner.isSelf() ? null : ClusterErrors.moved(slot, owner.facts());
+  /** Starts a request on the primary of a slot. Returns false if the request must wait. */
+  boolean atSlot(int slot, CommandSpec spec, Arguments request) {
+    return keyed.atSlot(slot, spec, request);
   }
 
-  /** In a whole cluster any slot will do, and only {@code MOVED} needs one. */
-  private int slot(CommandSpec spec, Arguments request) {
-    if (router.slots.isSpread()) {
-      return RequestSlots.of(spec, request);
-    }
-    int first = redirects ? KeyPositions.first(spec, request) : 0;
-    return first == 0 ? 0 : RequestSlots.of(request, first);
-  }
-
-  private int withTransaction(int slot) {
-    boolean keeps = !router.slots.isSpread() && transaction.slot != RequestSlots.NONE;
-    return keeps ? transaction.slot : RequestSlots.join(transaction.slot, slot);
-  }
-
-  private boolean ofKeys(CommandSpec spec, Arguments request, Route route) {
-    int slot = route == Route.WATCH ? withTransaction(slot(spec, request)) : slot(spec, request);
-    if (slot >= 0) {
-      return atSlot(slot, spec, request);
-    }
-    if (slot == RequestSlots.NONE) {
-      return keyless.local(spec, request, Route.LOCAL);
-    }
-    boolean isSplit = !redirects && (route == Route.SPLIT || route == Route.POP);
-    return isSplit
-        ? keyless.scatter(spec, request, route)
-        : reject(request, ClusterErrors.CROSS_SLOT);
-  }
-
+  /** Checks a request that will run on another node. If it may not run, answers with the error. */
   boolean admit(Arguments request) {
     boolean admitted = router.routed.admit(client, request, staged, peers.wallMs());
     if (!admitted) {
@@ -224,148 +187,34 @@ public final class ConnectedClient extends RoutedClient {
     return admitted;
   }
 
-  private boolean enqueue(CommandSpec spec, Arguments request, Route route) {
-    if (router.routed.runsImmediately(spec)) {
-      return keyless.local(spec, request, Route.LOCAL);
-    }
-    if (!keyless.isAllowedInTransaction(spec, route)) {
-      return reject(request, ClusterErrors.NOT_IN_A_TRANSACTION);
-    }
-    boolean hasKeys = KeylessCommands.needsPrimary(route);
-    int slot = hasKeys ? withTransaction(slot(spec, request)) : transaction.slot;
-    boolean needsConnection = transaction.needsConnection || Route.needsConnection(spec);
-    CommandException error =
-        needsConnection && slot != RequestSlots.NONE ? ClusterErrors.MIXED : misdirection(slot);
-    if (error != null) {
-      return reject(request, error);
-    }
-    transaction.slot = slot;
-    transaction.needsConnection = needsConnection;
-    transaction.writes |= Route.mayWrite(spec);
-    runLocal(request);
-    return true;
-  }
-
-  private boolean exec(CommandSpec spec, Arguments request) {
-    int slot = transaction.slot;
-    if (transaction.watches > 0
-        && peers.table().row(router.slots.vnode(slot)).epoch() != transaction.epoch) {
-      router.routed.invalidateWatch(client);
-    }
-    return slot == RequestSlots.NONE || router.routed.willAbort(client)
-        ? keyless.local(spec, request, Route.LOCAL)
-        : atSlot(slot, spec, request);
-  }
-
-  /** A request for the primary of a slot. */
-  boolean atSlot(int slot, CommandSpec spec, Arguments request) {
-    int vnode = router.slots.vnode(slot);
-    Peer owner = router.owner(vnode);
-    Primary primary = router.primaries.of(vnode);
-    if (owner == null || (owner.isSelf() && (primary == null || !primary.serves()))) {
-      return rejectIfDown(vnode, request);
-    }
-    router.isUp(vnode);
-    if (redirects && !owner.isSelf()) {
-      return reject(request, ClusterErrors.moved(slot, owner.facts()));
-    }
-    boolean isExec = client.queuedCount() >= 0;
-    boolean writes = isExec ? transaction.writes : Route.mayWrite(spec);
-    if (!forwarding.isInOrder()) {
-      return false;
-    }
-    if (primary != null && owner.isSelf()) {
-      if (forwarding.isWith(owner) || (writes && primary.isCongested())) {
-        return false;
-      }
-      if (writes && primary.lacksCopies() && consistency().write() != Consistency.Level.ONE) {
-        return reject(request, ClusterErrors.NO_REPLICAS);
-      }
-      here(primary, slot, spec, request, writes);
-    } else {
-      elsewhere(vnode, spec, request, writes);
-    }
-    if (writes) {
-      written.set(vnode);
-    }
-    if (isExec) {
-      endTransaction();
-    } else if (spec.name().equals("watch")) {
-      transaction.watched(slot, peers.table().row(vnode).epoch());
-    }
-    return true;
-  }
-
+  /** Rejects a request that has waited too long for a primary. Returns false if it should wait. */
   boolean rejectIfDown(int vnode, Arguments request) {
     return router.isDown(vnode) && reject(request, router.queries().unavailable(vnode));
   }
 
-  private List<Arguments> wholeTransaction(Arguments exec) {
-    List<Arguments> all = new ArrayList<>(List.of(MULTI));
-    all.addAll(router.routed.queued(client));
-    all.add(exec.detached());
-    return all;
+  /** Returns when the request that is now starting arrived, which may be before it was held. */
+  long startedMs() {
+    return held == null ? peers.now() : heldSinceMs;
   }
 
-  private void here(
-      Primary primary, int slot, CommandSpec spec, Arguments request, boolean writes) {
-    if (spec.name().equals("watch")) {
-      runLocal(request);
-      return;
-    }
-    List<Arguments> ofExec = client.queuedCount() >= 0 ? wholeTransaction(request) : null;
-    byte[] context = forwarding.context();
-    PendingRequest pending = runAt(primary, spec, request, writes);
-    if (pending != null && (pending.blocks || !writes)) {
-      pending.requests = ofExec == null ? List.of(request.detached()) : ofExec;
-      pending.context = context;
-      pending.watches = ofExec == null ? 0 : transaction.watches;
-      pending.slot = redirects ? slot : RequestSlots.NONE;
-    }
-  }
-
-  private void elsewhere(int vnode, CommandSpec spec, Arguments request, boolean writes) {
-    boolean isExec = client.queuedCount() >= 0;
-    List<Arguments> requests = isExec ? wholeTransaction(request) : List.of(request.detached());
-    boolean silent = router.routed.dropsReply(client);
-    if (!admit(request)) {
-      return;
-    }
-    PendingRequest pending = forwarding.add(vnode, requests, writes, forwarding.context());
-    pending.silent = silent;
-    pending.blocks = spec.is(Flag.BLOCKING);
-    pending.exclusive = pending.blocks;
-    if (isExec) {
-      pending.watches = transaction.watches;
-      followSelect(pending);
-    }
-    forwarding.send(pending);
-  }
-
-  /** A transaction that runs elsewhere may select a database for this connection. */
-  private void followSelect(PendingRequest exec) {
-    View number = new View();
-    for (Arguments queued : exec.requests) {
-      if (queued.is(0, SELECT)
-          && number.of(queued, 1).isInteger()
-          && number.integer() >= 0
-          && number.integer() < router.engine.databases().count()) {
-        int database = (int) number.integer();
-        exec.exclusive = true;
-        exec.then =
-            () -> {
-              if (exec.reply[0] == '*' && exec.reply[1] != '-') {
-                client.session().database(database);
-                forwarding.sessionChanged();
-              }
-            };
-      }
-    }
+  void wroteTo(int vnode) {
+    written.add(vnode, consistency().write());
   }
 
   @Override
-  void resend(PendingRequest oldest) {
+  boolean resend(PendingRequest oldest) {
     forwarding.resend(oldest);
+    return oldest.isDone();
+  }
+
+  @Override
+  void resolved(PendingRequest blockedRequest, Arguments absolute) {
+    blockedRequest.resolve(absolute);
+  }
+
+  @Override
+  void checkForwarded(int sent) {
+    forwarding.check(sent);
   }
 
   @Override
@@ -377,13 +226,13 @@ public final class ConnectedClient extends RoutedClient {
 
   @Override
   void deliver(PendingRequest done) {
-    if (!done.silent) {
-      connection.reply().raw(done.reply);
+    if (!done.isSilent()) {
+      connection.reply().raw(done.reply());
     }
     connection.wrote();
   }
 
-  // The engine's outbox.
+  // Methods of Outbox, which the engine calls.
 
   @Override
   public void close() {
@@ -398,11 +247,7 @@ public final class ConnectedClient extends RoutedClient {
 
   @Override
   public boolean isBlockedRemotely() {
-    return queue.stream()
-        .anyMatch(each ->
-            each.blocks
-                && each.state != PendingRequest.State.AWAITING
-                && each.state != PendingRequest.State.DONE);
+    return queue.stream().anyMatch(PendingRequest::waitsForKey);
   }
 
   @Override
@@ -422,12 +267,12 @@ public final class ConnectedClient extends RoutedClient {
 
   @Override
   public long outputBytes() {
-    return connection.outputBytes() + queuedBytes;
+    return connection.outputBytes() + queuedBytes();
   }
 
   @Override
   public long heldBytes() {
-    return connection.heldBytes() + queuedBytes + staged.array().length;
+    return connection.heldBytes() + queuedBytes() + staged.array().length;
   }
 
   @Override

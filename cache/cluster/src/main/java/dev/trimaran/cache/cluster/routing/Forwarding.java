@@ -3,192 +3,298 @@ package dev.trimaran.cache.cluster.routing;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of one client that run at proxy clients, and those that must be sent again. */
+/** Sends one client's requests to proxy clients, and sends them again when a primary changes. */
 final class Forwarding {
 
-  private final ConnectedClient client;
+  private static final long OUT_OF_ORDER = -1;
+  private static final Word GETLEASE = Word.of("GETLEASE");
+  private static final CommandException UNBLOCKED =
+      new CommandException("UNBLOCKED client unblocked via CLIENT UNBLOCK");
 
-  /** By peer, in their order; a proxy client answers in that order. */
+  /** A {@code CLIENT UNBLOCK} that still applies if the primary returns the request. */
+  private record Cancellation(PendingRequest request, boolean asError) {}
+
+  private final ConnectedClient client;
+  private final Router router;
+  private final Peers peers;
+
+  /** The unanswered requests at each peer, oldest first. A proxy answers in this order. */
   private final Map<Peer, ArrayDeque<PendingRequest>> open = new LinkedHashMap<>();
 
-  private int sent;
+  /** The total number of requests in {@link #open}. */
+  private int openCount;
+
+  /** The encoded {@link SessionContext}, or null if the session may have changed. */
   private byte @Nullable [] context;
 
-  /** {@link Peers#changes} when the queue was last empty; -1 once a request waits to be sent. */
+  /**
+   * The value of {@link Peers#changes} when the client's queue was last empty, or {@link
+   * #OUT_OF_ORDER} if a request has had to wait for a primary since then.
+   */
   private long orderedAt;
+
+  private @Nullable Cancellation cancellation;
 
   Forwarding(ConnectedClient client) {
     this.client = client;
+    router = client.router;
+    peers = client.peers;
   }
 
-  int sent() {
-    return sent;
+  int openCount() {
+    return openCount;
   }
 
-  boolean isWith(Peer peer) {
-    return sent > 0 && open.containsKey(peer) && !open.get(peer).isEmpty();
+  boolean hasOpenRequestsAt(Peer peer) {
+    return openCount > 0 && open.containsKey(peer) && !open.get(peer).isEmpty();
   }
 
   void sessionChanged() {
     context = null;
   }
 
-  /** All of the session that a request depends on, as it is now. */
+  /** Returns the client's current {@link SessionContext}, encoded. */
   byte[] context() {
     if (context == null) {
+      Session session = client.client.session();
       context =
-          ProxyClient.context(
-              client.client.session(),
-              client.staged.resp3(),
-              client.consistency(),
-              client.transaction.number);
+          new SessionContext(
+                  session.identity().name(),
+                  client.remoteAddress(),
+                  session.name(),
+                  session.database(),
+                  client.staged.resp3(),
+                  session.noTouch(),
+                  session.wantsExport(),
+                  client.consistency(),
+                  client.transaction.number())
+              .encode();
     }
     return context;
   }
 
   /**
-   * Whether a new request cannot overtake an earlier one. After anything has changed in the cluster
-   * that is known only when all earlier ones are answered.
+   * Returns whether a new request is certain not to overtake an earlier one. After any change in
+   * the cluster, this is certain only when all earlier requests have been answered.
    */
   boolean isInOrder() {
     if (client.queue.isEmpty()) {
-      orderedAt = client.peers.changes();
+      orderedAt = peers.changes();
     }
-    return orderedAt == client.peers.changes();
+    return orderedAt == peers.changes();
   }
 
-  PendingRequest add(int vnode, List<Arguments> requests, boolean writes, byte[] itsContext) {
-    PendingRequest pending = client.add(PendingRequest.State.UNSENT, vnode);
-    pending.requests = requests;
-    pending.writes = writes;
-    pending.context = itsContext;
-    for (int i = 0; i < requests.size(); i++) {
-      client.charge(pending, requests.get(i).span());
+  /**
+   * Appends an unsent request to the client's queue.
+   *
+   * @param sinceMs the time from which the request's timeout is measured
+   */
+  PendingRequest add(int vnode, Replay replay, boolean writes, long sinceMs) {
+    PendingRequest pending = client.add(vnode, sinceMs, writes);
+    pending.keep(replay);
+    for (int i = 0; i < replay.requests().size(); i++) {
+      client.charge(pending, replay.requests().get(i).span());
     }
     return pending;
   }
 
-  /** Sends it to the primary of its virtual node; it stays unsent where there is none. */
+  /** Sends a request to the primary of its virtual node. It stays unsent if there is none. */
   void send(PendingRequest pending) {
-    Peer owner = client.router.owner(pending.vnode);
+    Peer owner = router.owner(pending.vnode());
     if (owner == null) {
-      orderedAt = -1;
+      orderedAt = OUT_OF_ORDER;
     } else {
-      pending.epoch = client.peers.table().row(pending.vnode).epoch();
       send(pending, owner);
     }
   }
 
   void send(PendingRequest pending, Peer to) {
-    Peers peers = client.peers;
-    long waitedMs = pending.blocks ? pending.waitedMs + peers.now() - pending.sinceMs : 0;
-    ProxyClient.forward(
-        to.clients(),
-        client.client.session().id(),
-        pending,
-        peers.table().definitions().number(),
-        waitedMs);
-    pending.state = PendingRequest.State.SENT;
-    pending.cameBack = false;
+    int vnode = pending.vnode();
+    pending.sent(vnode == PendingRequest.NO_VNODE ? 0 : peers.table().row(vnode).epoch());
+    ForwardedRequest.send(to.clients(), clientId(), pending, peers);
     open.computeIfAbsent(to, _ -> new ArrayDeque<>()).add(pending);
-    sent++;
-    client.router.sentTo(to, 1);
+    openCount++;
+    router.countOpenRequests(to, 1);
   }
 
+  /** Handles a {@code REPLY} message. */
   void replied(Peer from, WireReader message) {
-    PendingRequest pending = requireNonNull(open.get(from)).remove();
-    sent--;
-    client.router.sentTo(from, -1);
-    if (message.flag()) {
-      pending.done(message.rest().copy());
-      client.charge(pending, pending.reply.length);
-      if (pending.then != null) {
-        pending.then.run();
+    ArrayDeque<PendingRequest> unanswered = requireNonNull(open.get(from));
+    switch (ReplyStatus.read(message)) {
+      case ANSWERED -> answered(takeOldest(from, unanswered), message.rest().copy());
+      case RETURNED -> {
+        orderedAt = OUT_OF_ORDER;
+        if (ReplyStatus.supportsResolved(from)) {
+          takeOldest(from, unanswered).returned();
+        } else {
+          takeOldest(from, unanswered).interrupt(); // The request may have been blocked there.
+        }
       }
-    } else {
-      pending.comeBack();
-      orderedAt = -1;
+      case RESOLVED -> {
+        Arguments absolute = new Arguments();
+        message.request(absolute);
+        unanswered.getLast().resolve(absolute.detached());
+      }
     }
-    client.router.attend(client);
   }
 
-  /** The replies of a peer will not come. A write may have run; a read can be sent again. */
+  private PendingRequest takeOldest(Peer from, ArrayDeque<PendingRequest> unanswered) {
+    openCount--;
+    router.countOpenRequests(from, -1);
+    router.attend(client);
+    return unanswered.remove();
+  }
+
+  private void answered(PendingRequest pending, byte[] reply) {
+    if (pending.isResolved() && Arrays.equals(reply, ClusterErrors.bytes(ClusterErrors.DOWN))) {
+      pending.fail(StreamPositions.LOST);
+    } else {
+      pending.done(reply);
+    }
+    client.charge(pending, reply.length);
+    int database = pending.replay().selects();
+    if (database != Replay.SAME_DATABASE
+        && !ReplyBytes.isError(reply)
+        && !ReplyBytes.isNull(reply)) {
+      client.client.session().database(database);
+      sessionChanged();
+    }
+  }
+
+  /** Handles the loss of a link: the peer's replies will never arrive. */
   void lost(Peer peer) {
     ArrayDeque<PendingRequest> unanswered = open.remove(peer);
     if (unanswered == null) {
       return;
     }
     for (PendingRequest pending : unanswered) {
-      if (pending.writes || pending.vnode == PendingRequest.NO_VNODE) {
-        pending.fail(ClusterErrors.UNSURE);
-      } else {
-        pending.state = PendingRequest.State.UNSENT;
-        orderedAt = -1;
+      pending.linkLost();
+      if (pending.needsSending()) {
+        orderedAt = OUT_OF_ORDER;
       }
     }
-    sent -= unanswered.size();
-    client.router.attend(client);
+    openCount -= unanswered.size();
+    router.attend(client);
   }
 
+  /**
+   * Sends the client's oldest request again, ends it, or leaves it waiting for a primary.
+   *
+   * <ol>
+   *   <li>A transaction with watched keys is aborted, because the new primary has not watched them.
+   *   <li>A request that was cancelled with {@code CLIENT UNBLOCK} does not block again.
+   *   <li>A request is not repeated after a later write of the same client may have run. A read
+   *       would otherwise see that write.
+   *   <li>A returned request waits for a later epoch, because its old primary would return it
+   *       again.
+   *   <li>A client of the cluster port is redirected, unless it would repeat {@code $}; see {@link
+   *       StreamPositions}.
+   *   <li>The request carries the time that it has already waited, so its timeout does not restart.
+   * </ol>
+   */
   void resend(PendingRequest oldest) {
-    Peers peers = client.peers;
-    orderedAt = -1;
-    if (oldest.watches > 0) {
-      oldest.done((client.staged.resp3() ? "_\r\n" : "*-1\r\n").getBytes(US_ASCII));
+    orderedAt = OUT_OF_ORDER;
+    Replay replay = oldest.replay();
+    if (replay.watches() > 0) {
+      oldest.done(nullArray());
       return;
     }
-    for (PendingRequest later : client.queue) {
-      if (later.writes
-          && later.vnode == oldest.vnode
-          && later.state != PendingRequest.State.UNSENT) {
-        // The read would see a write that its client has sent after it.
-        if (later.state != PendingRequest.State.SENT) {
-          oldest.fail(ClusterErrors.DOWN);
-        }
-        return;
-      }
+    if (endIfCancelled(oldest) || isOvertaken(oldest)) {
+      return;
     }
-    Peer owner = client.router.owner(oldest.vnode);
-    if (owner == null
-        || (oldest.cameBack && peers.table().row(oldest.vnode).epoch() <= oldest.epoch)) {
-      if (client.router.isDown(oldest.vnode)) {
-        oldest.fail(client.router.queries().unavailable(oldest.vnode));
+    int vnode = oldest.vnode();
+    Peer owner = router.owner(vnode);
+    boolean isReturned = oldest.state() == PendingRequest.State.RETURNED;
+    if (owner == null || (isReturned && peers.table().row(vnode).epoch() <= oldest.epoch())) {
+      if (router.isDown(vnode)) {
+        oldest.fail(router.queries().unavailable(vnode));
       }
-    } else if (oldest.slot >= 0 && !owner.isSelf()) {
-      oldest.fail(ClusterErrors.moved(oldest.slot, owner.facts()));
+    } else if (replay.redirectSlot() >= 0 && !owner.isSelf() && !oldest.isResolved()) {
+      oldest.fail(ClusterErrors.moved(replay.redirectSlot(), owner.facts()));
     } else {
-      send(oldest);
+      send(oldest, owner);
     }
   }
 
-  /** {@code CLIENT UNBLOCK}; false where no request is blocked elsewhere. */
-  boolean unblock(boolean asError) {
-    for (Map.Entry<Peer, ArrayDeque<PendingRequest>> each : open.entrySet()) {
-      if (!each.getValue().isEmpty() && each.getValue().getLast().blocks) {
-        new ClientMessage.Unblock(client.client.session().id(), asError)
-            .send(each.getKey().clients());
+  /** Returns whether a later write has run or may still run. Fails the request if it has run. */
+  private boolean isOvertaken(PendingRequest oldest) {
+    for (PendingRequest later : client.queue) {
+      if (later.writes() && later.vnode() == oldest.vnode() && !later.needsSending()) {
+        if (later.state() != PendingRequest.State.SENT) {
+          oldest.fail(ClusterErrors.DOWN);
+        }
         return true;
       }
     }
     return false;
   }
 
-  /** The client has gone: so do its proxy clients. */
+  private boolean endIfCancelled(PendingRequest oldest) {
+    Cancellation cancelled = cancellation;
+    if (cancelled == null || cancelled.request() != oldest) {
+      return false;
+    }
+    if (cancelled.asError()) {
+      oldest.done(ClusterErrors.bytes(UNBLOCKED));
+    } else if (!oldest.replay().requests().getLast().is(0, GETLEASE)) {
+      oldest.done(nullArray()); // GETLEASE has another timeout reply, which only a primary writes.
+    }
+    cancellation = null;
+    return oldest.isDone();
+  }
+
+  private byte[] nullArray() {
+    return (client.staged.resp3() ? "_\r\n" : "*-1\r\n").getBytes(US_ASCII);
+  }
+
+  /** Applies {@code CLIENT UNBLOCK}. Returns false if no forwarded request waits for a key. */
+  boolean unblock(boolean asError) {
+    for (Map.Entry<Peer, ArrayDeque<PendingRequest>> each : open.entrySet()) {
+      PendingRequest newest = each.getValue().peekLast();
+      if (newest != null && newest.waitsForKey()) {
+        cancellation = new Cancellation(newest, asError);
+        new ClientMessage.Unblock(clientId(), asError).send(each.getKey().clients());
+        return true;
+      }
+    }
+    PendingRequest last = client.queue.peekLast();
+    if (last != null && last.waitsForKey() && last.needsSending()) {
+      cancellation = new Cancellation(last, asError);
+      return true;
+    }
+    return false;
+  }
+
+  /** Closes the client's proxies after its connection has closed. */
   void close() {
     open.forEach((peer, unanswered) -> {
-      client.router.sentTo(peer, -unanswered.size());
-      new ClientMessage.Close(client.client.session().id()).send(peer.clients());
+      router.countOpenRequests(peer, -unanswered.size());
+      new ClientMessage.Close(clientId()).send(peer.clients());
     });
     open.clear();
+    openCount = 0;
+  }
+
+  private long clientId() {
+    return client.client.session().id();
+  }
+
+  /** Verifies that the open requests are the {@code sent} requests in the client's queue. */
+  void check(int sent) {
+    Checks.that(sent == openCount, "each forwarded request is open at one peer", sent, openCount);
   }
 }

@@ -126,16 +126,12 @@ final class KeylessCommands {
       return;
     }
     BooleanSupplier isConfirmed = router.broadcasts.confirmation();
-    PendingRequest pending = client.add(PendingRequest.State.AWAITING, PendingRequest.NO_VNODE);
-    byte[] reply = client.takeStaged();
-    client.charge(pending, reply.length);
-    pending.condition =
-        _ -> {
-          if (isConfirmed.getAsBoolean()) {
-            pending.done(reply);
-          }
-          return pending.state == PendingRequest.State.DONE;
-        };
+    client.awaitStaged(pending -> {
+      if (isConfirmed.getAsBoolean()) {
+        pending.release();
+      }
+      return pending.isDone();
+    });
   }
 
   /** Runs {@code INFO} on this node, once the other nodes have reported their totals. */
@@ -169,22 +165,23 @@ final class KeylessCommands {
       return true;
     }
     NodeQueries.Poll poll = router.queries().askAboutScript(spec, client.staged.resp3());
-    PendingRequest pending = client.add(PendingRequest.State.AWAITING, PendingRequest.NO_VNODE);
-    pending.silent = silent;
-    pending.exclusive = true;
-    pending.condition =
-        _ -> {
-          Optional<byte[]> running =
-              poll.answers().stream().filter(NodeReplies::reportsRunningScript).findFirst();
-          if (running.isPresent() || poll.isComplete()) {
-            router.queries().cancel(poll);
-            pending.done(
-                running
-                    .or(() -> poll.answers().stream().findFirst())
-                    .orElseGet(() -> ClusterErrors.bytes(ClusterErrors.DOWN)));
-          }
-          return pending.state == PendingRequest.State.DONE;
-        };
+    PendingRequest pending = client.add();
+    if (silent) {
+      pending.markSilent();
+    }
+    pending.markExclusive();
+    pending.await(_ -> {
+      Optional<byte[]> running =
+          poll.answers().stream().filter(NodeReplies::reportsRunningScript).findFirst();
+      if (running.isPresent() || poll.isComplete()) {
+        router.queries().cancel(poll);
+        pending.done(
+            running
+                .or(() -> poll.answers().stream().findFirst())
+                .orElseGet(() -> ClusterErrors.bytes(ClusterErrors.DOWN)));
+      }
+      return pending.isDone();
+    });
     return true;
   }
 

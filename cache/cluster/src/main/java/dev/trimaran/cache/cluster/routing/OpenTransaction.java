@@ -1,25 +1,55 @@
 package dev.trimaran.cache.cluster.routing;
 
-/** What the node of a connection knows of its open transaction: where it must run. */
+/**
+ * What the node that holds a connection knows about the connection's watched keys and queued
+ * commands. This determines where {@code EXEC} must run.
+ */
 final class OpenTransaction {
 
-  /** Changes whenever one ends; a proxy client then forgets what it has watched. */
-  long number;
+  private long number;
+  private int slot = RequestSlots.NONE;
+  private int watches;
+  private int watchEpoch;
+  private boolean writes;
+  private boolean needsConnection;
 
-  /** Of all that is watched or queued. */
-  int slot = RequestSlots.NONE;
+  /** Returns a number that changes when a transaction ends. A proxy then clears its watches. */
+  long number() {
+    return number;
+  }
 
-  int watches;
+  /** Returns the slot of all watched and queued keys, or {@link RequestSlots#NONE}. */
+  int slot() {
+    return slot;
+  }
 
-  /** The epoch of the first {@code WATCH}: a later one counts as a change of every watched key. */
-  int epoch;
+  int watches() {
+    return watches;
+  }
 
-  boolean writes;
-  boolean needsConnection;
+  /** Returns whether keys were watched under another primary, which may have missed changes. */
+  boolean hasWatchesBefore(int epoch) {
+    return watches > 0 && watchEpoch != epoch;
+  }
 
-  void watched(int inSlot, int inEpoch) {
+  boolean writes() {
+    return writes;
+  }
+
+  /** Returns whether a queued command can run only on the node that holds the connection. */
+  boolean needsConnection() {
+    return needsConnection;
+  }
+
+  void watched(int inSlot, int epoch) {
     slot = inSlot;
-    epoch = watches++ == 0 ? inEpoch : epoch;
+    watchEpoch = watches++ == 0 ? epoch : watchEpoch;
+  }
+
+  void queued(int inSlot, boolean mayWrite, boolean onConnection) {
+    slot = inSlot;
+    writes |= mayWrite;
+    needsConnection |= onConnection;
   }
 
   void end() {

@@ -1,102 +1,303 @@
 package dev.trimaran.cache.cluster.routing;
 
-import dev.trimaran.cache.cluster.replication.Primary;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A request whose reply has not left yet, or a message behind one. */
+/**
+ * An entry in a client's reply queue: a request whose reply has not been sent yet, or a push
+ * message that waits behind such a request.
+ *
+ * <pre>{@code
+ *             +--- forwarded ---> SENT ------ reply ------+
+ *             |                                           v
+ * UNSENT -----+--- ran here ----> AWAITING -- condition -> DONE
+ * RETURNED    |                      ^                    ^
+ *             +--- blocked here -> BLOCKED                |
+ *             +--- has parts ---> MERGING ----------------+
+ *
+ * SENT, BLOCKED, AWAITING -- the primary changed --> RETURNED
+ * SENT -------------------- the link was lost ----> UNSENT
+ * }</pre>
+ *
+ * A request goes back to {@code UNSENT} or {@code RETURNED} only if it has changed no data. A
+ * request in any state can fail, which makes it {@code DONE}.
+ */
 final class PendingRequest {
 
-  /** The virtual node of a request that is meant for a node. */
+  /** The virtual node of a request that is addressed to a node. */
   static final int NO_VNODE = -1;
 
-  private static final byte[] NOTHING = new byte[0];
+  private static final byte[] NO_REPLY = new byte[0];
 
   enum State {
-    /** It has not run, or may run again; it is sent when it is its client's oldest. */
+    /** The request may be sent to the current primary. */
     UNSENT,
-    /** It is with a proxy client. */
+    /** The primary of {@link #epoch} will never answer, so the request waits for a later epoch. */
+    RETURNED,
+    /** The request is at a proxy client. */
     SENT,
-    /** It waits for a key here. */
+    /** The request waits for a key on this node. */
     BLOCKED,
-    /** It has run here, and its reply waits for {@link #condition}. */
+    /** The request has run on this node, and its reply waits for a {@link Condition}. */
     AWAITING,
-    /** It stands for the requests before it, and {@link #then} makes its reply of theirs. */
+    /** The request waits for the replies to its parts, which precede it in the queue. */
     MERGING,
+    /** The reply is final. */
     DONE
   }
 
-  /** What a reply waits for. */
+  /** Whether the request names a stream position that depends on when the request runs. */
+  private enum Position {
+    /** It does not. */
+    ABSOLUTE,
+    /** It contains {@code $}, and no primary has confirmed which ID that means. */
+    RELATIVE,
+    /** The client sent {@code $}, and {@link #replay} contains the ID that it meant. */
+    RESOLVED
+  }
+
+  /** An event that a reply waits for. It is polled while the request is first in its queue. */
   interface Condition {
 
-    /** Whether the wait is over; may change the reply or the state of the request. */
+    /**
+     * Returns whether the wait is over. In that case, the method has called {@link #release},
+     * {@link #done}, {@link #fail} or {@link #interrupt}.
+     */
     boolean isMet(PendingRequest request);
   }
 
-  State state;
-  final int vnode;
-  final long sinceMs;
+  private final int vnode;
+  private final long sinceMs;
+  private final boolean writes;
+  private State state = State.UNSENT;
+  private Position position = Position.ABSOLUTE;
 
-  /** Run together, and answered by the reply to the last; empty where they cannot run again. */
-  List<Arguments> requests = List.of();
+  /** Not null while the state is {@code SENT}. */
+  private @Nullable Replay replay;
 
-  boolean writes;
-  boolean blocks;
+  /** Not null exactly while the state is {@code AWAITING} or {@code MERGING}. */
+  private @Nullable Condition condition;
 
-  /** Its {@code EXEC} follows so many {@code WATCH}. */
-  int watches;
+  /** The epoch in which the request was last sent or run. */
+  private int epoch;
 
-  /** Whether no later request of its client begins before its reply. */
-  boolean exclusive;
+  private byte[] reply = NO_REPLY;
+  private long chargedBytes;
 
-  boolean isBehindExclusive;
+  // Properties that are set once and never cleared.
+  private boolean blocking;
+  private boolean exclusive;
+  private boolean silent;
 
-  /** Whether its reply goes to no client. */
-  boolean silent;
-
-  /** The epoch that it was last meant for; it goes only to a later one where it has come back. */
-  int epoch;
-
-  boolean cameBack;
-
-  /** Milliseconds that a blocking request has waited before it was made. */
-  long waitedMs;
-
-  /** The slot for {@code MOVED}, where its client wants that; else negative. */
-  int slot = RequestSlots.NONE;
-
-  /** All of its session that it depends on. */
-  byte[] context = NOTHING;
-
-  @Nullable Primary primary;
-  @Nullable Condition condition;
-  @Nullable Runnable then;
-  long notBeforeMs;
-  byte[] reply = NOTHING;
-
-  /** What it counts for in its client's queue. */
-  long bytes;
-
-  PendingRequest(State state, int vnode, long sinceMs) {
-    this.state = state;
+  /**
+   * Creates an unsent request.
+   *
+   * @param sinceMs the time from which the request's timeout is measured
+   */
+  PendingRequest(int vnode, long sinceMs, boolean writes) {
     this.vnode = vnode;
     this.sinceMs = sinceMs;
+    this.writes = writes;
+  }
+
+  State state() {
+    return state;
+  }
+
+  boolean isDone() {
+    return state == State.DONE;
+  }
+
+  /** Returns whether the request must still be sent, for the first time or again. */
+  boolean needsSending() {
+    return state == State.UNSENT || state == State.RETURNED;
+  }
+
+  /** Returns whether this is a blocking command that has no result yet. */
+  boolean waitsForKey() {
+    return blocking && state != State.AWAITING && state != State.DONE;
+  }
+
+  int vnode() {
+    return vnode;
+  }
+
+  long sinceMs() {
+    return sinceMs;
+  }
+
+  boolean writes() {
+    return writes;
+  }
+
+  int epoch() {
+    return epoch;
+  }
+
+  Replay replay() {
+    return requireNonNull(replay);
+  }
+
+  byte[] reply() {
+    return reply;
+  }
+
+  /** Returns the memory that this entry adds to its client's output buffer size. */
+  long chargedBytes() {
+    return chargedBytes;
+  }
+
+  boolean isExclusive() {
+    return exclusive;
+  }
+
+  boolean isSilent() {
+    return silent;
+  }
+
+  /** Returns whether the client sent {@code $} and {@link #replay} has an ID in its place. */
+  boolean isResolved() {
+    return position == Position.RESOLVED;
+  }
+
+  // Properties.
+
+  /** Marks a command that may wait for a key. */
+  void markBlocking() {
+    blocking = true;
+  }
+
+  /** Prevents later requests of the client from starting before this request is answered. */
+  void markExclusive() {
+    exclusive = true;
+  }
+
+  /** Withholds the reply from the client. */
+  void markSilent() {
+    silent = true;
+  }
+
+  /** Marks a blocking {@code XREAD} that contains {@code $}. */
+  void markRelative() {
+    position = Position.RELATIVE;
+  }
+
+  void charge(long bytes) {
+    chargedBytes += bytes;
+  }
+
+  /** Keeps what is needed to send the request to a primary. */
+  void keep(Replay requests) {
+    replay = requests;
+  }
+
+  /** Replaces a request that contains {@code $} with one that contains the ID that it meant. */
+  void resolve(Arguments absolute) {
+    Checks.that(position == Position.RELATIVE, "a relative position is resolved only once");
+    position = Position.RESOLVED;
+    replay = replay == null ? null : replay.withRequest(absolute);
+  }
+
+  // Transitions.
+
+  void sent(int inEpoch) {
+    state = State.SENT;
+    epoch = inEpoch;
+  }
+
+  /** The request has run on this node and waits for a key. */
+  void blocked(int inEpoch) {
+    state = State.BLOCKED;
+    epoch = inEpoch;
+    blocking = true;
+    exclusive = true;
+  }
+
+  /** The request has run on this node, and {@code result} may be sent once a condition is met. */
+  void await(int inEpoch, byte[] result, Condition until) {
+    state = State.AWAITING;
+    epoch = inEpoch;
+    reply = result;
+    condition = until;
+  }
+
+  /** The request waits for a condition, which supplies the reply. */
+  void await(Condition until) {
+    await(epoch, NO_REPLY, until);
+  }
+
+  /** The request has been split, and {@code merge} builds its reply from those of its parts. */
+  void mergeWith(Condition merge) {
+    state = State.MERGING;
+    condition = merge;
+  }
+
+  /** Evaluates the condition that the request waits for, if there is one. */
+  void poll() {
+    if (condition != null) {
+      condition.isMet(this);
+    }
+  }
+
+  /** Makes the reply that was given to {@link #await} final. */
+  void release() {
+    done(reply);
   }
 
   void done(byte[] answer) {
     state = State.DONE;
     reply = answer;
+    condition = null;
   }
 
+  /**
+   * Ends the request with an error. A request that was sent with {@code $} and has already run gets
+   * an error that clients do not retry automatically, because a retry could skip entries.
+   */
   void fail(CommandException error) {
-    done(ClusterErrors.bytes(error));
+    done(ClusterErrors.bytes(isResolved() ? StreamPositions.LOST : error));
   }
 
-  /** It has not run in its epoch, and never will. */
-  void comeBack() {
-    state = State.UNSENT;
-    cameBack = true;
+  /** The primary has returned the request, which can safely run in a later epoch. */
+  void returned() {
+    state = State.RETURNED;
+    reply = NO_REPLY;
+    condition = null;
+  }
+
+  /** The request may have run without changing data, and its epoch ended before it was answered. */
+  void interrupt() {
+    if (position == Position.RELATIVE) {
+      fail(StreamPositions.LOST);
+    } else {
+      returned();
+    }
+  }
+
+  /** The link was lost after the request was sent, so whether the request ran is unknown. */
+  void linkLost() {
+    Checks.that(state == State.SENT, "only a forwarded request can be lost with its link");
+    if (writes || vnode == NO_VNODE) {
+      fail(ClusterErrors.UNSURE);
+    } else if (position == Position.RELATIVE) {
+      fail(StreamPositions.LOST);
+    } else {
+      state = State.UNSENT;
+    }
+  }
+
+  void check() {
+    Checks.that(
+        (condition != null) == (state == State.AWAITING || state == State.MERGING),
+        "a request has a condition exactly while it is awaiting or merging");
+    Checks.that(state != State.SENT || replay != null, "a forwarded request can be sent again");
+    Checks.that(
+        state != State.BLOCKED || (exclusive && vnode != NO_VNODE),
+        "a blocked request is exclusive and belongs to a virtual node");
+    Checks.that(!writes || position == Position.ABSOLUTE, "only reads have a relative position");
   }
 }

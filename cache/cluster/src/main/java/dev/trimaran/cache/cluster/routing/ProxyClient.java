@@ -2,7 +2,7 @@ package dev.trimaran.cache.cluster.routing;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.trimaran.cache.cluster.link.Link;
+import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
@@ -11,37 +11,19 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Session;
-import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stands for a client of another node: an ordinary client here, whose requests and replies cross a
- * link. So transactions, blocking and rights need no second implementation.
+ * Represents a client of another node. To the engine it is an ordinary client, whose requests and
+ * replies happen to cross a link. Transactions, blocking and permissions therefore need no second
+ * implementation.
  */
 final class ProxyClient extends RoutedClient {
 
-  /**
-   * Requests that run together.
-   *
-   * @param definitions the number of the users and functions that its node had
-   * @param waitedMs how long a blocking request has waited elsewhere
-   * @param watches how many {@code WATCH} must have run here before
-   */
-  private record Forwarded(
-      int vnode,
-      int epoch,
-      long definitions,
-      long waitedMs,
-      int watches,
-      byte[] context,
-      List<Arguments> requests) {}
-
   private final Peer origin;
-  private final ArrayDeque<Forwarded> input = new ArrayDeque<>();
+  private final ArrayDeque<ForwardedRequest> input = new ArrayDeque<>();
   private byte[] context = new byte[0];
   private String user = "";
   private String address = "";
@@ -54,51 +36,10 @@ final class ProxyClient extends RoutedClient {
     this.origin = origin;
   }
 
-  /** Writes what {@link #received} reads. */
-  static void forward(Link link, long id, PendingRequest pending, long definitions, long waitedMs) {
-    Wire out = ClientMessageKind.REQUEST.begin(link).number(id);
-    out.number(pending.vnode + 1L).number(pending.epoch).number(definitions).number(waitedMs);
-    out.number(pending.watches).bytes(pending.context);
-    for (int i = 0; i < pending.requests.size(); i++) {
-      out.request(0, pending.requests.get(i));
-    }
-    link.end();
-  }
-
-  /**
-   * All of a session that its requests depend on.
-   *
-   * @param transaction changes when what it has watched is forgotten
-   */
-  static byte[] context(Session session, boolean resp3, Consistency levels, long transaction) {
-    Wire out =
-        new Wire()
-            .text(session.identity().name())
-            .text(session.outbox().remoteAddress())
-            .text(session.name());
-    out.number(session.database()).flag(resp3).flag(session.noTouch()).flag(session.wantsExport());
-    return out.number(levels.write().ordinal())
-        .number(levels.read().ordinal())
-        .number(transaction)
-        .copy();
-  }
-
+  /** Handles a {@code REQUEST} message. */
   void received(WireReader message) {
-    int vnode = message.small() - 1;
-    int epoch = message.small();
-    long definitions = message.number();
-    long waitedMs = message.number();
-    int watched = message.small();
-    View theirs = message.view(new View());
-    byte[] last = input.isEmpty() ? context : input.getLast().context();
-    byte[] same = theirs.contentEquals(new View().of(last)) ? last : theirs.copy();
-    WireReader rest = new WireReader(message.rest().copy());
-    List<Arguments> requests = new ArrayList<>(1);
-    while (rest.hasMore()) {
-      requests.add(new Arguments());
-      rest.request(requests.getLast());
-    }
-    input.add(new Forwarded(vnode, epoch, definitions, waitedMs, watched, same, requests));
+    byte[] previous = input.isEmpty() ? context : input.getLast().context();
+    input.add(ForwardedRequest.read(message, previous, peers.now()));
     usedMs = peers.now();
     proceed();
     if (isHeld()) {
@@ -114,20 +55,22 @@ final class ProxyClient extends RoutedClient {
   }
 
   private boolean mayBegin() {
-    return !closed && !isExclusive() && origin.clients().underWay() <= peers.rules().backlogBytes();
+    return !isClosed()
+        && !isExclusive()
+        && origin.clients().underWay() <= peers.rules().backlogBytes();
   }
 
   @Override
   boolean isHeld() {
-    return !input.isEmpty() && blocked == null;
+    return !input.isEmpty() && !isBlockedHere();
   }
 
-  /** Runs it, refuses it or sends it back; false where it must wait. */
-  private boolean begin(Forwarded next) {
+  /** Runs, rejects or returns a request. Returns false if the request must wait. */
+  private boolean begin(ForwardedRequest next) {
     Arguments last = next.requests().getLast();
     CommandSpec spec = router.routed.find(last);
     if (spec == null) {
-      return refuse(ClusterErrors.NOT_IN_A_CLUSTER); // It is one of a later release.
+      return reject(ClusterErrors.NOT_IN_A_CLUSTER); // The command is from a later release.
     }
     if (peers.table().definitions().number() < next.definitions()
         || router.routed.isPaused(client, spec, last, peers.wallMs())) {
@@ -140,17 +83,14 @@ final class ProxyClient extends RoutedClient {
       return true;
     }
     if (peers.table().row(next.vnode()).epoch() > next.epoch()) {
-      add(PendingRequest.State.UNSENT, next.vnode());
+      add(next.vnode(), next.startedMs(), false).returned();
       return true;
     }
     Primary primary = router.primaries.of(next.vnode());
     if (primary == null || primary.epoch() != next.epoch() || !primary.serves()) {
-      return router.isDown(next.vnode()) && refuse(ClusterErrors.DOWN);
+      return router.isDown(next.vnode()) && reject(ClusterErrors.DOWN);
     }
-    boolean writes =
-        next.requests().stream()
-            .map(router.routed::find)
-            .anyMatch(each -> each == null || Route.mayWrite(each));
+    boolean writes = Route.mayWrite(spec) || queuesWrite(next.requests());
     if (writes && primary.isCongested()) {
       return false;
     }
@@ -160,16 +100,27 @@ final class ProxyClient extends RoutedClient {
     return true;
   }
 
-  private boolean refuse(CommandException error) {
+  /** Returns whether a request before the final {@code EXEC} may write. */
+  private boolean queuesWrite(List<Arguments> requests) {
+    for (int i = 0; i < requests.size() - 1; i++) {
+      CommandSpec spec = router.routed.find(requests.get(i));
+      if (spec == null || Route.mayWrite(spec)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean reject(CommandException error) {
     staged.refused(error);
     answerStaged();
     return true;
   }
 
-  private void run(Primary primary, CommandSpec spec, Forwarded next, boolean writes) {
-    router.isUp(primary.vnode());
-    if (writes && primary.lacksCopies() && consistency().write() != Consistency.Level.ONE) {
-      refuse(ClusterErrors.NO_REPLICAS);
+  private void run(Primary primary, CommandSpec spec, ForwardedRequest next, boolean writes) {
+    router.markUp(primary.vnode());
+    if (writes && lacksReplicas(primary)) {
+      reject(ClusterErrors.NO_REPLICAS);
       return;
     }
     Arguments last = next.requests().getLast();
@@ -185,55 +136,49 @@ final class ProxyClient extends RoutedClient {
         watches++;
         runLocal(last);
       }
-      case WAIT -> await(primary, last);
-      default -> {
-        runAt(primary, spec, last, writes);
-        if (client.isBlocked() && next.waitedMs() > 0) {
-          router.routed.shortenWait(client, next.waitedMs());
-        }
-      }
+      case WAIT -> awaitReplicas(primary, last, next.startedMs());
+      default -> runAt(primary, spec, last, writes, next.startedMs());
     }
   }
 
-  /** {@code WAIT} for one virtual node; its node has checked the numbers. */
-  private void await(Primary primary, Arguments request) {
-    long copies = Long.parseLong(request.text(1));
+  /** Runs {@code WAIT} for one virtual node. The client's node has validated the arguments. */
+  private void awaitReplicas(Primary primary, Arguments request, long startedMs) {
+    long wanted = Long.parseLong(request.text(1));
     long timeoutMs = Long.parseLong(request.text(2));
     long version = primary.last();
-    PendingRequest pending = add(PendingRequest.State.AWAITING, primary.vnode());
-    pending.condition =
-        _ -> {
-          int having = primary.copiesWith(version);
-          if (having >= copies || (timeoutMs > 0 && peers.now() - pending.sinceMs >= timeoutMs)) {
-            pending.done((":" + having + "\r\n").getBytes(US_ASCII));
+    PendingRequest.Condition replicated =
+        waiting -> {
+          int replicas = primary.copiesWith(version);
+          if (replicas >= wanted || (timeoutMs > 0 && peers.now() - startedMs >= timeoutMs)) {
+            waiting.done((":" + replicas + "\r\n").getBytes(US_ASCII));
           } else if (primary.hasEnded()) {
-            pending.comeBack();
+            waiting.interrupt();
           }
-          return pending.state != PendingRequest.State.AWAITING;
+          return waiting.state() != PendingRequest.State.AWAITING;
         };
+    add(primary.vnode(), startedMs, false).await(replicated);
   }
 
   /**
-   * Takes on the state of its client; false, with an error as the reply, where its user is unknown.
+   * Applies the client's session state. If the client's user does not exist on this node, answers
+   * with an error and returns false.
    */
-  private boolean adopt(byte[] next) {
-    if (next != context) {
-      context = next;
-      WireReader in = new WireReader(next);
+  private boolean adopt(byte[] encoded) {
+    if (encoded != context) {
+      context = encoded;
+      SessionContext next = SessionContext.decode(encoded);
       Session session = client.session();
-      user = in.text();
-      address = in.text();
-      session.name(in.text());
-      session.database(in.small());
-      staged.resp3(in.flag());
-      session.noTouch(in.flag());
-      session.wantsExport(in.flag());
-      session.consistency(
-          new Consistency(
-              Consistency.Level.values()[in.small()], Consistency.Level.values()[in.small()]));
-      forgetWatches(in.number());
+      user = next.user();
+      address = next.address();
+      session.name(next.name());
+      session.database(next.database());
+      staged.resp3(next.resp3());
+      session.noTouch(next.noTouch());
+      session.wantsExport(next.wantsExport());
+      session.consistency(next.consistency());
+      forgetWatches(next.transaction());
     }
-    return router.routed.actAs(client, user) || !refuse(ClusterErrors.NO_USER);
+    return router.routed.actAs(client, user) || !reject(ClusterErrors.NO_USER);
   }
 
   private void forgetWatches(long present) {
@@ -244,7 +189,7 @@ final class ProxyClient extends RoutedClient {
     transaction = present;
   }
 
-  /** Whether it can end: its next request brings all that it knows. */
+  /** Returns whether the proxy can be closed. The next request would restore all of its state. */
   boolean isIdle(long forMs) {
     return queue.isEmpty() && input.isEmpty() && watches == 0 && peers.now() - usedMs > forMs;
   }
@@ -255,32 +200,47 @@ final class ProxyClient extends RoutedClient {
       staged.clear();
       staged.refused(CommandErrors.OUT_OF_MEMORY);
     }
-    reply(true).raw(staged.array(), 0, staged.length());
+    reply(ReplyStatus.ANSWERED).raw(staged.array(), 0, staged.length());
     origin.clients().end();
     staged.clear();
   }
 
   @Override
   void deliver(PendingRequest done) {
-    reply(!done.cameBack).raw(done.reply, 0, done.cameBack ? 0 : done.reply.length);
+    ReplyStatus status = done.isDone() ? ReplyStatus.ANSWERED : ReplyStatus.RETURNED;
+    reply(status).raw(done.reply(), 0, done.reply().length);
     origin.clients().end();
   }
 
-  private Wire reply(boolean hasRun) {
+  private Wire reply(ReplyStatus status) {
     return ClientMessageKind.REPLY
         .begin(origin.clients())
         .number(client.session().id())
-        .flag(hasRun);
+        .number(status.ordinal());
   }
 
-  /** Its own node sends it again. */
+  /** Returns the request to the client's node, which sends it again. */
   @Override
-  void resend(PendingRequest oldest) {
-    oldest.cameBack = true;
-    oldest.state = PendingRequest.State.DONE;
+  boolean resend(PendingRequest oldest) {
+    return true;
   }
 
-  /** Only its own node ends its client. */
+  /** If the client's node cannot receive the IDs, the request fails when the primary changes. */
+  @Override
+  void resolved(PendingRequest blockedRequest, Arguments absolute) {
+    if (ReplyStatus.supportsResolved(origin)) {
+      blockedRequest.resolve(absolute);
+      reply(ReplyStatus.RESOLVED).request(0, absolute);
+      origin.clients().end();
+    }
+  }
+
+  @Override
+  void checkForwarded(int sent) {
+    Checks.that(sent == 0, "a proxy never forwards a request");
+  }
+
+  /** Does nothing, because only the client's node closes the client. */
   @Override
   public void close() {}
 

@@ -1,53 +1,57 @@
 package dev.trimaran.cache.cluster.routing;
 
-import static java.util.Objects.requireNonNull;
-
+import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.replication.Primary;
-import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
-import dev.trimaran.cache.core.commands.spec.Flag;
-import dev.trimaran.cache.core.commands.spec.KeyArgument;
-import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.engine.Client;
+import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Outbox;
-import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of the engine in a cluster. It runs requests at a primary on this node, and keeps their
- * replies in order until they may leave.
+ * A client of the engine in a cluster. It runs requests on this node's primaries, and keeps the
+ * replies in request order until they may be sent.
  */
 abstract sealed class RoutedClient implements Outbox permits ConnectedClient, ProxyClient {
 
-  /** What a waiting reply counts for beside its bytes. */
-  private static final int PENDING_BYTES = 256;
+  /** The estimated memory of a queue entry, not counting its request and reply. */
+  private static final int ENTRY_OVERHEAD_BYTES = 256;
+
+  /** The request that waits for a key on this node, and the primary on which it ran. */
+  private record Blocked(PendingRequest request, Primary primary) {}
+
+  /** The blocked request without {@code $}. It is valid once {@code replicated} holds. */
+  private record Resolution(Arguments absolute, Awaited replicated) {}
 
   final Router router;
   final Peers peers;
   final Client client;
 
-  /** The engine writes here; the bytes then leave, or wait in the queue. */
+  /** The buffer that the engine writes to. Its bytes are then sent or moved into the queue. */
   final Reply staged;
 
   final ArrayDeque<PendingRequest> queue = new ArrayDeque<>();
-  long queuedBytes;
-  boolean closed;
 
-  /** Whether the router looks at it at its next flush. */
-  boolean attended;
+  /** The sum of {@link PendingRequest#chargedBytes} over the queue. */
+  private long queuedBytes;
 
-  /** The request that is blocked here. */
-  @Nullable PendingRequest blocked;
+  private boolean closed;
 
-  private final View key = new View();
+  /** Whether the router will call {@link #review} during its next flush. */
+  private boolean scheduled;
+
+  private @Nullable Blocked blocked;
+
+  /** Not null only while {@link #blocked} is not null. */
+  private @Nullable Resolution resolution;
 
   @SuppressWarnings("NullAway") // The engine does not use the outbox of a client that it opens.
   RoutedClient(Router router, Reply staged, Function<Outbox, Client> open) {
@@ -57,19 +61,26 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     client = open.apply(this);
   }
 
-  /** Passes on what is staged; nothing waits before it. */
+  /** Sends the staged bytes. The queue is empty. */
   abstract void deliverStaged();
 
+  /** Sends the result of a request that has left the queue. */
   abstract void deliver(PendingRequest done);
 
-  /** Decides on the oldest request, which is {@code UNSENT}; it may stay so. */
-  abstract void resend(PendingRequest oldest);
+  /** Handles the oldest request, which needs sending. Returns whether it leaves the queue. */
+  abstract boolean resend(PendingRequest oldest);
 
-  /** Goes on with the requests that have not begun. */
+  /** Records the meaning of {@code $} in the blocked request; see {@link StreamPositions}. */
+  abstract void resolved(PendingRequest blockedRequest, Arguments absolute);
+
+  /** Starts the requests that were waiting to start. */
   abstract void proceed();
 
-  /** Whether anything but a new table or a message can let it go on. */
+  /** Returns whether a request waits to start, and must therefore be polled. */
   abstract boolean isHeld();
+
+  /** Verifies that {@code sent} is the number of requests that are open at other nodes. */
+  abstract void checkForwarded(int sent);
 
   @Override
   public final Reply reply() {
@@ -91,47 +102,82 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     return own == null ? router.usual : own;
   }
 
-  final PendingRequest add(PendingRequest.State state, int vnode) {
-    PendingRequest pending = new PendingRequest(state, vnode, peers.now());
-    pending.isBehindExclusive = state == PendingRequest.State.DONE && isExclusive();
+  /** Returns whether a primary has too few in-sync replicas for this client's writes. */
+  final boolean lacksReplicas(Primary primary) {
+    return primary.lacksCopies() && consistency().write() != Consistency.Level.ONE;
+  }
+
+  final long queuedBytes() {
+    return queuedBytes;
+  }
+
+  final boolean isClosed() {
+    return closed;
+  }
+
+  final void markClosed() {
+    closed = true;
+  }
+
+  /** Marks the client for the next flush. Returns false if it was already marked. */
+  final boolean schedule() {
+    boolean wasScheduled = scheduled;
+    scheduled = true;
+    return !wasScheduled;
+  }
+
+  final boolean isBlockedHere() {
+    return blocked != null;
+  }
+
+  /** Appends an entry that belongs to no virtual node. The caller gives the entry its state. */
+  final PendingRequest add() {
+    return add(PendingRequest.NO_VNODE, peers.now(), false);
+  }
+
+  /** Appends an unsent request to the queue. */
+  final PendingRequest add(int vnode, long sinceMs, boolean writes) {
+    PendingRequest pending = new PendingRequest(vnode, sinceMs, writes);
     queue.add(pending);
-    charge(pending, PENDING_BYTES);
+    charge(pending, ENTRY_OVERHEAD_BYTES);
     router.attend(this);
     return pending;
   }
 
   final void charge(PendingRequest pending, long bytes) {
-    pending.bytes += bytes;
+    pending.charge(bytes);
     queuedBytes += bytes;
   }
 
-  final byte[] takeStaged() {
+  /** Removes the staged bytes, and charges them to a queue entry. */
+  final byte[] takeStaged(PendingRequest pending) {
     byte[] bytes =
         staged.hasOverflowed()
             ? ClusterErrors.bytes(CommandErrors.OUT_OF_MEMORY)
             : Arrays.copyOf(staged.array(), staged.length());
     staged.clear();
+    charge(pending, bytes.length);
     return bytes;
   }
 
-  /** What is staged needs to wait for nothing but the replies before it. */
+  /** Sends the staged bytes as soon as all earlier replies have been sent. */
   final void answerStaged() {
     if (queue.isEmpty()) {
       deliverStaged();
-    } else {
-      keepStaged(add(PendingRequest.State.DONE, PendingRequest.NO_VNODE));
+      return;
+    }
+    boolean isBehindExclusive = isExclusive();
+    PendingRequest pending = add();
+    pending.done(takeStaged(pending));
+    if (isBehindExclusive) {
+      pending.markExclusive();
     }
   }
 
-  private void keepStaged(PendingRequest pending) {
-    pending.reply = takeStaged();
-    charge(pending, pending.reply.length);
-  }
-
-  /** Whether a request waits that no other may follow; only messages stand behind one. */
+  /** Returns whether the queue holds a request that no other request may follow. */
   final boolean isExclusive() {
     PendingRequest last = queue.peekLast();
-    return last != null && (last.exclusive || last.isBehindExclusive);
+    return last != null && last.isExclusive();
   }
 
   /** Runs a request that needs no primary, and answers it. */
@@ -144,149 +190,133 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
    * Answers with the staged reply as soon as a condition is met. No later request of this client
    * starts before then.
    *
-   * @param stored null if the reply waits only for earlier replies
+   * @param condition null if the reply waits only for earlier replies
    */
-  final void answerWhen(PendingRequest.@Nullable Condition stored) {
-    if (stored == null) {
+  final void answerWhen(PendingRequest.@Nullable Condition condition) {
+    if (condition == null) {
       answerStaged();
-      return;
+    } else {
+      awaitStaged(condition).markExclusive();
     }
-    PendingRequest pending = add(PendingRequest.State.AWAITING, PendingRequest.NO_VNODE);
-    pending.reply = takeStaged();
-    pending.silent = pending.reply.length == 0;
-    pending.condition = stored;
-    pending.exclusive = true;
   }
 
-  /**
-   * Runs a request at a primary that serves.
-   *
-   * @return what waits of it; null where it was answered
-   */
-  final @Nullable PendingRequest runAt(
-      Primary primary, CommandSpec spec, Arguments request, boolean writes) {
-
-    long before = primary.last();
-    boolean silent = router.routed.dropsReply(client);
-    router.units.begin(primary);
-    router.run(this, request);
-    boolean isBlocked = client.isBlocked();
-    Awaited awaited = isBlocked ? null : awaited(primary, spec, request, writes, before);
-    if (awaited != null && awaited.holds() && queue.isEmpty()) {
-      deliverStaged();
-      return null;
-    }
-    PendingRequest pending =
-        add(
-            isBlocked ? PendingRequest.State.BLOCKED : PendingRequest.State.AWAITING,
-            primary.vnode());
-    pending.primary = primary;
-    pending.epoch = primary.epoch();
-    pending.writes = writes;
-    pending.silent = silent;
-    pending.condition = awaited;
-    if (isBlocked) {
-      pending.blocks = true;
-      pending.exclusive = true;
-      blocked = pending;
-    } else {
-      keepStaged(pending);
+  /** Queues the staged reply until a condition is met. Later requests may start meanwhile. */
+  final PendingRequest awaitStaged(PendingRequest.Condition condition) {
+    PendingRequest pending = add();
+    pending.await(0, takeStaged(pending), condition);
+    if (pending.reply().length == 0) {
+      pending.markSilent(); // The client has turned replies off, which includes errors.
     }
     return pending;
   }
 
-  private Awaited awaited(
-      Primary primary, CommandSpec spec, Arguments request, boolean writes, long before) {
-    int database = client.session().database();
-    Consistency levels = consistency();
-    boolean isOfKeys =
-        !writes
-            && spec.is(Flag.READONLY)
-            && !spec.runsScript()
-            && !spec.keys().isEmpty()
-            && !spec.name().equals("sort_ro");
-    boolean changed = primary.last() != before;
-    long version = primary.last();
-    if (isOfKeys && !changed && primary.committed() < version) {
-      version = restsOn(primary, spec, request, database);
-    } else if (writes && !changed && peers.rules().has(ClusterBug.NO_CHANGE_DOES_NOT_WAIT)) {
-      version = 0;
+  /**
+   * Runs a request on a primary that is serving.
+   *
+   * @param startedMs the time from which the timeout of a blocking request is measured
+   * @return the request's queue entry, or null if the reply has already been sent
+   */
+  final @Nullable PendingRequest runAt(
+      Primary primary, CommandSpec spec, Arguments request, boolean writes, long startedMs) {
+    long before = primary.last();
+    boolean silent = router.routed.dropsReply(client);
+    router.units.begin(primary);
+    Outcome outcome = router.run(this, request);
+    PendingRequest pending;
+    if (outcome == Outcome.BLOCKED) {
+      pending = add(primary.vnode(), startedMs, writes);
+      block(pending, primary, spec, request);
+    } else {
+      Awaited awaited = router.conditions.ofReply(this, primary, spec, request, writes, before);
+      if (awaited.holds() && queue.isEmpty()) {
+        deliverStaged();
+        return null;
+      }
+      pending = add(primary.vnode(), startedMs, writes);
+      pending.await(primary.epoch(), takeStaged(pending), awaited);
     }
-    // A write that has changed nothing has only read.
-    boolean needsRound = levels.read() == Consistency.Level.QUORUM && !(writes && changed);
-    if (needsRound && isOfKeys) {
-      router.primaries.verify(
-          primary, database, key.of(request, KeyPositions.first(spec, request)));
+    if (silent) {
+      pending.markSilent();
     }
-    long round = needsRound ? router.primaries.round(primary) : 0;
-    return new Awaited(peers, primary, version, writes ? levels.write() : null, round, peers.now());
+    if (StreamPositions.isRelative(spec, request)) {
+      pending.markRelative();
+    }
+    return pending;
   }
 
-  /** The latest version of the keys that a read names; of an absent one, the last removal. */
-  private long restsOn(Primary primary, CommandSpec spec, Arguments request, int database) {
-    if (KeyPositions.hasSingleKey(spec)) {
-      return restsOn(primary, database, key.of(request, KeyPositions.first(spec, request)));
+  private void block(PendingRequest pending, Primary primary, CommandSpec spec, Arguments request) {
+    pending.blocked(primary.epoch());
+    blocked = new Blocked(pending, primary);
+    long waitedMs = peers.now() - pending.sinceMs();
+    if (waitedMs > 0) {
+      router.routed.shortenWait(client, waitedMs);
     }
-    long latest = 0;
-    for (KeyArgument each : KeyPositions.of(spec, request)) {
-      latest = Math.max(latest, restsOn(primary, database, key.of(request, each.index())));
+    if (StreamPositions.isRelative(spec, request)) {
+      resolution =
+          new Resolution(
+              router.routed.resolveIds(client, spec, request),
+              router.conditions.ofPosition(this, primary));
     }
-    return latest;
   }
 
-  private long restsOn(Primary primary, int database, View name) {
-    long version = router.store.version(database, name);
-    return version == 0 ? primary.lastRemoval() : Math.min(version, primary.last());
-  }
-
-  /** Lets the replies leave that may, and goes on; returns whether it needs another look soon. */
+  /**
+   * Sends the replies that are ready, and starts waiting requests. Returns whether the client must
+   * be reviewed again even if no event concerns it.
+   */
   final boolean review() {
+    scheduled = false;
     if (closed) {
       return false;
     }
     reviewBlocked();
     if (staged.length() > 0 || staged.hasOverflowed()) {
-      pushed();
+      queuePushMessages();
     }
-    while (!queue.isEmpty() && isDone(queue.getFirst())) {
+    while (!queue.isEmpty() && isReady(queue.getFirst())) {
       PendingRequest done = queue.removeFirst();
-      queuedBytes -= done.bytes;
+      queuedBytes -= done.chargedBytes();
       deliver(done);
     }
     proceed();
     PendingRequest oldest = queue.peekFirst();
-    return isHeld()
-        || (oldest != null
-            && oldest.state != PendingRequest.State.SENT
-            && oldest.state != PendingRequest.State.BLOCKED);
+    return isHeld() || resolution != null || (oldest != null && needsPolling(oldest));
+  }
+
+  private static boolean needsPolling(PendingRequest oldest) {
+    return switch (oldest.state()) {
+      case SENT, BLOCKED -> false;
+      case UNSENT, RETURNED, AWAITING, MERGING, DONE -> true;
+    };
   }
 
   private void reviewBlocked() {
-    PendingRequest waiting = blocked;
-    if (waiting == null) {
+    if (blocked == null) {
       return;
     }
-    Primary primary = requireNonNull(waiting.primary);
-    if (!client.isBlocked()) {
-      blocked = null;
-      waiting.reply = takeStaged();
-      waiting.state = PendingRequest.State.AWAITING;
-      Consistency.Level level = waiting.writes ? consistency().write() : null;
-      waiting.condition = new Awaited(peers, primary, primary.last(), level, 0, peers.now());
-    } else if (primary.isClosed() || primary.epoch() != waiting.epoch) {
-      blocked = null;
-      router.routed.cancelWait(client);
-      waiting.comeBack();
+    PendingRequest waiting = blocked.request();
+    Primary primary = blocked.primary();
+    if (resolution != null && resolution.replicated().holds()) {
+      resolved(waiting, resolution.absolute());
+      resolution = null;
     }
+    if (!client.isBlocked()) {
+      Consistency.Level level = waiting.writes() ? consistency().write() : null;
+      Awaited replicated = new Awaited(peers, primary, primary.last(), level, 0, peers.now());
+      waiting.await(waiting.epoch(), takeStaged(waiting), replicated);
+    } else if (primary.isClosed() || primary.epoch() != waiting.epoch()) {
+      router.routed.cancelWait(client);
+      waiting.interrupt();
+    } else {
+      return;
+    }
+    blocked = null;
+    resolution = null;
   }
 
-  /** A message waits for the replies before it, but not for one that is blocked. */
-  private void pushed() {
+  /** A push message waits for earlier replies, but not for a request that waits for a key. */
+  private void queuePushMessages() {
     PendingRequest last = queue.peekLast();
-    if (last != null
-        && last.blocks
-        && last.state != PendingRequest.State.AWAITING
-        && last.state != PendingRequest.State.DONE) {
+    if (last != null && last.waitsForKey()) {
       queue.removeLast();
       answerStaged();
       queue.add(last);
@@ -295,16 +325,27 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     }
   }
 
-  private boolean isDone(PendingRequest oldest) {
-    if (oldest.state == PendingRequest.State.AWAITING) {
-      requireNonNull(oldest.condition).isMet(oldest);
+  private boolean isReady(PendingRequest oldest) {
+    oldest.poll();
+    return oldest.needsSending() ? resend(oldest) : oldest.isDone();
+  }
+
+  /** Verifies the invariants of the queue. */
+  final void check() {
+    long bytes = 0;
+    int sent = 0;
+    for (PendingRequest pending : queue) {
+      pending.check();
+      bytes += pending.chargedBytes();
+      sent += pending.state() == PendingRequest.State.SENT ? 1 : 0;
+      Checks.that(
+          (pending.state() == PendingRequest.State.BLOCKED)
+              == (blocked != null && blocked.request() == pending),
+          "a client has at most one blocked request, and knows which");
     }
-    if (oldest.state == PendingRequest.State.UNSENT) {
-      resend(oldest);
-    }
-    if (oldest.state == PendingRequest.State.MERGING && peers.now() >= oldest.notBeforeMs) {
-      requireNonNull(oldest.then).run();
-    }
-    return oldest.state == PendingRequest.State.DONE;
+    Checks.that(
+        bytes == queuedBytes, "the queue's size is that of its entries", bytes, queuedBytes);
+    Checks.that(resolution == null || blocked != null, "only a blocked request is being resolved");
+    checkForwarded(sent);
   }
 }

@@ -60,6 +60,7 @@ public final class Router implements Link.Listener {
   final Slots slots;
   final Consistency usual;
   final Randomness randomness;
+  final ReplyConditions conditions;
   final TableEdits edits;
   final Broadcasts broadcasts;
   private final NodeQueries queries;
@@ -71,6 +72,9 @@ public final class Router implements Link.Listener {
 
   /** The clients that the next flush looks at. */
   private List<RoutedClient> attended = new ArrayList<>();
+
+  /** An empty list that replaces {@link #attended} during a flush. */
+  private List<RoutedClient> spare = new ArrayList<>();
 
   /** By virtual node: since when requests have found no primary, and when they last did. */
   private final long[] downSinceMs;
@@ -96,6 +100,7 @@ public final class Router implements Link.Listener {
     replies = context.replies();
     downSinceMs = new long[slots.vnodes()];
     downSeenMs = new long[slots.vnodes()];
+    conditions = new ReplyConditions(peers, primaries, store);
     edits = new TableEdits(peers, routed, context.table(), context.notices());
     broadcasts = new Broadcasts(this);
     queries = new NodeQueries(this);
@@ -132,7 +137,7 @@ public final class Router implements Link.Listener {
   }
 
   private void end(RoutedClient client) {
-    client.closed = true;
+    client.markClosed();
     engine.close(client.client);
   }
 
@@ -172,18 +177,17 @@ public final class Router implements Link.Listener {
     return now - downSinceMs[vnode] >= peers.rules().patienceMs();
   }
 
-  void isUp(int vnode) {
+  void markUp(int vnode) {
     downSeenMs[vnode] = 0;
   }
 
-  void sentTo(Peer peer, int more) {
-    unanswered.computeIfAbsent(peer, _ -> new int[1])[0] += more;
+  void countOpenRequests(Peer peer, int change) {
+    unanswered.computeIfAbsent(peer, _ -> new int[1])[0] += change;
   }
 
   /** Something may let a client go on. */
   void attend(RoutedClient client) {
-    if (!client.attended) {
-      client.attended = true;
+    if (client.schedule()) {
       attended.add(client);
     }
     hasNews = true;
@@ -262,6 +266,11 @@ public final class Router implements Link.Listener {
     });
     broadcasts.tick();
     queries.tick();
+    for (RoutedClient client : attended) {
+      if (!client.isClosed()) {
+        client.check();
+      }
+    }
     if (peers.now() - sweptMs >= IDLE_MS / 4) {
       sweptMs = peers.now();
       for (Map<Long, ProxyClient> some : proxies.values()) {
@@ -277,22 +286,22 @@ public final class Router implements Link.Listener {
   public boolean flush() {
     if (reviewsAll) {
       reviewsAll = false;
-      connected.values().stream().filter(client -> client.blocked != null).forEach(this::attend);
+      connected.values().stream().filter(RoutedClient::isBlockedHere).forEach(this::attend);
       proxies
           .values()
           .forEach(some ->
-              some.values().stream().filter(proxy -> proxy.blocked != null).forEach(this::attend));
+              some.values().stream().filter(RoutedClient::isBlockedHere).forEach(this::attend));
     }
     hasNews = false;
     List<RoutedClient> due = attended;
-    attended = new ArrayList<>();
+    attended = spare;
     for (RoutedClient client : due) {
-      client.attended = false;
-      if (client.review() && !client.attended) {
-        client.attended = true;
+      if (client.review() && client.schedule()) {
         attended.add(client);
       }
     }
+    due.clear();
+    spare = due;
     return hasNews;
   }
 }

@@ -46,6 +46,9 @@ final class Scatter {
   private final Reply reply = new Reply();
   private List<PendingRequest> parts = new ArrayList<>();
 
+  /** The time before which the replies are not merged. */
+  private long notBeforeMs = Long.MIN_VALUE;
+
   Scatter(ConnectedClient client, CommandSpec spec, Arguments request, boolean silent) {
     this.client = client;
     this.spec = spec;
@@ -53,7 +56,7 @@ final class Scatter {
     this.silent = silent;
     slots = client.router.slots;
     context = client.forwarding.context();
-    beganMs = client.peers.now();
+    beganMs = client.startedMs();
     reply.resp3(client.staged.resp3());
   }
 
@@ -86,16 +89,17 @@ final class Scatter {
   }
 
   private PendingRequest part(int vnode, Arguments part) {
+    // A part of a blocking pop only polls, so it starts with its timeout already expired.
+    long sinceMs = spec.is(Flag.BLOCKING) ? client.peers.now() - POLL_MS : beganMs;
     PendingRequest pending =
-        client.forwarding.add(vnode, List.of(part), Route.mayWrite(spec), context);
-    pending.silent = true;
+        client.forwarding.add(vnode, Replay.of(part, context), Route.mayWrite(spec), sinceMs);
+    pending.markSilent();
     parts.add(pending);
-    if (pending.writes) {
-      client.written.set(vnode);
+    if (pending.writes()) {
+      client.wroteTo(vnode);
     }
     if (spec.is(Flag.BLOCKING)) {
-      pending.blocks = true;
-      pending.waitedMs = POLL_MS;
+      pending.markBlocking();
     }
     if (vnode != PendingRequest.NO_VNODE) {
       client.forwarding.send(pending);
@@ -109,26 +113,34 @@ final class Scatter {
    *
    * @param mayAskAgain then no later request of the client begins meanwhile
    */
-  private PendingRequest merge(Consumer<List<byte[]>> then, boolean mayAskAgain) {
+  private void merge(Consumer<List<byte[]>> then, boolean mayAskAgain) {
     List<PendingRequest> asked = parts;
     parts = new ArrayList<>();
-    PendingRequest merging = client.add(PendingRequest.State.MERGING, PendingRequest.NO_VNODE);
-    merging.exclusive = mayAskAgain;
-    merging.blocks = spec.is(Flag.BLOCKING);
-    merging.then =
-        () -> {
-          Optional<PendingRequest> failed =
-              asked.stream()
-                  .filter(part ->
-                      part.vnode != PendingRequest.NO_VNODE && ReplyBytes.isError(part.reply))
-                  .findFirst();
-          failed.ifPresentOrElse(
-              part -> reply.raw(part.reply),
-              () -> then.accept(asked.stream().map(part -> part.reply).toList()));
-          merging.silent = silent || reply.length() == 0;
-          merging.done(Arrays.copyOf(reply.array(), reply.length()));
-        };
-    return merging;
+    PendingRequest merging = client.add();
+    if (mayAskAgain) {
+      merging.markExclusive();
+    }
+    if (spec.is(Flag.BLOCKING)) {
+      merging.markBlocking();
+    }
+    merging.mergeWith(_ -> {
+      if (client.peers.now() < notBeforeMs) {
+        return false;
+      }
+      Optional<PendingRequest> failed =
+          asked.stream()
+              .filter(part ->
+                  part.vnode() != PendingRequest.NO_VNODE && ReplyBytes.isError(part.reply()))
+              .findFirst();
+      failed.ifPresentOrElse(
+          part -> reply.raw(part.reply()),
+          () -> then.accept(asked.stream().map(part -> part.reply()).toList()));
+      if (silent || reply.length() == 0) {
+        merging.markSilent();
+      }
+      merging.done(Arrays.copyOf(reply.array(), reply.length()));
+      return true;
+    });
   }
 
   /** The plain port is about all virtual nodes, the cluster port about those of this node. */
@@ -218,7 +230,8 @@ final class Scatter {
     } else if (seconds != null && seconds > 0 && client.peers.now() - beganMs >= 1000 * seconds) {
       merge(_ -> reply.nilArray(), true);
     } else {
-      merge(_ -> pop(1), true).notBeforeMs = client.peers.now() + POLL_MS;
+      merge(_ -> pop(1), true);
+      notBeforeMs = client.peers.now() + POLL_MS;
     }
   }
 
@@ -294,7 +307,9 @@ final class Scatter {
     long otherwise = Math.max(0, client.peers.table().row(0).inSync().size() - 1);
     merge(
         copies ->
-            reply.integer(copies.stream().mapToLong(ReplyBytes::integer).min().orElse(otherwise)),
+            reply.integer(
+                client.written.confirm(
+                    copies.stream().mapToLong(ReplyBytes::integer).min().orElse(otherwise))),
         true);
   }
 

@@ -148,14 +148,14 @@ public final class TableEdits {
     @Override
     public boolean isMet(PendingRequest request) {
       if (peers.hasJoined() && isDone.test(peers.table())) {
-        request.state = PendingRequest.State.DONE;
-      } else if (peers.now() - request.sinceMs >= peers.rules().patienceMs()) {
+        request.release();
+      } else if (peers.now() - request.sinceMs() >= peers.rules().patienceMs()) {
         undo.run();
         request.fail(ClusterErrors.NO_TABLE);
       } else if (peers.now() - proposedMs >= peers.rules().heartbeatMs()) {
         propose();
       }
-      return request.state == PendingRequest.State.DONE;
+      return request.isDone();
     }
   }
 }

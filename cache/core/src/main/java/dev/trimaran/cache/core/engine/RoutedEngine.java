@@ -7,6 +7,7 @@ import dev.trimaran.cache.core.commands.acl.User;
 import dev.trimaran.cache.core.commands.pubsub.PubSub;
 import dev.trimaran.cache.core.commands.script.Library;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.stream.RelativeIds;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
@@ -146,6 +147,12 @@ public final class RoutedEngine {
   /** Makes the client's next {@code EXEC} fail as if a watched key had changed. */
   public void invalidateWatch(Client client) {
     client.watchedKeyChanged = true;
+  }
+
+  /** Returns a copy of an {@code XREAD} in which each {@code $} is the stream's current last ID. */
+  public Arguments resolveIds(Client client, CommandSpec spec, Arguments request) {
+    return RelativeIds.resolve(
+        spec, request, engine.databases().database(client.session.database()));
   }
 
   /** Subtracts {@code ms} milliseconds from the timeout of the client's blocked request. */

@@ -1,0 +1,66 @@
+package dev.trimaran.cache.cluster.routing;
+
+import dev.trimaran.cache.cluster.link.Link;
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.store.packed.View;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The body of a {@code REQUEST} message, as a proxy client receives it.
+ *
+ * @param vnode the virtual node, or {@link PendingRequest#NO_VNODE}
+ * @param epoch the only epoch in which the request may run
+ * @param definitions the version of the users and functions that the sending node had
+ * @param startedMs the time, on this node's clock, from which the request's timeout is measured
+ * @param watches the number of {@code WATCH} commands that must have run at this proxy
+ * @param context the encoded {@link SessionContext}
+ * @param requests one request, or a transaction from {@code MULTI} to {@code EXEC}
+ */
+record ForwardedRequest(
+    int vnode,
+    int epoch,
+    long definitions,
+    long startedMs,
+    int watches,
+    byte[] context,
+    List<Arguments> requests) {
+
+  static void send(Link link, long clientId, PendingRequest pending, Peers peers) {
+    Replay replay = pending.replay();
+    Wire out = ClientMessageKind.REQUEST.begin(link).number(clientId);
+    out.number(pending.vnode() + 1L).number(pending.epoch());
+    out.number(peers.table().definitions().number()).number(peers.now() - pending.sinceMs());
+    out.number(replay.watches()).bytes(replay.context());
+    for (int i = 0; i < replay.requests().size(); i++) {
+      out.request(0, replay.requests().get(i));
+    }
+    link.end();
+  }
+
+  /**
+   * Reads the part of the message that follows the client ID.
+   *
+   * @param previousContext the array to reuse if the context is unchanged
+   */
+  static ForwardedRequest read(WireReader message, byte[] previousContext, long nowMs) {
+    int vnode = message.small() - 1;
+    int epoch = message.small();
+    long definitions = message.number();
+    long startedMs = nowMs - message.number();
+    int watches = message.small();
+    View received = message.view(new View());
+    byte[] context =
+        received.contentEquals(new View().of(previousContext)) ? previousContext : received.copy();
+    WireReader rest = new WireReader(message.rest().copy());
+    List<Arguments> requests = new ArrayList<>(1);
+    while (rest.hasMore()) {
+      requests.add(new Arguments());
+      rest.request(requests.getLast());
+    }
+    return new ForwardedRequest(vnode, epoch, definitions, startedMs, watches, context, requests);
+  }
+}

@@ -1,0 +1,31 @@
+package dev.trimaran.cache.cluster.routing;
+
+import dev.trimaran.cache.cluster.link.Peer;
+import dev.trimaran.cache.cluster.model.WireReader;
+import java.util.List;
+
+/** What a proxy client reports about a forwarded request. The ordinal is sent on the wire. */
+enum ReplyStatus {
+  /** The oldest open request has changed nothing, and should be sent to a later primary. */
+  RETURNED,
+  /** The reply to the oldest open request follows. */
+  ANSWERED,
+  /**
+   * The newest open request is blocked, and a copy of it without {@code $} follows. The request
+   * stays open. See {@link StreamPositions}.
+   */
+  RESOLVED;
+
+  /** The first release that sends and understands {@link #RESOLVED}. */
+  private static final int RELEASE_WITH_RESOLVED = 2;
+
+  private static final List<ReplyStatus> ALL = List.of(values());
+
+  static ReplyStatus read(WireReader message) {
+    return ALL.get(message.small());
+  }
+
+  static boolean supportsResolved(Peer peer) {
+    return peer.facts().release() >= RELEASE_WITH_RESOLVED;
+  }
+}
