@@ -9,10 +9,13 @@ import java.util.List;
 /**
  * The configuration of one node of a cluster.
  *
- * @param shape counts only for the node that founds the cluster, but for its virtual nodes
- * @param seeds addresses of the buses of other nodes; a voter needs none
- * @param usual the levels of clients that ask for none
- * @param discardsData whether data that is not this cluster's is dropped, in place of a refusal
+ * @param shape the shape of a new cluster; a joining node must match only its number of virtual
+ *     nodes
+ * @param seeds the bus addresses of other nodes; a voter needs none
+ * @param usual the default consistency levels of a client connection
+ * @param discardsData whether to delete data that does not belong to the cluster, instead of
+ *     failing to join
+ * @param allowsPartialRestore whether to restore a backup that lacks some virtual nodes
  */
 public record NodeSettings(
     NodeFacts facts,
@@ -20,4 +23,22 @@ public record NodeSettings(
     List<String> seeds,
     RingRules rules,
     Consistency usual,
-    boolean discardsData) {}
+    boolean discardsData,
+    boolean allowsPartialRestore) {
+
+  /** Creates settings that do not allow a partial restore. */
+  public NodeSettings(
+      NodeFacts facts,
+      RingShape shape,
+      List<String> seeds,
+      RingRules rules,
+      Consistency usual,
+      boolean discardsData) {
+    this(facts, shape, seeds, rules, usual, discardsData, false);
+  }
+
+  /** Returns these settings with another value of {@link #allowsPartialRestore}. */
+  public NodeSettings withPartialRestore(boolean allowed) {
+    return new NodeSettings(facts, shape, seeds, rules, usual, discardsData, allowed);
+  }
+}

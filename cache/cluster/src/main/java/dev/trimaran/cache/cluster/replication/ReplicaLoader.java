@@ -8,81 +8,131 @@ import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.VNodeStore;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
-/** Loads a node's replicas from its files, which may have been written outside the cluster. */
+/**
+ * Loads a node's replicas from its files. Besides the records of the node's own cluster, the files
+ * can hold two kinds of data from outside the cluster:
+ *
+ * <ul>
+ *   <li><em>Standalone data</em> was written by a standalone cache or by Redis. It is complete for
+ *       every virtual node.
+ *   <li>A <em>backup</em> was written by another cluster. A {@link BackupManifest} lists the
+ *       virtual nodes for which it is complete.
+ * </ul>
+ *
+ * <p>Such entries all get the version {@link Holdings#OWN_DATA}, which precedes the first epoch.
+ * They count as replicas only after {@link #adoptOwnData} or {@link #adoptBackup}.
+ */
 public final class ReplicaLoader {
 
   private final Holdings holdings;
   private final Wire record = new Wire();
-  private boolean areOwn;
-  private int theirVnodes = 1;
+
+  /** Whether the records that are being read were written by this node's own cluster. */
+  private boolean readsOwnRecords;
+
+  /** The backup that has been loaded but not yet adopted, if any. */
+  private @Nullable BackupManifest backup;
+
+  /** The cluster that the backup is being restored into, or 0 if it is not known yet. */
+  private long targetId;
 
   ReplicaLoader(Holdings holdings) {
     this.holdings = holdings;
   }
 
-  /** Applies a stored record, or a request that a node alone has stored. */
+  /**
+   * Applies a stored record, or a request that a standalone cache has stored.
+   *
+   * @param clusterId the cluster that the data directory belongs to, or 0 for none
+   */
   void replay(long clusterId, long timeMs, int database, Arguments request) {
     WireReader stored = StoredRecords.of(request);
     if (stored != null) {
-      replay(clusterId, stored);
-    } else if (!areOwn
-        || clusterId == 0) { // Else it is a library, and the table has the present ones.
+      replay(clusterId, timeMs, stored);
+    } else if (clusterId == 0 || (!readsOwnRecords && backup == null)) {
+      // Any other request loads a function library, and the table has the current libraries.
       Wire effects = record.clear().request(database, request);
       holdings.effects(
           new WireReader(effects.array(), 0, effects.length()), VNodeStore.OWNED, OWN_DATA, timeMs);
     }
   }
 
-  /** Records of another cluster give data of this node's own. */
-  private void replay(long clusterId, WireReader stored) {
-    WireReader in = new WireReader(stored.array(), stored.offset(), stored.length());
+  private void replay(long clusterId, long timeMs, WireReader stored) {
+    WireReader in = BackupManifest.reread(stored);
     int kind = in.small();
     int vnode = in.small();
     if (kind == StreamMessages.CLUSTER) {
-      areOwn = in.fixed() == clusterId;
-      theirVnodes = in.small();
-      Checks.argument(
-          !areOwn || theirVnodes == holdings.all().size(),
-          "the directory has "
-              + theirVnodes
-              + " virtual nodes: start with --cache-vnodes "
-              + theirVnodes);
-      if (areOwn) {
-        adoptOwnData();
+      long id = in.fixed();
+      boolean isRestoring = vnode == BackupManifest.RESTORING;
+      readsOwnRecords = id == clusterId || (isRestoring && id == 0);
+      if (readsOwnRecords) {
+        beginOwnRecords(in.small(), isRestoring);
+      } else {
+        beginForeignRecords(stored, timeMs);
       }
-    } else if (areOwn) {
+    } else if (readsOwnRecords) {
       holdings.apply(stored);
-    } else if (kind == StreamMessages.ENTRY) {
-      in.fixed();
-      holdings.effects(in, VNodeStore.OWNED, OWN_DATA, 0);
-    } else if (kind == StreamMessages.UNIT || kind == StreamMessages.DROP) {
+    } else {
       replayForeign(kind, vnode, in);
+      backup = BackupManifest.after(backup, stored, timeMs);
     }
+  }
+
+  private void beginOwnRecords(int vnodes, boolean isRestoring) {
+    Checks.argument(
+        vnodes == holdings.all().size(),
+        "the directory has " + vnodes + " virtual nodes: start with --cache-vnodes " + vnodes);
+    if (!isRestoring) {
+      backup = null;
+      adoptOwnData();
+    }
+  }
+
+  private void beginForeignRecords(WireReader clusterRecord, long timeMs) {
+    // If standalone data precedes the record, the other cluster was formed from that data.
+    boolean wasStandalone = hasOwnData();
+    BackupManifest next = BackupManifest.after(backup, clusterRecord, timeMs);
+    for (int vnode = 0; next != null && wasStandalone && vnode < next.vnodes(); vnode++) {
+      next.add(vnode, OWN_DATA);
+    }
+    backup = next;
   }
 
   private void replayForeign(int kind, int vnode, WireReader in) {
-    Checks.argument(
-        theirVnodes == holdings.all().size(),
-        "the append-only log was written by a cluster with "
-            + theirVnodes
-            + " virtual nodes; restore from a snapshot of that cluster instead");
-    if (kind == StreamMessages.DROP) {
-      holdings.store.clear(vnode);
-    } else {
+    if (kind == StreamMessages.ENTRY) {
+      in.fixed();
+      holdings.effects(in, VNodeStore.OWNED, OWN_DATA, 0);
+    } else if (kind == StreamMessages.UNIT) {
+      requireSameVnodes();
       in.fixed();
       in.fixed();
       holdings.effects(in, vnode, OWN_DATA, in.number());
+    } else if (kind == StreamMessages.DROP) {
+      requireSameVnodes();
+      holdings.store.clear(vnode);
     }
   }
 
-  /** Whether it has entries that no cluster has given it. */
-  public boolean hasOwnData() {
-    return holdings.store.count() > 0
-        && holdings.all().stream().allMatch(holding -> holding.last <= OWN_DATA);
+  private void requireSameVnodes() {
+    if (backup != null && backup.vnodes() != holdings.all().size()) {
+      throw new IllegalArgumentException(
+          "the append-only log was written by a cluster with "
+              + backup.vnodes()
+              + " virtual nodes; restore from a snapshot of that cluster instead");
+    }
   }
 
-  /** Such entries are a whole copy of all virtual nodes, from before the first epoch. */
+  /** Returns whether the node has standalone data that is not yet part of a cluster. */
+  public boolean hasOwnData() {
+    return backup == null
+        && holdings.store.count() > 0
+        && holdings.all().stream().allMatch(holding -> holding.last == 0);
+  }
+
+  /** Turns standalone data, if there is any, into a complete replica of every virtual node. */
   public void adoptOwnData() {
     if (hasOwnData()) {
       for (Holding holding : holdings.all()) {
@@ -92,8 +142,61 @@ public final class ReplicaLoader {
     }
   }
 
-  /** Writes the first records of a snapshot during a restore. Returns false at other times. */
+  /** Returns the backup that has been loaded but not yet adopted, or null if there is none. */
+  public @Nullable BackupManifest backup() {
+    return backup;
+  }
+
+  /**
+   * Turns the chosen virtual nodes of the backup into complete replicas, and deletes the rest.
+   *
+   * <p>An outdated replica must be deleted rather than resynced. Its entries have the same version
+   * as the chosen ones, so the checksums of a resync would not reveal outdated values. Until the
+   * log has recorded all deletions, it marks the restore as unfinished, so that the node repeats
+   * this step after a crash.
+   */
+  public void adoptBackup(long clusterId, IntPredicate isChosen) {
+    Checks.that(backup != null, "only a backup that has been loaded can be adopted");
+    targetId = clusterId;
+    Wire mark = restoringRecord();
+    holdings.storage.append(mark.array(), 0, mark.length());
+    for (Holding holding : holdings.all()) {
+      if (isChosen.test(holding.vnode)) {
+        holdings.begin(holding, OWN_DATA);
+        holdings.end(holding);
+      } else if (holdings.store.count(holding.vnode) > 0) {
+        holdings.drop(holding);
+      }
+    }
+    backup = null;
+    holdings.join(clusterId);
+    holdings.storage.replaced(); // A running snapshot still describes the unfinished restore.
+  }
+
+  /** Treats the backup as standalone data, which is how release 0.2.0 loaded a backup. */
+  public void forgetBackup() {
+    backup = null;
+  }
+
+  /**
+   * Writes the first records of a snapshot during a restore, so that the manifest survives a
+   * restart. Returns false and writes nothing at other times.
+   */
   boolean describeBackup(Consumer<Wire> records) {
-    return false;
+    if (backup == null) {
+      return false;
+    }
+    backup.writeTo(records);
+    records.accept(restoringRecord());
+    return true;
+  }
+
+  private Wire restoringRecord() {
+    return record
+        .clear()
+        .number(StreamMessages.CLUSTER)
+        .number(BackupManifest.RESTORING)
+        .fixed(targetId)
+        .number(holdings.all().size());
   }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,7 @@ final class Recovery {
 
   private final Disk disk;
   private final Replayer target;
+  private final BooleanSupplier wantsMore;
   private final Arguments scratch = new Arguments();
   private final TreeMap<Long, String> logs = new TreeMap<>();
   private final TreeMap<Long, String> snapshots = new TreeMap<>();
@@ -74,7 +76,8 @@ final class Recovery {
   private long requests;
   private long highest;
 
-  private Recovery(Disk disk, Replayer target) {
+  private Recovery(Disk disk, Replayer target, BooleanSupplier wantsMore) {
+    this.wantsMore = wantsMore;
     this.disk = disk;
     this.target = target;
   }
@@ -86,7 +89,7 @@ final class Recovery {
    * @throws IOException if the disk fails or a file has an unsupported format
    */
   static Recovered read(Disk disk, Replayer target) throws IOException {
-    return new Recovery(disk, target).read();
+    return new Recovery(disk, target, () -> true).read();
   }
 
   private Recovered read() throws IOException {
@@ -135,7 +138,13 @@ final class Recovery {
 
   /** Replays a snapshot from a file with an arbitrary name. */
   static void readCopy(Disk disk, String name, Replayer target) throws IOException {
-    new Recovery(disk, target).snapshot(name);
+    readCopyWhile(disk, name, target, () -> true);
+  }
+
+  /** Like {@link #readCopy}, but stops after the first frame for which the condition fails. */
+  static void readCopyWhile(Disk disk, String name, Replayer target, BooleanSupplier wantsMore)
+      throws IOException {
+    new Recovery(disk, target, wantsMore).snapshot(name);
   }
 
   private Snapshot snapshot(String name) throws IOException {
@@ -149,7 +158,7 @@ final class Recovery {
       checkVersion(name, header);
       long before = requests;
       Log read = frames(name, header.generation(), reader);
-      if (!read.sealed()) {
+      if (!read.sealed() && wantsMore.getAsBoolean()) {
         throw new DamagedFileException(disk, name, read.end(), "a frame is unreadable");
       }
       requests = before;
@@ -241,7 +250,7 @@ final class Recovery {
     long position = Layout.FILE_HEADER_BYTES;
     long synced = 0;
     while (true) {
-      Frame frame = reader.frame(position);
+      Frame frame = wantsMore.getAsBoolean() ? reader.frame(position) : null;
       if (frame == null) {
         return new Log(generation, synced, position, false);
       }

@@ -18,11 +18,16 @@ import org.slf4j.LoggerFactory;
  * Imports the file {@code dump.rdb} from the cache's data directory at startup. The file is
  * imported only if the directory contains no Trimaran logs or snapshots. It can be a Redis
  * snapshot, or a Trimaran snapshot that has been copied to that name. The file is never modified.
+ * The snapshots of several cluster nodes can be imported together, as {@code dump*.rdb}; see {@link
+ * BackupFiles}.
  */
 final class RedisFile {
 
   /** Redis's name for its snapshot. */
   static final String NAME = "dump.rdb";
+
+  /** The names under which Trimaran snapshots are imported. */
+  private static final String NAMES = "dump.*\\.rdb";
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisFile.class);
   private static final String REDIS_LOG_DIRECTORY = "appendonlydir";
@@ -52,7 +57,9 @@ final class RedisFile {
    */
   static boolean read(Disk disk, boolean shouldImport, Replayer target, long nowMs)
       throws IOException {
-    if (!disk.exists(NAME)) {
+    List<String> names =
+        disk.list("").stream().filter(name -> name.matches(NAMES)).sorted().toList();
+    if (names.isEmpty()) {
       if (shouldImport && !disk.list(REDIS_LOG_DIRECTORY).isEmpty()) {
         LOG.warn(
             "{}/{} is a Redis append-only log, which cannot be imported; run SAVE in Redis and copy"
@@ -67,20 +74,45 @@ final class RedisFile {
       LOG.info(
           "{}/{} is not read because the cache's own files (cache-*) take precedence",
           disk.place(),
-          NAME);
+          String.join(", ", names));
       return false;
     }
-    DiskFile file = disk.open(NAME, Disk.IoQueue.BULK);
+    List<String> snapshots = new ArrayList<>();
+    for (String name : names) {
+      if (!isRedisFormat(disk, name)) {
+        snapshots.add(name);
+      } else if (!name.equals(NAME)) {
+        LOG.warn("{} is not read: a Redis snapshot must be named {}", disk.describe(name), NAME);
+      }
+    }
+    if (names.contains(NAME) && !snapshots.contains(NAME)) {
+      if (!snapshots.isEmpty()) {
+        throw BackupFiles.cannotCombine(disk, names, NAME + " was written by Redis");
+      }
+      readRedisFormat(disk, target, nowMs);
+      return true;
+    }
+    if (!snapshots.isEmpty()) {
+      BackupFiles.read(disk, snapshots, target);
+    }
+    return !snapshots.isEmpty();
+  }
+
+  private static boolean isRedisFormat(Disk disk, String name) throws IOException {
+    DiskFile file = disk.open(name, Disk.IoQueue.BULK);
     try {
       ByteBuffer magic = ByteBuffer.allocate(MAGIC.length);
       file.read(0, magic);
-      if (magic.flip().equals(ByteBuffer.wrap(MAGIC))) {
-        new RedisFile(new RdbStream(file, disk.describe(NAME)), target, nowMs).read(disk.place());
-      } else {
-        Recovery.readCopy(disk, NAME, target);
-        LOG.info("loaded a Trimaran snapshot from {}/{}", disk.place(), NAME);
-      }
-      return true;
+      return magic.flip().equals(ByteBuffer.wrap(MAGIC));
+    } finally {
+      file.close();
+    }
+  }
+
+  private static void readRedisFormat(Disk disk, Replayer target, long nowMs) throws IOException {
+    DiskFile file = disk.open(NAME, Disk.IoQueue.BULK);
+    try {
+      new RedisFile(new RdbStream(file, disk.describe(NAME)), target, nowMs).read(disk.place());
     } finally {
       file.close();
     }

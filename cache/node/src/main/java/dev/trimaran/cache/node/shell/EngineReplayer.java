@@ -2,7 +2,9 @@ package dev.trimaran.cache.node.shell;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.replication.BackupManifest;
 import dev.trimaran.cache.cluster.replication.StoredRecords;
 import dev.trimaran.cache.core.engine.CacheEngine;
 import dev.trimaran.cache.core.engine.Client;
@@ -10,6 +12,9 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.node.persistence.Replayer;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replays requests from a snapshot or the append-only log on a cache engine. Each request runs with
@@ -17,10 +22,15 @@ import java.util.Locale;
  */
 final class EngineReplayer implements Replayer {
 
+  private static final Logger LOG = LoggerFactory.getLogger(EngineReplayer.class);
+
   private final CacheEngine engine;
   private final Client client;
   private final Reply discardedReply;
   private final Runnable check;
+
+  /** Describes the data if a cluster node wrote it. */
+  private @Nullable BackupManifest backup;
 
   /**
    * Creates a replayer.
@@ -39,6 +49,7 @@ final class EngineReplayer implements Replayer {
   public void replay(long timeMs, int database, Arguments request) {
     WireReader record = StoredRecords.of(request);
     if (record != null) { // This record comes from a file that a cluster node wrote.
+      backup = BackupManifest.after(backup, record, timeMs);
       StoredRecords.entry(record, (each, entryDatabase) -> replay(timeMs, entryDatabase, each));
       return;
     }
@@ -65,5 +76,12 @@ final class EngineReplayer implements Replayer {
 
   void end() {
     engine.close(client);
+    if (backup != null && !backup.missing().isEmpty()) {
+      LOG.warn(
+          "the backup is incomplete: the keys of virtual nodes {} are missing; to restore all keys,"
+              + " put a snapshot of every cluster node into an empty directory, as dump-1.rdb,"
+              + " dump-2.rdb and so on",
+          Notices.ranges(backup.missing()));
+    }
   }
 }

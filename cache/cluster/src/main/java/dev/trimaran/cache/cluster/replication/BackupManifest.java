@@ -1,0 +1,158 @@
+package dev.trimaran.cache.cluster.replication;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.core.model.Arguments;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the complete replicas in files that were written by another cluster, the <em>source
+ * cluster</em>. Virtual nodes are numbered as in the source cluster. The manifest is built from the
+ * records at the start of each snapshot, which every release has written.
+ */
+public final class BackupManifest {
+
+  /** The value of {@link #version} for a virtual node without a complete replica. */
+  public static final long MISSING = 0;
+
+  /** Set in the otherwise unused virtual node field of a CLUSTER record during a restore. */
+  static final int RESTORING = 1;
+
+  private final long clusterId;
+  private final long takenMs;
+  private final long[] last;
+  private final BitSet complete = new BitSet();
+
+  /** Creates a manifest without any replicas. */
+  public BackupManifest(long clusterId, int vnodes, long takenMs) {
+    Checks.argument(clusterId != 0 && vnodes > 0, "a backup must identify its cluster");
+    this.clusterId = clusterId;
+    this.takenMs = takenMs;
+    last = new long[vnodes];
+  }
+
+  /**
+   * Returns the manifest that results from reading one more stored record.
+   *
+   * @param manifest the result for the previous record, which may be modified; null at the start
+   * @param timeMs the time at which the record was written
+   * @return null as long as no record has identified a cluster
+   */
+  public static @Nullable BackupManifest after(
+      @Nullable BackupManifest manifest, WireReader record, long timeMs) {
+    WireReader in = reread(record);
+    int kind = in.small();
+    int vnode = in.small();
+    if (kind == StreamMessages.CLUSTER) {
+      long id = in.fixed();
+      int vnodes = in.small();
+      return id == 0 || (manifest != null && manifest.clusterId == id)
+          ? manifest
+          : new BackupManifest(id, vnodes, in.hasMore() ? in.fixed() : timeMs);
+    }
+    if (manifest != null) {
+      manifest.track(kind, vnode, in);
+    }
+    return manifest;
+  }
+
+  private void track(int kind, int vnode, WireReader in) {
+    if (kind == StreamMessages.END) {
+      complete.set(vnode);
+    } else if (kind == StreamMessages.BEGIN || kind == StreamMessages.DROP) {
+      complete.clear(vnode);
+      last[vnode] = kind == StreamMessages.BEGIN ? in.fixed() : 0;
+    } else if (kind == StreamMessages.UNIT) {
+      in.fixed();
+      last[vnode] = in.fixed();
+    }
+  }
+
+  static WireReader reread(WireReader record) {
+    return new WireReader(record.array(), record.offset(), record.length());
+  }
+
+  /** Returns the virtual node of a snapshot record that holds data, or -1 for any other record. */
+  public static int dataVnode(WireReader record) {
+    WireReader in = reread(record);
+    int kind = in.small();
+    boolean isHeader =
+        kind == StreamMessages.CLUSTER
+            || kind == StreamMessages.BEGIN
+            || kind == StreamMessages.END;
+    return isHeader ? -1 : in.small();
+  }
+
+  /** Returns whether a record shows that its file was written during an unfinished restore. */
+  public static boolean marksRestore(WireReader record) {
+    WireReader in = reread(record);
+    return in.small() == StreamMessages.CLUSTER && in.small() == RESTORING;
+  }
+
+  /** Returns the stored request that holds a record. */
+  public static Arguments request(Wire record) {
+    Wire encoded = new Wire();
+    StoredRecords.write(record.array(), 0, record.length(), encoded);
+    Arguments request = new Arguments();
+    new WireReader(encoded.copy()).request(request);
+    return request;
+  }
+
+  public long clusterId() {
+    return clusterId;
+  }
+
+  public int vnodes() {
+    return last.length;
+  }
+
+  /** Returns when the snapshot was taken, in milliseconds since the epoch. */
+  public long takenMs() {
+    return takenMs;
+  }
+
+  /**
+   * Returns the version of the last write in a complete replica, or {@link #MISSING}. Of two
+   * replicas, the one with the higher version is newer, and equal versions mean equal data.
+   */
+  public long version(int vnode) {
+    return complete.get(vnode) ? Math.max(last[vnode], Holdings.OWN_DATA) : MISSING;
+  }
+
+  /** Returns {@link #version} for each virtual node. */
+  public List<Long> versions() {
+    return IntStream.range(0, vnodes()).mapToObj(this::version).toList();
+  }
+
+  /** Returns the virtual nodes without a complete replica. */
+  public List<Integer> missing() {
+    return IntStream.range(0, vnodes()).filter(vnode -> !complete.get(vnode)).boxed().toList();
+  }
+
+  /** Adds a complete replica. */
+  public void add(int vnode, long version) {
+    complete.set(vnode);
+    last[vnode] = version;
+  }
+
+  /** Writes the records from which {@link #after} rebuilds this manifest. */
+  public void writeTo(Consumer<Wire> records) {
+    Wire out = new Wire();
+    records.accept(
+        out.number(StreamMessages.CLUSTER)
+            .number(0)
+            .fixed(clusterId)
+            .number(vnodes())
+            .fixed(takenMs));
+    complete.stream()
+        .forEach(vnode -> {
+          records.accept(out.clear().number(StreamMessages.BEGIN).number(vnode).fixed(last[vnode]));
+          records.accept(out.clear().number(StreamMessages.END).number(vnode));
+        });
+  }
+}
