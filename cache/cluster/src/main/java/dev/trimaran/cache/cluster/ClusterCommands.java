@@ -1,11 +1,9 @@
 package dev.trimaran.cache.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.trimaran.cache.cluster.table.NodeFacts;
-import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
-import dev.trimaran.cache.core.commands.digest.Sha1;
+import dev.trimaran.cache.cluster.ClusterTopology.Endpoint;
+import dev.trimaran.cache.cluster.ClusterTopology.Shard;
+import dev.trimaran.cache.cluster.ClusterTopology.SlotRange;
+import dev.trimaran.cache.cluster.gossip.Gossip;
 import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.CommandTable;
@@ -20,32 +18,26 @@ import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code CLUSTER}, as clients of Redis Cluster need it. Every node is a master of its virtual
- * nodes, and copies are not shown: clients that know of replicas read from them, or count wrongly.
+ * Implements {@code CLUSTER} for Redis Cluster clients. {@link ClusterTopology} explains which
+ * nodes the replies list, and in which role.
  */
 public final class ClusterCommands {
 
   private static final CommandException DISABLED =
       new CommandException("ERR This instance has cluster support disabled");
-  private static final CommandException BY_RING =
+  private static final CommandException USE_RING =
       new CommandException("ERR this cluster assigns slots automatically; see RING HELP");
   private static final CommandException INVALID_SLOT = new CommandException("ERR Invalid slot");
   private static final CommandException NOT_FORMED =
       new CommandException("CLUSTERDOWN The cluster has not formed yet");
-
-  /** Slots with one primary, in a row. */
-  private record SlotRange(int first, int last, RingNode node) {}
 
   private final Supplier<@Nullable RingView> ring;
 
@@ -56,66 +48,60 @@ public final class ClusterCommands {
   /**
    * Adds {@code CLUSTER} and {@code RING}.
    *
-   * @param ring returns null on a node alone
+   * @param ring returns null on a standalone node
    */
   public static void register(CommandTable table, Supplier<@Nullable RingView> ring) {
-    ClusterCommands all = new ClusterCommands(ring);
+    table.add(new ClusterCommands(ring).container());
+    table.add(new RingCommands(ring).container());
+  }
+
+  private CommandSpec container() {
     CommandSpec.Builder cluster =
         CommandSpec.named("cluster")
             .arity(-2)
             .group(Group.CLUSTER, "3.0.0")
             .docs("Describes the cluster. Available on the cluster port.", "");
-    cluster.with(
-        all.spec("slots", 2, "Returns the node of each slot.", "", ClusterCommands::slots));
-    cluster.with(
-        all.spec("shards", 2, "Returns the slots of each node.", "", ClusterCommands::shards));
-    cluster.with(
-        all.spec("nodes", 2, "Describes the nodes, one per line.", "", ClusterCommands::nodes));
-    cluster.with(
-        all.spec("info", 2, "Returns the state of the cluster.", "", ClusterCommands::info));
-    cluster.with(
-        all.spec(
-            "myid",
-            2,
-            "Returns the id of this node.",
-            "",
-            (call, view) -> call.reply().bulk(id(view.facts()))));
-    cluster.with(
-        all.spec("keyslot", 3, "Returns the slot of a key.", "key", ClusterCommands::keySlot));
-    cluster.with(
-        all.spec(
-            "countkeysinslot",
-            3,
-            "Counts the keys of a slot on this node.",
-            "slot",
-            ClusterCommands::count));
-    cluster.with(
-        all.spec(
-            "getkeysinslot",
-            4,
-            "Returns keys of a slot on this node.",
-            "slot count",
-            ClusterCommands::keys));
-    cluster.with(
-        all.spec(
-            "replicas",
-            3,
-            "Returns an empty list, because replicas are not exposed to clients.",
-            "node-id",
-            (call, _) -> call.reply().array(0)));
+    List.of(
+            spec("slots", 2, "Returns the nodes that serve each slot.", "", ClusterCommands::slots),
+            spec(
+                "shards",
+                2,
+                "Returns the slots and replicas of each master.",
+                "",
+                ClusterCommands::shards),
+            spec("nodes", 2, "Describes the nodes, one per line.", "", ClusterCommands::nodes),
+            spec("info", 2, "Returns the state of the cluster.", "", ClusterCommands::info),
+            spec("myid", 2, "Returns the id of this node.", "", ClusterCommands::myId),
+            spec("keyslot", 3, "Returns the slot of a key.", "key", ClusterCommands::keySlot),
+            spec(
+                "countkeysinslot",
+                3,
+                "Counts the keys of a slot on this node.",
+                "slot",
+                ClusterCommands::countKeysInSlot),
+            spec(
+                "getkeysinslot",
+                4,
+                "Returns keys of a slot on this node.",
+                "slot count",
+                ClusterCommands::getKeysInSlot),
+            spec(
+                "replicas",
+                3,
+                "Describes the replicas of a master.",
+                "node-id",
+                ClusterCommands::replicas))
+        .forEach(cluster::with);
     for (String name : List.of("reset", "meet", "addslots")) {
       cluster.with(
-          all.spec(
+          spec(
               name,
               -2,
               "Not supported. Use RING to change the cluster.",
               "",
-              (_, _) -> {
-                throw BY_RING;
-              }));
+              ClusterCommands::unsupported));
     }
-    table.add(cluster.container());
-    table.add(new RingCommands(ring).container());
+    return cluster.container();
   }
 
   private CommandSpec spec(
@@ -134,128 +120,128 @@ public final class ClusterCommands {
         });
   }
 
-  /** Forty digits that stay when the node starts again. */
-  private static String id(NodeFacts node) {
-    byte[] name = node.name().getBytes(UTF_8);
-    return new Sha1().hex(name, 0, name.length);
+  private static void unsupported(Call call, RingView view) {
+    throw USE_RING;
   }
 
-  /**
-   * All slots: one whose primary has gone keeps a node until the next is named, so there is no gap.
-   */
-  private static List<SlotRange> ranges(RingView view) {
-    OwnershipTable table = view.table();
-    if (table.nodes().isEmpty()) {
+  private static void myId(Call call, RingView view) {
+    call.reply().bulk(Endpoint.idOf(view.facts()));
+  }
+
+  private static ClusterTopology topology(RingView view) {
+    if (view.table().nodes().isEmpty()) {
       throw NOT_FORMED;
     }
-    Slots slots = table.shape().slots();
-    List<SlotRange> ranges = new ArrayList<>();
-    for (int vnode = 0; vnode < slots.vnodes(); vnode++) {
-      RingNode node =
-          table
-              .nodes()
-              .getOrDefault(
-                  table.row(vnode).primary().node(), table.nodes().firstEntry().getValue());
-      boolean continues = !ranges.isEmpty() && ranges.getLast().node().equals(node);
-      int first = continues ? ranges.removeLast().first() : slots.firstSlot(vnode);
-      ranges.add(new SlotRange(first, slots.lastSlot(vnode), node));
-    }
-    return ranges;
-  }
-
-  private static String host(NodeFacts node) {
-    return node.cluster().substring(0, node.cluster().lastIndexOf(':')).replaceAll("[\\[\\]]", "");
-  }
-
-  private static int port(String address) {
-    return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    return ClusterTopology.of(
+        view.table(), view.facts().name(), node -> view.health(node) == Gossip.Health.ALIVE);
   }
 
   private static void slots(Call call, RingView view) {
-    List<SlotRange> ranges = ranges(view);
+    ClusterTopology topology = topology(view);
     Reply reply = call.reply();
-    reply.array(ranges.size());
-    for (SlotRange range : ranges) {
-      NodeFacts node = range.node().facts();
-      reply.array(3);
+    reply.array(topology.ranges().size());
+    for (SlotRange range : topology.ranges()) {
+      List<Endpoint> nodes = topology.nodes(range);
+      reply.array(2 + nodes.size());
       reply.integer(range.first());
       reply.integer(range.last());
-      reply.array(4);
-      reply.bulk(host(node));
-      reply.integer(port(node.cluster()));
-      reply.bulk(id(node));
-      reply.map(0);
+      for (Endpoint node : nodes) {
+        reply.array(4);
+        reply.bulk(node.host());
+        reply.integer(node.port());
+        reply.bulk(node.id());
+        reply.map(0);
+      }
     }
   }
 
-  private static Map<RingNode, List<SlotRange>> byNode(RingView view) {
-    return ranges(view).stream()
-        .collect(Collectors.groupingBy(SlotRange::node, LinkedHashMap::new, Collectors.toList()));
-  }
-
   private static void shards(Call call, RingView view) {
-    Map<RingNode, List<SlotRange>> byNode = byNode(view);
+    List<Shard> shards = topology(view).shards();
     Reply reply = call.reply();
-    reply.array(byNode.size());
-    byNode.forEach((node, ranges) -> {
+    reply.array(shards.size());
+    for (Shard shard : shards) {
       reply.map(2);
       reply.bulk("slots");
-      reply.array(2 * ranges.size());
-      for (SlotRange range : ranges) {
+      reply.array(2 * shard.ranges().size());
+      for (SlotRange range : shard.ranges()) {
         reply.integer(range.first());
         reply.integer(range.last());
       }
       reply.bulk("nodes");
-      reply.array(1);
-      reply.map(7);
-      List.of("id", id(node.facts()), "port").forEach(reply::bulk);
-      reply.integer(port(node.facts().cluster()));
-      List.of(
-              "ip",
-              host(node.facts()),
-              "endpoint",
-              host(node.facts()),
-              "role",
-              "master",
-              "replication-offset")
-          .forEach(reply::bulk);
-      reply.integer(0);
-      List.of("health", "online").forEach(reply::bulk);
-    });
+      reply.array(shard.nodes().size());
+      for (Endpoint node : shard.nodes()) {
+        shardNode(reply, node, node.equals(shard.master()) ? "master" : "replica");
+      }
+    }
   }
 
-  /** A node without slots is listed only by itself, and none has the flag {@code fail}. */
+  private static void shardNode(Reply reply, Endpoint node, String role) {
+    reply.map(7);
+    List.of("id", node.id(), "port").forEach(reply::bulk);
+    reply.integer(node.port());
+    List.of("ip", node.host(), "endpoint", node.host(), "role", role).forEach(reply::bulk);
+    reply.bulk("replication-offset");
+    reply.integer(0);
+    List.of("health", "online").forEach(reply::bulk);
+  }
+
   private static void nodes(Call call, RingView view) {
-    Map<RingNode, List<SlotRange>> byNode = byNode(view);
-    RingNode self = view.table().nodes().get(view.facts().name());
-    if (self != null) {
-      byNode.putIfAbsent(self, List.of());
-    }
     StringBuilder lines = new StringBuilder();
-    byNode.forEach((node, ranges) -> {
-      NodeFacts facts = node.facts();
-      lines.append(
-          String.format(
-              Locale.ROOT,
-              "%s %s:%d@%d %smaster - 0 %d %d connected",
-              id(facts),
-              host(facts),
-              port(facts.cluster()),
-              port(facts.bus()),
-              node.equals(self) ? "myself," : "",
-              call.now(),
-              node.run()));
-      ranges.forEach(
-          range -> lines.append(' ').append(range.first()).append('-').append(range.last()));
-      lines.append('\n');
-    });
+    for (Shard shard : topology(view).shards()) {
+      shard.nodes().forEach(node -> lines.append(nodeLine(call, view, shard, node)).append('\n'));
+    }
     call.reply().verbatim(lines.toString());
   }
 
-  /** The state fails only where no slot has a primary: clients refuse all requests then. */
+  private static void replicas(Call call, RingView view) {
+    String id = call.arguments().text(2);
+    for (Shard shard : topology(view).shards()) {
+      if (shard.master().id().equals(id)) {
+        call.reply().array(shard.replicas().size());
+        shard.replicas().forEach(node -> call.reply().bulk(nodeLine(call, view, shard, node)));
+        return;
+      }
+      if (shard.replicas().stream().anyMatch(node -> node.id().equals(id))) {
+        throw new CommandException("ERR The specified node is not a master");
+      }
+    }
+    throw new CommandException("ERR Unknown node " + id.replaceAll("[\\r\\n]", " "));
+  }
+
+  /** Formats a node as in {@code CLUSTER NODES}. A replica shows the epoch of its master. */
+  private static String nodeLine(Call call, RingView view, Shard shard, Endpoint node) {
+    boolean isMaster = node.equals(shard.master());
+    StringBuilder line =
+        new StringBuilder(
+            String.format(
+                Locale.ROOT,
+                "%s %s:%d@%d %s%s 0 %d %d connected",
+                node.id(),
+                node.host(),
+                node.port(),
+                node.busPort(),
+                node.id().equals(Endpoint.idOf(view.facts())) ? "myself," : "",
+                isMaster ? "master -" : "slave " + shard.master().id(),
+                call.now(),
+                shard.master().configEpoch()));
+    if (isMaster) {
+      shard
+          .ranges()
+          .forEach(
+              range -> line.append(' ').append(range.first()).append('-').append(range.last()));
+    }
+    return line.toString();
+  }
+
+  /**
+   * Reports {@code cluster_state:fail} only if no slot at all is available, because clients reject
+   * every request in that state.
+   */
   private static void info(Call call, RingView view) {
     int failed = view.unavailable().size() * view.table().shape().slots().width();
-    int size = view.table().nodes().isEmpty() ? 0 : byNode(view).size();
+    List<Shard> shards = view.table().nodes().isEmpty() ? List.of() : topology(view).shards();
+    int knownNodes = shards.stream().mapToInt(shard -> shard.nodes().size()).sum();
+    long mastersWithSlots = shards.stream().filter(shard -> !shard.ranges().isEmpty()).count();
     call.reply()
         .verbatim(
             String.format(
@@ -268,34 +254,34 @@ public final class ClusterCommands {
                 Slots.COUNT,
                 Slots.COUNT - failed,
                 failed,
-                view.table().nodes().size(),
-                size,
+                knownNodes,
+                mastersWithSlots,
                 view.table().lastRun(),
                 view.self().run()));
   }
 
   private static void keySlot(Call call, RingView view) {
-    Arguments all = call.arguments();
-    call.reply().integer(Slots.of(all.array(), all.offset(2), all.length(2)));
+    Arguments arguments = call.arguments();
+    call.reply().integer(Slots.of(arguments.array(), arguments.offset(2), arguments.length(2)));
   }
 
-  private static void count(Call call, RingView view) {
+  private static void countKeysInSlot(Call call, RingView view) {
     long[] count = {0};
-    visit(call, view, _ -> count[0]++);
+    visitSlot(call, view, _ -> count[0]++);
     call.reply().integer(count[0]);
   }
 
-  private static void keys(Call call, RingView view) {
-    long most = call.integer(3);
-    if (most < 0) {
+  private static void getKeysInSlot(Call call, RingView view) {
+    long limit = call.integer(3);
+    if (limit < 0) {
       throw new CommandException("ERR Invalid slot or number of keys");
     }
     List<byte[]> found = new ArrayList<>();
-    visit(
+    visitSlot(
         call,
         view,
         key -> {
-          if (found.size() < most) {
+          if (found.size() < limit) {
             found.add(key.copy());
           }
         });
@@ -304,7 +290,7 @@ public final class ClusterCommands {
   }
 
   /** Visits the keys of the slot in argument 2, if this node is its primary. */
-  private static void visit(Call call, RingView view, Consumer<View> visitor) {
+  private static void visitSlot(Call call, RingView view, Consumer<View> visitor) {
     long slot = call.integer(2);
     if (slot < 0 || slot >= Slots.COUNT) {
       throw INVALID_SLOT;
