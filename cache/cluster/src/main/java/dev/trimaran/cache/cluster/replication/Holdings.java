@@ -221,7 +221,9 @@ public final class Holdings {
    * @return by virtual node, the last version that belongs to the snapshot
    */
   public long[] beginSnapshot(Consumer<Wire> records) {
-    records.accept(cluster());
+    if (!loader.describeBackup(records)) {
+      records.accept(cluster());
+    }
     long[] moment = new long[all.size()];
     for (Holding holding : all) {
       holding.interrupt();
