@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.replication.BackupManifest;
 import dev.trimaran.cache.cluster.replication.ReplicaLoader;
 import dev.trimaran.cache.cluster.routing.TableEdits;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCommand;
@@ -152,7 +153,8 @@ final class Restore {
       propose(current.with(self, report()), new TreeMap<>());
       return;
     }
-    String obstacle = obstacle(current);
+    String obstacle =
+        peers.rules().has(ClusterBug.RESTORE_DOES_NOT_WAIT) ? null : obstacle(current);
     if (obstacle == null && backup != null && current.coordinator().equals(self)) {
       // The coordinator has the most recent snapshot, and therefore the most recent libraries.
       propose(current.decided(), engine.libraryDefinitions());
@@ -239,9 +241,12 @@ final class Restore {
     RestoreState decided = requireNonNull(state());
     RestoreState.Report own = report();
     int vnodes = settings.shape().vnodes();
+    boolean keepsAll = peers.rules().has(ClusterBug.RESTORE_KEEPS_OUTDATED);
     loader.adoptBackup(
         peers.table().id(),
-        vnode -> decided.isChosen(own, vnode, vnodes) && !decided.isMissing(vnode, vnodes));
+        vnode ->
+            keepsAll
+                || (decided.isChosen(own, vnode, vnodes) && !decided.isMissing(vnode, vnodes)));
     notices.info("restored this node's part of the backup");
     List<Integer> missing =
         IntStream.range(0, decided.sourceVnodes())

@@ -12,6 +12,10 @@ public enum ClusterBug {
   OPENED_WHILE_SILENT,
   /** A copy removes entries by its own clock, and evicts. */
   COPY_REMOVES,
+  /** A restore keeps outdated replicas along with the newest ones. */
+  RESTORE_KEEPS_OUTDATED,
+  /** A restore does not wait for the snapshots of other nodes. */
+  RESTORE_DOES_NOT_WAIT,
   /** A member acknowledges although it was fenced. */
   FENCED_ACKNOWLEDGES,
   /** The first member that answers takes over, not the most advanced. */
