@@ -215,7 +215,7 @@ public final class ClusterCommands {
         new StringBuilder(
             String.format(
                 Locale.ROOT,
-                "%s %s:%d@%d %s%s 0 %d %d connected",
+                "%s %s:%d@%s %s%s 0 %d %d connected",
                 node.id(),
                 node.host(),
                 node.port(),

@@ -62,13 +62,14 @@ record ClusterTopology(List<SlotRange> ranges, List<Shard> shards) {
    * @param id 40 hexadecimal digits that do not change when the node restarts
    * @param configEpoch the node's incarnation number, which is unique as Redis's epochs are
    */
-  record Endpoint(String id, String host, int port, int busPort, int configEpoch) {
+  record Endpoint(String id, String host, int port, String busPort, int configEpoch) {
 
     static Endpoint of(RingNode node) {
       NodeFacts facts = node.facts();
       String address = facts.cluster();
       String host = address.substring(0, address.lastIndexOf(':')).replaceAll("[\\[\\]]", "");
-      return new Endpoint(idOf(facts), host, portOf(address), portOf(facts.bus()), node.run());
+      return new Endpoint(
+          idOf(facts), host, Integer.parseInt(portOf(address)), portOf(facts.bus()), node.run());
     }
 
     static String idOf(NodeFacts node) {
@@ -76,8 +77,8 @@ record ClusterTopology(List<SlotRange> ranges, List<Shard> shards) {
       return new Sha1().hex(name, 0, name.length);
     }
 
-    private static int portOf(String address) {
-      return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    private static String portOf(String address) {
+      return address.substring(address.lastIndexOf(':') + 1);
     }
   }
 

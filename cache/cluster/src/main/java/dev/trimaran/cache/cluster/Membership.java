@@ -118,6 +118,7 @@ final class Membership {
       return;
     }
     actedMs = peers.now();
+    data.step(loaded);
     if (!admitted && fits()) {
       if (peers.hasJoined()) {
         admit();

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,7 @@ final class RestoreTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource(names = {"RESTORE_KEEPS_OUTDATED", "RESTORE_DOES_NOT_WAIT"})
   void aPlantedBugIsFound(ClusterBug bug) {
     assertThatThrownBy(() -> restoreWithOldSnapshotFirst(SHARDED.with(Set.of(bug))))
@@ -171,6 +173,7 @@ final class RestoreTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatArrivesAfterTheRestoreJoinsUnlessItsSnapshotIsNewer() {
     SimulatedCluster cluster = newCluster(SHARDED);
     cluster.allowsRefusals = true;
@@ -187,6 +190,7 @@ final class RestoreTest {
   }
 
   @Test
+  @Tag("slow")
   void missingVirtualNodesBlockTheRestoreUntilAnOperatorAcceptsThem() {
     SimulatedCluster cluster = newCluster(SHARDED);
     start(cluster, "n1", "n1");
