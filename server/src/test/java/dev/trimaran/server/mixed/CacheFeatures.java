@@ -30,6 +30,7 @@ final class CacheFeatures {
           new Feature("scripts", CacheFeatures::scripts),
           new Feature("functions", CacheFeatures::functions),
           new Feature("ACL users", CacheFeatures::users),
+          new Feature("parameters and loaded scripts", CacheFeatures::settings),
           new Feature("publish and subscribe", CacheFeatures::channels));
 
   private static final Path COMMANDS =
@@ -172,6 +173,29 @@ final class CacheFeatures {
         cache.auth(name, "password");
         assertThat(cache.get(name)).isEqualTo("readable");
         assertThatThrownBy(() -> cache.set(name, "x")).hasMessageContaining("NOPERM");
+      }
+    };
+  }
+
+  /**
+   * The commands store entries in the table that an old node must ignore. Old nodes do not pass
+   * scripts on after a restart, so the script is checked only at once.
+   */
+  private static Check settings(Clients node, String name) {
+    try (Jedis cache = node.cache()) {
+      cache.configSet(Map.of("slowlog-max-len", "77", "requirepass", ""));
+      cache.configRewrite();
+      cache.aclSetUser(name, "on");
+      cache.aclDelUser(name);
+      String script = cache.scriptLoad("return '" + name + "'");
+      for (String tag : tags(name)) {
+        assertThat(cache.evalsha(script, 1, tag)).isEqualTo(name);
+      }
+    }
+    return old -> {
+      try (Jedis cache = old.cache()) {
+        assertThat(cache.configGet("slowlog-max-len")).containsValue("77");
+        assertThat(cache.aclUsers()).doesNotContain(name, "settings", "configuration");
       }
     };
   }

@@ -138,6 +138,9 @@ public final class RingView {
     if (!node.isAdmitted() || self == null) {
       return "the cache has not joined its cluster";
     }
+    if (!node.router().hasClusterSettings()) {
+      return "the cache is waiting for the cluster's users and settings";
+    }
     if (self.state() == RingNode.State.STOPPING) {
       return "the cache is stopping";
     }

@@ -57,16 +57,12 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
   /** The peers whose current link has carried this node's whole state. None of them is lost. */
   private final Set<Peer> greeted = new LinkedHashSet<>();
 
-  /** Shares the link of this class, which passes its messages and events on. */
-  final ClusterSettings settings;
-
   private ClientMessage.Interest interest = ClientMessage.Interest.NONE;
   private long changes;
 
   Broadcasts(Router router) {
     this.router = router;
     peers = router.peers;
-    settings = new ClusterSettings(router);
     activity = new NodeActivity(router.engine);
     activity.monitors().relay(this);
   }
@@ -82,11 +78,6 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
         peer.clients().end();
       }
     }
-  }
-
-  /** Lets the other nodes run a request that has run here. */
-  void send(CommandSpec spec, Arguments request) {
-    settings.send(spec, request);
   }
 
   /** Notifies the other nodes if the notifications that the local clients need have changed. */
@@ -144,7 +135,6 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
   }
 
   private void greet(Peer peer) {
-    settings.greet(peer);
     if (!interest.equals(ClientMessage.Interest.NONE)) {
       interest.send(peer.clients());
       router.routed.invalidateTracked(); // The peer has not reported its changed keys so far.

@@ -36,7 +36,9 @@ enum ClientMessageKind {
   /** See {@link ClientMessage.Subscribers}. */
   SUBSCRIBERS,
   /** A line for the clients in {@code MONITOR} mode. */
-  MONITORED;
+  MONITORED,
+  /** See {@link dev.trimaran.cache.cluster.settings.SettingsMessage}. */
+  SETTINGS;
 
   private static final List<ClientMessageKind> ALL = List.of(values());
 

@@ -72,7 +72,9 @@ public final class CommandScopes {
         "client|list client|kill client|unblock client|pause client|unpause"
             + " slowlog|get slowlog|len slowlog|reset acl|log script|exists");
     clusterOnPlainPort(Route.RUNNING_SCRIPT, "script|kill function|kill function|stats");
-    clusterOnPlainPort(Route.BROADCAST, "config|set script|load script|flush");
+    clusterOnPlainPort(
+        Route.BROADCAST,
+        "config|set config|rewrite config|resetstat acl|save script|load script|flush");
     cluster(
         Route.DEFINITION,
         "acl|setuser acl|deluser acl|load"
@@ -107,13 +109,13 @@ public final class CommandScopes {
         "info");
     node(
         "it describes one process, as INFO does",
-        "config|get config|resetstat role time ring|show latency|doctor latency|graph"
+        "config|get role time ring|show latency|doctor latency|graph"
             + " latency|histogram latency|history latency|latest latency|reset memory|doctor"
             + " memory|malloc-stats memory|purge memory|stats"
             + " cluster|myid cluster|countkeysinslot cluster|getkeysinslot");
     node(
         "each node has its own files, and is backed up separately",
-        "save bgsave bgrewriteaof lastsave config|rewrite acl|save");
+        "save bgsave bgrewriteaof lastsave");
     node(
         "operators stop, debug and replace one node at a time", "shutdown debug replicaof slaveof");
     add(

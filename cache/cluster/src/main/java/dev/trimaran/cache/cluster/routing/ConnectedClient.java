@@ -120,6 +120,9 @@ public final class ConnectedClient extends RoutedClient {
       answerStaged(); // A push message arrived before this request.
     }
     CommandSpec spec = router.routed.find(request);
+    if (spec != null && router.settings.holdsBack(spec, request)) {
+      return rejectIfDown(0, request);
+    }
     if (spec == null || !client.session().authenticated()) {
       return keyless.local(spec, request, Route.LOCAL);
     }

@@ -96,6 +96,9 @@ final class KeyedCommands {
     if (transaction.watches() > 0 && transaction.hasWatchesBefore(epoch(slot))) {
       router.routed.invalidateWatch(client.client);
     }
+    if (!router.routed.willAbort(client.client)) {
+      router.settings.commands().beforeExec(client);
+    }
     return slot == RequestSlots.NONE || router.routed.willAbort(client.client)
         ? keyless.local(spec, request, Route.LOCAL)
         : atSlot(slot, spec, request);

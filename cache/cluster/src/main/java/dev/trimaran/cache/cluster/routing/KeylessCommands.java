@@ -2,11 +2,9 @@ package dev.trimaran.cache.cluster.routing;
 
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
-import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.model.Arguments;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -92,24 +90,13 @@ final class KeylessCommands {
     if (spec != null && spec.is(Flag.ADMIN) && !client.queue.isEmpty()) {
       return false; // Commands such as SAVE bypass the reply queue, so it must be empty.
     }
-    if (route == Route.DEFINITION && ReleaseGate.rejects(request, router.peers.table())) {
-      client.staged.refused(ClusterErrors.LIBRARY_TOO_NEW);
-      client.answerStaged();
+    long changes = router.broadcasts.changes();
+    if (spec != null
+        && (route == Route.DEFINITION || (route == Route.BROADCAST && !client.redirects))) {
+      answer(router.settings.commands().run(client, spec, request), changes);
       return true;
     }
-    SortedMap<String, String> before =
-        route == Route.DEFINITION ? router.routed.definitions() : null;
-    long changes = router.broadcasts.changes();
-    Outcome outcome = client.execute(spec, request);
-    if (before != null) {
-      router.edits.edited(before);
-    }
-    if (spec != null
-        && outcome == Outcome.SUCCEEDED
-        && route == Route.BROADCAST
-        && !client.redirects) {
-      router.broadcasts.send(spec, request);
-    }
+    client.execute(spec, request);
     answer(router.edits.take(), changes);
     return true;
   }

@@ -8,10 +8,10 @@ import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.replication.Primaries;
 import dev.trimaran.cache.cluster.replication.Units;
+import dev.trimaran.cache.cluster.settings.SettingsMessage;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.engine.CacheEngine;
-import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.engine.RoutedEngine;
 import dev.trimaran.cache.core.model.Arguments;
@@ -62,13 +62,13 @@ public final class Router implements Link.Listener {
   final Randomness randomness;
   final ReplyConditions conditions;
   final TableEdits edits;
+  final ClusterSettings settings;
   final Broadcasts broadcasts;
   private final NodeQueries queries;
   private final Supplier<Reply> replies;
   private final Map<Long, ConnectedClient> connected = new LinkedHashMap<>();
   private final Map<Peer, Map<Long, ProxyClient>> proxies = new LinkedHashMap<>();
   private final Map<Peer, int[]> unanswered = new LinkedHashMap<>();
-  private final Client ofNode;
 
   /** The clients that the next flush looks at. */
   private List<RoutedClient> attended = new ArrayList<>();
@@ -101,15 +101,20 @@ public final class Router implements Link.Listener {
     downSinceMs = new long[slots.vnodes()];
     downSeenMs = new long[slots.vnodes()];
     conditions = new ReplyConditions(peers, primaries, store);
-    edits = new TableEdits(peers, routed, context.table(), context.notices());
+    edits = new TableEdits(peers, context.table());
+    settings = new ClusterSettings(this, context.notices());
     broadcasts = new Broadcasts(this);
     queries = new NodeQueries(this);
-    ofNode = routed.openProxy(0, new Session(0).outbox());
     routed.connect(broadcasts, broadcasts);
   }
 
   public TableEdits edits() {
     return edits;
+  }
+
+  /** Returns whether this node has the cluster's users and settings, and so may serve clients. */
+  public boolean hasClusterSettings() {
+    return settings.isSynchronized();
   }
 
   public NodeQueries queries() {
@@ -148,12 +153,6 @@ public final class Router implements Link.Listener {
     units.commit();
     running = 0;
     return outcome;
-  }
-
-  /** Runs a request of another node, whose reply nobody reads. */
-  void runForNode(Arguments request) {
-    engine.request(ofNode, request, new Reply(), peers.wallMs());
-    units.commit();
   }
 
   /** The id of the client whose request is running; 0 for none. */
@@ -220,7 +219,8 @@ public final class Router implements Link.Listener {
       case MODIFIED -> broadcasts.receivedModified(message);
       case FLUSHED -> routed.invalidateTracked();
       case PUBLISHED -> broadcasts.receivedPublished(message);
-      case BROADCAST -> broadcasts.settings.run(message);
+      case BROADCAST -> settings.receivedChange(from, message);
+      case SETTINGS -> settings.received(from, SettingsMessage.read(message));
     }
   }
 
@@ -235,10 +235,11 @@ public final class Router implements Link.Listener {
     unanswered.remove(peer);
     connected.values().forEach(client -> client.forwarding.lost(peer));
     broadcasts.reset(peer);
+    settings.reset(peer);
   }
 
   public void tableChanged() {
-    edits.tableChanged();
+    settings.tableChanged();
     long sum = peers.table().rows().stream().mapToLong(Row::epoch).sum();
     if (sum != epochs) {
       epochs = sum;
@@ -265,6 +266,7 @@ public final class Router implements Link.Listener {
       }
     });
     broadcasts.tick();
+    settings.tick();
     queries.tick();
     for (RoutedClient client : attended) {
       if (!client.isClosed()) {

@@ -10,6 +10,8 @@ public enum ClusterBug {
   LEASE_FROM_THE_ANSWER,
   /** A virtual node is opened anew while a member of its set is only silent. */
   OPENED_WHILE_SILENT,
+  /** A starting node serves clients before it has the users and the password of its cluster. */
+  SERVES_BEFORE_USERS_ARE_KNOWN,
   /** A copy removes entries by its own clock, and evicts. */
   COPY_REMOVES,
   /** A restore keeps outdated replicas along with the newest ones. */

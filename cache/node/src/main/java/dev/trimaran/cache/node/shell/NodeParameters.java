@@ -48,6 +48,13 @@ final class NodeParameters {
     settings.fixed("enable-debug-command", config.debugCommand());
     settings.add("appendonly", ParameterType.custom(NodeParameters::withoutDisk), "no", _ -> {});
     password(config);
+    settings.markConfigured(
+        "maxmemory",
+        "maxmemory-policy",
+        "maxclients",
+        "timeout",
+        "notify-keyspace-events",
+        "requirepass");
   }
 
   /**
@@ -99,6 +106,7 @@ final class NodeParameters {
         ParameterType.custom(text -> SavePoint.text(points(text))),
         () -> SavePoint.text(persistence.durability().savePoints()),
         text -> persistence.savePoints(points(text)));
+    settings.markConfigured("appendonly", "appendfsync", "save");
     for (String name : List.of(REWRITE_PERCENTAGE, REWRITE_MIN_SIZE)) {
       settings.watch(
           name,

@@ -158,6 +158,29 @@ public final class Users {
     defaultUser().apply(password.isEmpty() ? "nopass" : ">" + password);
   }
 
+  /** Returns a password's hash, as {@code ACL LIST} prints it. */
+  public static String hash(String password) {
+    return Sha256.hex(password.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the hashes of a user's passwords, which are none if the user does not exist. */
+  public Set<String> hashes(String name) {
+    User user = byName.get(name);
+    return user == null ? Set.of() : Set.copyOf(user.hashes());
+  }
+
+  /** Returns whether a user has this password. A {@code nopass} user has no password. */
+  public boolean hasPassword(String name, byte[] password) {
+    User user = byName.get(name);
+    return user != null && !user.noPassword() && user.accepts(password);
+  }
+
+  /** Returns whether a user exists and may authenticate. */
+  public boolean isEnabled(String name) {
+    User user = byName.get(name);
+    return user != null && user.enabled();
+  }
+
   public @Nullable User byName(String name) {
     return byName.get(name);
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Settings {
 
   private static final class Parameter {
+    private String name = "";
     private final ParameterType kind;
     private Consumer<String> onChange;
     private final @Nullable Supplier<String> source;
@@ -49,6 +51,7 @@ public final class Settings {
 
   private final Map<String, Parameter> byName = new TreeMap<>();
   private final Set<String> changed = new TreeSet<>();
+  private final SortedMap<String, String> configured = new TreeMap<>();
 
   /**
    * Adds a mutable parameter whose value is stored here. {@code onChange} receives each new value
@@ -80,6 +83,7 @@ public final class Settings {
   }
 
   private void put(String name, Parameter parameter) {
+    parameter.name = name;
     byName.put(name, parameter);
   }
 
@@ -130,6 +134,33 @@ public final class Settings {
     parameter.onChange.accept(parameter.value);
   }
 
+  /** Returns the name under which a parameter was added, given that name or an alias. */
+  public String canonicalName(String name) {
+    return parameter(name).name;
+  }
+
+  /** Records that the current values of these parameters come from the server's configuration. */
+  public void markConfigured(String... names) {
+    for (String name : names) {
+      configured.put(name, text(name));
+    }
+  }
+
+  /** Returns the values recorded by {@link #markConfigured}, regardless of later changes. */
+  public SortedMap<String, String> configured() {
+    return new TreeMap<>(configured);
+  }
+
+  /** Sets the value that {@code CONFIG GET} reports, without calling the parameter's listeners. */
+  public void report(String name, String value) {
+    parameter(name).value = value;
+  }
+
+  /** Removes a parameter from {@link #changes}. Returns whether the parameter was listed there. */
+  public boolean forgetChange(String name) {
+    return changed.remove(name);
+  }
+
   /** Changes several parameters atomically on behalf of a client. */
   public void change(Map<String, String> values) {
     Map<Parameter, String> normalized = new LinkedHashMap<>();
@@ -156,7 +187,7 @@ public final class Settings {
       parameter.value = value;
       parameter.onChange.accept(value);
     });
-    names.forEach(name -> changed.add(name.toLowerCase(Locale.ROOT)));
+    names.forEach(name -> changed.add(canonicalName(name)));
   }
 
   /**

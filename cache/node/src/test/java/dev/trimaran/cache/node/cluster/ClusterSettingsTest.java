@@ -1,0 +1,219 @@
+package dev.trimaran.cache.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.cache.cluster.table.ClusterBug;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Parameters, passwords, users, scripts and libraries behave as on one Redis server. */
+class ClusterSettingsTest {
+
+  private static final String[] ALL = {"n1", "n2", "n3"};
+  private static final String LIBRARY =
+      "#!lua name=lib\nredis.register_function('one', function() return 1 end)";
+
+  private Scenario story = new Scenario(1);
+
+  private String ask(String node, String... requests) {
+    return story.ask(story.at(node), requests);
+  }
+
+  private String send(String node, String... words) {
+    return story.cluster.ask(story.at(node), List.of(words));
+  }
+
+  /** Starts nodes, after killing those that are running. */
+  private void restart(String... nodes) {
+    for (String node : nodes) {
+      if (story.cluster.running.containsKey(node)) {
+        story.cluster.kill(node);
+      }
+    }
+    for (String node : nodes) {
+      story.cluster.start(node, 0);
+    }
+    story.cluster.settle();
+  }
+
+  private void restartWithPassword(String password, String... nodes) {
+    for (String node : nodes) {
+      story.cluster.passwords.put(node, password);
+    }
+    restart(nodes);
+  }
+
+  private List<String> accepted(String node) {
+    assertThat(ask(node, "GET k")).startsWith("-NOAUTH");
+    return List.of("old", "new", "set").stream()
+        .filter(password -> ask(node, "AUTH " + password).equals("OK"))
+        .toList();
+  }
+
+  @Test
+  void theReplyWaitsForEveryReachableNode() {
+    for (String request : List.of("CONFIG SET timeout 77", "ACL SETUSER ann on", "SCRIPT FLUSH")) {
+      story.pause("n3");
+      List<String> reply = story.begin(story.at("n1"), request);
+      story.run(200);
+      assertThat(reply).as(request).isEmpty();
+      story.resume("n3");
+      story.run(300);
+      assertThat(reply).as(request).containsExactly("OK");
+    }
+    assertThat(send("n1", "FUNCTION", "LOAD", LIBRARY)).isEqualTo("lib");
+    assertThat(ask("n3", "FCALL one 0")).isEqualTo("1");
+    assertThat(ask("n3", "CONFIG GET timeout")).isEqualTo("[timeout, 77]");
+    assertThat(ask("n1", "CONFIG RESETSTAT")).isEqualTo("OK");
+    assertThat(ask("n3", "INFO commandstats")).doesNotContain("fcall");
+  }
+
+  @Test
+  void aFailureOnAnotherNodeIsReported() {
+    story.cluster.disk("n2").failSyncsOf("");
+    assertThat(ask("n1", "CONFIG REWRITE"))
+        .startsWith("-ERR")
+        .contains("n2: parameters.conf cannot be written");
+  }
+
+  @Test
+  void aPartitionedNodeCatchesUp() {
+    String gone = send("n1", "SCRIPT", "LOAD", "return 1");
+    story.pause("n3");
+    assertThat(ask("n1", "CONFIG SET lua-time-limit 7", "SCRIPT FLUSH")).isEqualTo("OK");
+    assertThat(ask("n2", "CONFIG SET busy-reply-threshold 8")).isEqualTo("OK");
+    String kept = send("n2", "SCRIPT", "LOAD", "return 2");
+    story.resume("n3");
+    story.run(1000);
+    for (String node : ALL) {
+      assertThat(ask(node, "SCRIPT EXISTS " + gone + " " + kept)).isEqualTo("[0, 1]");
+      assertThat(ask(node, "CONFIG GET lua-time-limit")).isEqualTo("[lua-time-limit, 8]");
+    }
+  }
+
+  @Test
+  void scriptsAndParametersSurviveARollingRestartAndReachNewNodes() {
+    String script = send("n1", "SCRIPT", "LOAD", "return 5");
+    SimulatedClient client = story.at("n1");
+    story.ask(client, "CONFIG SET timeout 77", "MULTI");
+    story.cluster.ask(client, List.of("SCRIPT", "LOAD", "return 6"));
+    String inTransaction = story.ask(client, "EXEC").replaceAll("[\\[\\]]", "");
+    story.run(50);
+    for (String node : List.of("n1", "n2", "n3", "n4")) {
+      restart(node);
+    }
+    assertThat(ask("n4", "EVALSHA " + script + " 1 k")).isEqualTo("5");
+    assertThat(ask("n4", "EVALSHA " + inTransaction + " 1 k")).isEqualTo("6");
+    assertThat(ask("n4", "CONFIG GET timeout")).isEqualTo("[timeout, 77]");
+  }
+
+  @Test
+  void onlyRewrittenParametersSurviveAFullRestartEvenOnANodeThatWasDown() {
+    story.cluster.kill("n3");
+    assertThat(ask("n1", "CONFIG SET timeout 77", "CONFIG REWRITE")).isEqualTo("OK");
+    ask("n2", "CONFIG SET timeout 78 slowlog-max-len 5");
+    restart(ALL);
+    for (String node : ALL) {
+      assertThat(ask(node, "CONFIG GET timeout slowlog-max-len"))
+          .isEqualTo("[slowlog-max-len, 128, timeout, 77]");
+    }
+  }
+
+  @Test
+  void aNodeThatWasDownDoesNotRestoreDeletedUsersOrLibraries() {
+    send("n1", "FUNCTION", "LOAD", LIBRARY);
+    assertThat(ask("n1", "ACL SETUSER ann on >pw", "ACL SAVE")).isEqualTo("OK");
+    assertThat(story.cluster.disk("n3").paths()).contains("users.acl");
+    story.cluster.kill("n3");
+    ask("n1", "ACL DELUSER ann", "FUNCTION DELETE lib");
+    restart("n3");
+    assertThat(ask("n3", "ACL USERS")).isEqualTo("[default]");
+    assertThat(ask("n3", "FUNCTION LIST")).isEqualTo("[]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aConnectionToAStartingNodeNeedsThePassword(boolean isBugPlanted) {
+    if (isBugPlanted) {
+      story =
+          new Scenario(
+              SimulatedCluster.Shape.usual(1)
+                  .with(Set.of(ClusterBug.SERVES_BEFORE_USERS_ARE_KNOWN)));
+    }
+    ask("n1", "SET k secret", "CONFIG SET requirepass set");
+    story.cluster.table.away.addAll(List.of(ALL));
+    story.cluster.start("n4", 0);
+    story.run(100);
+    SimulatedClient idle = story.at("n4");
+    assertThat(story.ask(idle, "PING")).isEqualTo("PONG");
+    List<String> read = story.begin(story.at("n4"), "GET k");
+    List<String> login = story.begin(story.at("n4"), "AUTH set");
+    story.cluster.table.away.clear();
+    story.cluster.settle();
+    if (isBugPlanted) {
+      assertThat(story.ask(idle, "GET k")).isEqualTo("secret");
+      return;
+    }
+    assertThat(story.ask(idle, "GET k")).startsWith("-NOAUTH");
+    assertThat(read).singleElement().asString().startsWith("-NOAUTH");
+    assertThat(login).containsExactly("OK");
+    assertThat(ask("n4", "AUTH set", "CONFIG GET requirepass")).isEqualTo("[requirepass, set]");
+  }
+
+  @Test
+  void anUnchangedConfiguredPasswordLosesToANewerCommand() {
+    restartWithPassword("old", ALL);
+    assertThat(ask("n1", "AUTH old", "CONFIG SET requirepass set")).isEqualTo("OK");
+    story.cluster.kill("n3");
+    story.cluster.table.away.addAll(List.of(ALL));
+    story.cluster.start("n3", 0);
+    story.run(100);
+    SimulatedClient early = story.at("n3");
+    assertThat(story.ask(early, "AUTH old")).isEqualTo("OK");
+    story.cluster.table.away.clear();
+    story.cluster.settle();
+    assertThat(early.isClosed()).isTrue();
+    restart(ALL);
+    for (String node : ALL) {
+      assertThat(accepted(node)).containsExactly("set");
+    }
+    assertThat(story.cluster.logLines()).anyMatch(line -> line.contains("is not used"));
+
+    restartWithPassword("new", "n2");
+    assertThat(accepted("n1")).containsExactly("new");
+    assertThat(ask("n1", "AUTH new", "CONFIG SET requirepass set")).isEqualTo("OK");
+    assertThat(accepted("n2")).containsExactly("set");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PING", "ACL SETUSER default -keys", "ACL SAVE"})
+  void aRollingRotationKeepsTheOldPasswordOnlyOnNodesThatHaveNotRestarted(String earlier) {
+    restartWithPassword("old", ALL);
+    ask("n1", "AUTH old", earlier);
+    restartWithPassword("new", "n3");
+    assertThat(accepted("n3")).containsExactly("new");
+    assertThat(accepted("n1")).containsExactly("old", "new");
+    restartWithPassword("new", "n1");
+    restartWithPassword("new", "n2");
+    restart("n4");
+    for (String node : List.of("n1", "n2", "n3", "n4")) {
+      assertThat(accepted(node)).containsExactly("new");
+    }
+    assertThat(ask("n4", "AUTH new", "KEYS *").startsWith("-NOPERM"))
+        .isEqualTo(earlier.endsWith("-keys"));
+  }
+
+  @Test
+  void noPasswordAppearsInTheLogsOrInTheTable() {
+    restartWithPassword("hunter1", ALL);
+    ask("n1", "AUTH hunter1", "CONFIG SET requirepass hunter2", "CONFIG REWRITE", "ACL SAVE");
+    restartWithPassword("hunter3", "n2");
+    assertThat(story.cluster.logLines()).noneMatch(line -> line.contains("hunter"));
+    assertThat(story.cluster.table.now.definitions().toString())
+        .contains("user default")
+        .doesNotContain("hunter");
+  }
+}
