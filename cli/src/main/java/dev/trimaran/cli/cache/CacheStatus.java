@@ -86,6 +86,7 @@ public record CacheStatus(
   }
 
   private static InRing inRing(String name, Map<String, String> info) {
+    String waiting = info.getOrDefault("ring_waiting", "");
     return new InRing(
         name,
         number(info, "ring_keys_held"),
@@ -98,7 +99,8 @@ public record CacheStatus(
             number(info, "ring_vnodes"),
             number(info, "ring_vnodes_unavailable"),
             number(info, "ring_vnodes_degraded"),
-            number(info, "ring_vnodes_moving")));
+            number(info, "ring_vnodes_moving"),
+            waiting.isEmpty() ? List.of() : List.of(waiting.split("; ", -1))));
   }
 
   private static long number(Map<String, String> info, String field) {

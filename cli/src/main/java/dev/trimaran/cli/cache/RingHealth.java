@@ -1,6 +1,8 @@
 package dev.trimaran.cli.cache;
 
+import java.io.PrintStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,9 +13,16 @@ import java.util.Map;
  * @param degraded the number of virtual nodes with fewer replicas than configured
  * @param moving the number of virtual nodes whose data has not yet moved to the nodes that should
  *     store it
+ * @param waiting one sentence for each reason why failovers are waiting
  */
 public record RingHealth(
-    long nodes, long alive, long vnodes, long unavailable, long degraded, long moving) {
+    long nodes,
+    long alive,
+    long vnodes,
+    long unavailable,
+    long degraded,
+    long moving,
+    List<String> waiting) {
 
   /** Returns a one-line summary for text output. */
   public String line() {
@@ -27,6 +36,12 @@ public record RingHealth(
             moving);
   }
 
+  /** Prints the summary, followed by what failovers are waiting for. */
+  public void print(PrintStream out) {
+    out.println(line());
+    waiting.forEach(out::println);
+  }
+
   /** Returns the fields for JSON and YAML output. */
   public Map<String, Object> data() {
     Map<String, Object> data = new LinkedHashMap<>();
@@ -36,6 +51,7 @@ public record RingHealth(
     data.put("unavailable", unavailable);
     data.put("degraded", degraded);
     data.put("moving", moving);
+    data.put("waiting", waiting);
     return data;
   }
 }

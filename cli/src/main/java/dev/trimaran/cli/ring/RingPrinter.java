@@ -42,7 +42,7 @@ final class RingPrinter {
       printMap(out);
     }
     out.println();
-    out.println(ring.health().line());
+    ring.health().print(out);
   }
 
   private Table nodes() {

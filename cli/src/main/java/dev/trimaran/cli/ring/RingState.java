@@ -54,7 +54,8 @@ record RingState(RingReply reply) {
         reply.list("vnodes").size(),
         reply.list("unavailable").size(),
         reply.list("degraded").size(),
-        reply.list("moving").size());
+        reply.list("moving").size(),
+        reply.texts("waiting"));
   }
 
   List<Range> ranges() {

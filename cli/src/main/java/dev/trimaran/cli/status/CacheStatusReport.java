@@ -125,7 +125,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
     }
     out.println();
     table.print(out);
-    ring().ifPresent(health -> out.println(health.line()));
+    ring().ifPresent(health -> health.print(out));
   }
 
   private static List<Object> cells(Outcome outcome) {

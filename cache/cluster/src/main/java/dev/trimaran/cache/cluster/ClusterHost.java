@@ -7,7 +7,7 @@ import dev.trimaran.cache.core.protocol.reply.Reply;
  * The buffers that the shell lends to a cluster node. Log records and replies are written to them
  * directly, because an effect object for each command would be too slow.
  */
-public interface ClusterHost extends Storage {
+public interface ClusterHost extends Storage, DataFiles {
 
   /** Returns a new buffer for the replies to one client. */
   Reply newReply();

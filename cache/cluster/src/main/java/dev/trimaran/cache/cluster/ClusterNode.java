@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.cluster.failover.Controller;
+import dev.trimaran.cache.cluster.failover.WaitReports;
 import dev.trimaran.cache.cluster.gossip.Gossip;
 import dev.trimaran.cache.cluster.gossip.GossipTimes;
 import dev.trimaran.cache.cluster.link.Peer;
@@ -55,6 +56,7 @@ public final class ClusterNode {
   private final Copies copies;
   private final Router router;
   private final Controller controller;
+  private final WaitReports waits;
   private final Membership membership;
   private final Randomness randomness;
   private final RingView view;
@@ -74,7 +76,7 @@ public final class ClusterNode {
     RoutedEngine routed = engine.routed();
     holdings = new Holdings(store.vnodes(), routed, host, settings.rules().backlogBytes());
 
-    membership = new Membership(this, effects, peers, holdings, randomness.nextLong());
+    membership = new Membership(this, effects, peers, host, randomness.nextLong());
     primaries =
         new Primaries(
             peers,
@@ -92,7 +94,8 @@ public final class ClusterNode {
             new Router.Context(
                 settings.usual(), randomness, host::newReply, membership::propose, effects));
     controller = new Controller(peers, membership::propose, this::isDead, effects);
-    view = new RingView(this, peers, store);
+    waits = new WaitReports(peers, effects);
+    view = new RingView(this, peers, store, waits);
     peers.listen(copies, router, this::received);
     // Until the table has given this start its number, ids begin with a random one that it never
     // gives.
@@ -227,6 +230,7 @@ public final class ClusterNode {
       case Message.Missing report -> controller.missing(report);
       case Message.Fence fence -> copies.fenced(from, fence);
       case Message.Fenced answer -> controller.fenced(from, answer);
+      case Message.FailoverWaits(List<String> reasons) -> waits.received(reasons);
       case Message.Unused(int vnode) -> primaries.offered(from, vnode);
       case Message.Query query -> router.queries().received(from, query);
       case Message.Answer answer -> router.queries().received(from, answer);
@@ -252,6 +256,7 @@ public final class ClusterNode {
       }
     }
     peers.unreachable(address);
+    controller.unreachable(address);
     copies.tick();
   }
 
@@ -309,7 +314,8 @@ public final class ClusterNode {
     if (gossip != null) {
       if (peers.now() - factsMs >= settings.rules().timeoutMs()) {
         factsMs = peers.now();
-        gossip.facts(view.figures());
+        gossip.facts(view.encodedMetrics());
+        waits.log(view.waits());
       }
       gossip.tick(peers.now());
       for (Peer peer : peers.all()) {

@@ -2,12 +2,12 @@ package dev.trimaran.cache.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Effect;
 import dev.trimaran.cache.cluster.model.Effects;
 import dev.trimaran.cache.cluster.model.Message;
-import dev.trimaran.cache.cluster.replication.Holdings;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
@@ -15,37 +15,62 @@ import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import java.util.List;
+import java.util.OptionalLong;
 
-/** How a node comes into its cluster, and how it leaves. */
+/**
+ * Takes a node into its cluster and out of it again.
+ *
+ * <pre>{@code
+ * JOINING -- the table lists this incarnation --> JOINED -- its data is accepted --> ADMITTED
+ *    |                                              |                                   |
+ *    +----------------- rejected, declared lost or removed ------------------> ENDED <--+
+ * }</pre>
+ *
+ * <p>Loading the files overlaps with joining, and a planned stop can begin in any state.
+ */
 final class Membership {
 
-  /** A node that is to end gives up after so many failure timeouts: without a table, and at all. */
-  private static final int WITHOUT_TABLE = 2;
+  /** How many failure timeouts a stopping node waits for the table to record the stop. */
+  private static final int ANNOUNCE_STOP_TIMEOUTS = 2;
 
-  private static final int AT_ALL = 20;
+  /** How many failure timeouts a stopping node waits to hand over its virtual nodes. */
+  private static final int HANDOVER_TIMEOUTS = 20;
+
+  private enum State {
+    JOINING,
+    JOINED,
+    ADMITTED,
+    ENDED
+  }
 
   private final NodeSettings settings;
   private final Effects effects;
   private final Peers peers;
   private final DataAdmission data;
+  private final DataSafeguard safeguard;
+
+  /** A random number by which this process recognizes its own entry in the table. */
   private final long nonce;
 
+  private State state = State.JOINING;
+
+  /** Whether the files have been loaded. Always true in the state {@code ADMITTED}. */
   private boolean loaded;
-  private boolean admitted;
-  private boolean over;
+
+  private OptionalLong stoppingSinceMs = OptionalLong.empty();
   private long actedMs = Long.MIN_VALUE / 2;
-  private long leavingSinceMs;
   private int nextVoter;
 
-  Membership(ClusterNode node, Effects effects, Peers peers, Holdings holdings, long nonce) {
+  Membership(ClusterNode node, Effects effects, Peers peers, DataFiles files, long nonce) {
     settings = node.settings();
     this.effects = effects;
     this.peers = peers;
-    data = new DataAdmission(node, effects, peers, holdings, this::propose);
     this.nonce = nonce;
+    data = new DataAdmission(node, effects, peers, node.holdings(), this::propose);
+    safeguard = new DataSafeguard(node, peers, files, effects, this::propose);
   }
 
-  /** A voter proposes to its own Raft node, any other node to one voter after the other. */
+  /** Proposes a command. A voter uses its own Raft node, and other nodes try the voters in turn. */
   void propose(TableCommand command) {
     byte[] bytes = TableCodec.encode(command);
     if (settings.facts().voter()) {
@@ -64,21 +89,23 @@ final class Membership {
     }
   }
 
-  /** This run by a table; {@link Member#NOBODY} where that does not have it yet. */
+  /**
+   * Returns this incarnation according to a new table, or {@link Member#NOBODY} if it has not
+   * joined yet. Ends the membership if the table has dropped this incarnation.
+   */
   Member find(OwnershipTable table) {
     RingNode node = table.nodes().get(settings.facts().name());
     if (!peers.hasJoined()) {
       return node != null && node.nonce() == nonce ? node.member() : Member.NOBODY;
     }
     if (node == null) {
-      // It may have missed the tables that said why: a node that hangs is removed without it.
-      over = true;
-      effects.add(new Effect.Removed());
+      // An unresponsive node can be removed without ever seeing itself in the state LEAVING.
+      end(new Effect.Removed());
     } else if (node.state() == RingNode.State.LOST) {
-      refuse(
+      reject(
           "this node was declared lost by `ring remove --lost`; restart it to rejoin the cluster");
     } else if (node.run() != peers.self().run()) {
-      refuse(
+      reject(
           "another process has joined as "
               + node.name()
               + ", at "
@@ -88,15 +115,20 @@ final class Membership {
     return peers.self();
   }
 
-  private void refuse(String why) {
-    if (!over) {
-      over = true;
-      effects.add(new Effect.Refused(why));
+  private void reject(String reason) {
+    end(new Effect.Refused(reason));
+  }
+
+  private void end(Effect effect) {
+    if (state != State.ENDED) {
+      state = State.ENDED;
+      effects.add(effect);
     }
   }
 
+  /** Returns whether the node is no longer part of the cluster and must do nothing more. */
   boolean isOver() {
-    return over;
+    return state == State.ENDED;
   }
 
   void started(long storedClusterId) {
@@ -107,38 +139,54 @@ final class Membership {
     loaded = true;
   }
 
-  /** Whether it has joined, and its data is this cluster's. */
+  /** Returns whether the node has joined and its data belongs to the cluster. */
   boolean isAdmitted() {
-    return admitted;
+    return state == State.ADMITTED;
   }
 
-  /** Takes the next step; {@code isNew}: the table has changed. */
-  void step(boolean isNew) {
-    if (over || (!isNew && peers.now() - actedMs < settings.rules().heartbeatMs() / 2)) {
+  /**
+   * Advances the state, and repeats proposals that may have been lost.
+   *
+   * @param hasNews whether the table or the node's own state has changed since the last call
+   */
+  void step(boolean hasNews) {
+    boolean isRetryDue = peers.now() - actedMs >= settings.rules().heartbeatMs() / 2;
+    if (state == State.ENDED || !(hasNews || isRetryDue)) {
       return;
     }
     actedMs = peers.now();
     data.step(loaded);
-    if (!admitted && fits()) {
-      if (peers.hasJoined()) {
-        admit();
-      } else {
-        join();
+    if (state == State.JOINING && peers.hasJoined()) {
+      state = State.JOINED;
+    }
+    if (state != State.ADMITTED) {
+      rejectIfIncompatible();
+    }
+    switch (state) {
+      case JOINING -> join();
+      case JOINED -> admit();
+      case ADMITTED -> {
+        if (hasNews) {
+          safeguard.tableChanged();
+        }
+        safeguard.updateTable();
       }
+      case ENDED -> {}
     }
     RingNode self = peers.table().running(peers.self());
-    if (leavingSinceMs != 0 && self != null && self.state() == RingNode.State.ACTIVE) {
+    if (stoppingSinceMs.isPresent() && self != null && self.state() == RingNode.State.ACTIVE) {
       propose(new TableCommand.SetState(peers.self(), RingNode.State.STOPPING));
     }
+    check();
   }
 
-  private boolean fits() {
+  private void rejectIfIncompatible() {
     OwnershipTable table = peers.table();
     if (table.id() == 0) {
-      return true;
+      return;
     }
     if (!table.shape().slots().equals(settings.shape().slots())) {
-      refuse(
+      reject(
           "the cluster has "
               + table.shape().vnodes()
               + " virtual nodes; start this node with --cache-vnodes "
@@ -146,21 +194,17 @@ final class Membership {
     } else {
       String conflict = data.conflict(loaded);
       if (conflict != null) {
-        refuse(conflict);
+        reject(conflict);
       }
     }
-    return !over;
   }
 
-  /**
-   * A node that may hold the newest copy joins while it reads its files, so that it is waited for.
-   */
+  /** A former member joins while it is still loading, so that failovers wait for its replicas. */
   private void join() {
     NodeFacts facts = settings.facts();
     OwnershipTable table = peers.table();
     settings.seeds().forEach(seed -> peers.send(seed, new Message.Hello()));
     if (facts.voter() || (table.id() != 0 && (loaded || data.clusterId() != 0))) {
-
       propose(new TableCommand.Join(facts, nonce, table.previousRun(facts), settings.shape()));
     }
   }
@@ -169,35 +213,45 @@ final class Membership {
     if (!loaded || !data.admit()) {
       return;
     }
-    admitted = true;
+    state = State.ADMITTED;
     effects.info(
         "joined the cluster as "
             + peers.self()
             + "; number of nodes: "
             + peers.table().nodes().size());
+    safeguard.admitted();
+    safeguard.tableChanged();
   }
 
+  /** Begins a planned stop. */
   void leave() {
-    leavingSinceMs = peers.now();
+    stoppingSinceMs = OptionalLong.of(peers.now());
     step(true);
   }
 
-  /** Whether it has given its virtual nodes away, or waiting longer would not help. */
+  /** Returns whether a stopping node has handed over everything, or waiting would not help. */
   boolean hasLeft() {
     OwnershipTable table = peers.table();
     RingNode self = table.running(peers.self());
-    if (leavingSinceMs == 0 || over || self == null) {
-      return leavingSinceMs != 0;
+    if (stoppingSinceMs.isEmpty() || state == State.ENDED || self == null) {
+      return stoppingSinceMs.isPresent();
     }
-    boolean anyStays =
+    boolean hasSuccessor =
         peers.all().stream()
             .filter(peer -> !peer.isSelf() && !peer.isLost())
             .anyMatch(peer ->
                 requireNonNull(table.running(peer.member())).state() == RingNode.State.ACTIVE);
-    long timeouts = (peers.now() - leavingSinceMs) / settings.rules().timeoutMs();
-    boolean isKnown = self.state() != RingNode.State.ACTIVE;
-    return !anyStays
-        || (isKnown && !table.isInAnySet(peers.self()))
-        || timeouts >= (isKnown ? AT_ALL : WITHOUT_TABLE);
+    long timeouts = (peers.now() - stoppingSinceMs.getAsLong()) / settings.rules().timeoutMs();
+    boolean isAnnounced = self.state() != RingNode.State.ACTIVE;
+    return !hasSuccessor
+        || (isAnnounced && !table.isInAnySet(peers.self()))
+        || timeouts >= (isAnnounced ? HANDOVER_TIMEOUTS : ANNOUNCE_STOP_TIMEOUTS);
+  }
+
+  private void check() {
+    Checks.that(state != State.ADMITTED || loaded, "an admitted node has loaded its files");
+    Checks.that(
+        state == State.ENDED || (state == State.JOINING) != peers.hasJoined(),
+        "a node has an incarnation once it has joined");
   }
 }

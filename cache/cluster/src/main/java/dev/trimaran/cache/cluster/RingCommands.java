@@ -29,11 +29,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code RING}: shows the ring, and lets nodes leave it. */
+/** Implements the {@code RING} command, which shows the cluster and adds or removes nodes. */
 final class RingCommands {
 
   private static final Word LOST = Word.of("LOST");
-  private static final CommandException ALONE =
+  private static final CommandException STANDALONE =
       new CommandException(
           "ERR this cache is not part of a cluster; start a cluster with `trimaran up`");
   private static final CommandException NOT_JOINED =
@@ -89,14 +89,12 @@ final class RingCommands {
   private RingView view() {
     RingView view = ring.get();
     if (view == null || view.self().run() == 0) {
-      throw view == null ? ALONE : NOT_JOINED;
+      throw view == null ? STANDALONE : NOT_JOINED;
     }
     return view;
   }
 
-  /**
-   * Writes names and values in turn as a map; a value is a number, a text, a list or such a map.
-   */
+  /** Writes a number, a string, a list, or the result of {@link #map} as a reply. */
   private static void write(Reply reply, Object value) {
     switch (value) {
       case Number number -> reply.integer(number.longValue());
@@ -146,13 +144,14 @@ final class RingCommands {
             "degraded", view.degraded(),
             "moving", view.moving(),
             "nodes", table.nodes().values().stream().map(node -> describe(view, node)).toList(),
-            "vnodes", rows));
+            "vnodes", rows,
+            "waiting", view.waits()));
   }
 
   private static Object describe(RingView view, RingNode node) {
     NodeFacts facts = node.facts();
     List<Row> rows = view.table().rows();
-    RingView.Figures figures = view.figures(node);
+    RingView.NodeMetrics metrics = view.metrics(node);
     return map(
         "name", facts.name(),
         "run", node.run(),
@@ -166,14 +165,14 @@ final class RingCommands {
         "bus", facts.bus(),
         "primary-of", rows.stream().filter(row -> row.primary().equals(node.member())).count(),
         "in-sets-of", rows.stream().filter(row -> row.inSync().contains(node.member())).count(),
-        "planned", held(view.table().plan().value(), facts.name()),
-        "keys", figures.keys(),
-        "held-keys", figures.heldKeys(),
-        "bytes", figures.bytes());
+        "planned", plannedReplicas(view.table().plan().value(), facts.name()),
+        "keys", metrics.keys(),
+        "held-keys", metrics.heldKeys(),
+        "bytes", metrics.bytes());
   }
 
-  private static long held(List<List<String>> plan, String node) {
-    return plan.stream().filter(holders -> holders.contains(node)).count();
+  private static long plannedReplicas(List<List<String>> plan, String node) {
+    return plan.stream().filter(nodeNames -> nodeNames.contains(node)).count();
   }
 
   private static void lookUp(Call call, RingView view) {
@@ -201,25 +200,26 @@ final class RingCommands {
   private static void plan(Call call, RingView view) {
     OwnershipTable table = view.table();
     List<List<String>> before = table.plan().value();
-    List<List<String>> after = Allocator.plan(before, imagined(call, view), table.shape().copies());
+    List<List<String>> after =
+        Allocator.plan(before, proposedNodes(call, view), table.shape().copies());
     long moved = 0;
     for (int vnode = 0; vnode < after.size(); vnode++) {
-      List<String> holders = names(table.row(vnode));
-      moved += after.get(vnode).stream().filter(node -> !holders.contains(node)).count();
+      List<String> nodeNames = names(table.row(vnode));
+      moved += after.get(vnode).stream().filter(node -> !nodeNames.contains(node)).count();
     }
     Set<String> all = new TreeSet<>(table.nodes().keySet());
     after.forEach(all::addAll);
     List<Object> nodes = new ArrayList<>();
     for (String name : all) {
-      long primaries = after.stream().filter(holders -> holders.indexOf(name) == 0).count();
+      long primaries = after.stream().filter(nodeNames -> nodeNames.indexOf(name) == 0).count();
       nodes.add(
           map(
               "name",
               name,
               "holds",
-              held(before, name),
+              plannedReplicas(before, name),
               "would-hold",
-              held(after, name),
+              plannedReplicas(after, name),
               "would-be-primary-of",
               primaries));
     }
@@ -228,25 +228,25 @@ final class RingCommands {
         map("copies", after.stream().mapToLong(List::size).sum(), "moved", moved, "nodes", nodes));
   }
 
-  /** The nodes with a share, after the changes that a request names. */
-  private static List<NodeFacts> imagined(Call call, RingView view) {
+  /** Returns the nodes that would store data after the changes that the request describes. */
+  private static List<NodeFacts> proposedNodes(Call call, RingView view) {
     List<NodeFacts> nodes = new ArrayList<>(view.sharing());
     boolean hasAdded = false;
     for (int i = 2; i < call.count(); i += 2) {
       String option = i + 1 < call.count() ? call.arguments().text(i).toLowerCase(Locale.ROOT) : "";
       String value = option.isEmpty() ? "" : call.arguments().text(i + 1);
       if (option.equals("remove")) {
-        NodeFacts gone = known(view, value).facts();
-        nodes.remove(gone);
+        NodeFacts removed = requireNode(view, value).facts();
+        nodes.remove(removed);
       } else if (option.equals("add") && !value.isEmpty()) {
         nodes.removeIf(node -> node.name().equals(value));
-        nodes.add(imagined(value, "", 1));
+        nodes.add(proposedNode(value, "", 1));
       } else if (option.equals("zone") && hasAdded) {
         NodeFacts last = nodes.removeLast();
-        nodes.add(imagined(last.name(), value, last.weight()));
+        nodes.add(proposedNode(last.name(), value, last.weight()));
       } else if (option.equals("weight") && hasAdded) {
         NodeFacts last = nodes.removeLast();
-        nodes.add(imagined(last.name(), last.zone(), call.integer(i + 1)));
+        nodes.add(proposedNode(last.name(), last.zone(), call.integer(i + 1)));
       } else {
         throw CommandErrors.SYNTAX;
       }
@@ -255,14 +255,14 @@ final class RingCommands {
     return nodes;
   }
 
-  private static NodeFacts imagined(String name, String zone, long weight) {
+  private static NodeFacts proposedNode(String name, String zone, long weight) {
     if (weight < 1 || weight > NodeFacts.MOST_WEIGHT) {
       throw new CommandException("ERR the weight must be between 1 and " + NodeFacts.MOST_WEIGHT);
     }
     return new NodeFacts(name, "", "", "", zone, (int) weight, false, NodeFacts.RELEASE);
   }
 
-  private static RingNode known(RingView view, String name) {
+  private static RingNode requireNode(RingView view, String name) {
     RingNode node = view.table().nodes().get(name);
     if (node == null) {
       throw new CommandException(
@@ -275,16 +275,16 @@ final class RingCommands {
   }
 
   private static void add(Call call, RingView view) {
-    RingNode node = known(view, call.arguments().text(2));
+    RingNode node = requireNode(view, call.arguments().text(2));
     if (node.state() == RingNode.State.LOST) {
       throw new CommandException(
           "ERR " + node.name() + " was declared lost; it rejoins when its process is restarted");
     }
-    become(call, view, node, node.hasShare() ? node.state() : RingNode.State.ACTIVE);
+    setState(call, view, node, node.hasShare() ? node.state() : RingNode.State.ACTIVE);
   }
 
   private static void remove(Call call, RingView view) {
-    RingNode node = known(view, call.arguments().text(2));
+    RingNode node = requireNode(view, call.arguments().text(2));
     boolean isLost = call.count() == 4 && call.arguments().is(3, LOST);
     if (call.count() > 3 && !isLost) {
       throw CommandErrors.SYNTAX;
@@ -299,7 +299,7 @@ final class RingCommands {
               + node.name()
               + " is alive; remove it without LOST to move its data to the other nodes");
     }
-    become(
+    setState(
         call,
         view,
         node,
@@ -308,7 +308,7 @@ final class RingCommands {
             : RingNode.State.LEAVING);
   }
 
-  private static void become(Call call, RingView view, RingNode node, RingNode.State state) {
+  private static void setState(Call call, RingView view, RingNode node, RingNode.State state) {
     view.edits()
         .await(
             new TableCommand.SetState(node.member(), state),

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.cluster;
 
+import dev.trimaran.cache.cluster.failover.WaitReports;
 import dev.trimaran.cache.cluster.gossip.Gossip;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
@@ -21,29 +22,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What a node knows of its cluster, for people and programs that watch it. */
+/**
+ * A node's view of its cluster, for {@code INFO}, {@code RING}, metrics and the readiness check.
+ */
 public final class RingView {
 
   /**
-   * What a node says of itself by gossip: the keys whose primary it is, all its keys, its bytes.
+   * The metrics that each node distributes by gossip.
+   *
+   * @param keys the number of keys for which the node is the primary
+   * @param heldKeys the number of keys that it stores as primary or replica
    */
-  record Figures(long keys, long heldKeys, long bytes) {}
+  record NodeMetrics(long keys, long heldKeys, long bytes) {}
 
   private final ClusterNode node;
   private final Peers peers;
   private final Store store;
+  private final WaitReports waitReports;
 
-  /** Whether the plan of the table with this version gives every node its share. */
+  /** The table version for which {@link #isPlanCurrent} was computed. */
   private long plannedFor;
 
   private boolean isPlanCurrent;
 
-  RingView(ClusterNode node, Peers peers, Store store) {
+  RingView(ClusterNode node, Peers peers, Store store, WaitReports waitReports) {
     this.node = node;
     this.peers = peers;
     this.store = store;
+    this.waitReports = waitReports;
   }
 
   public OwnershipTable table() {
@@ -66,8 +75,8 @@ public final class RingView {
     return node.router().edits();
   }
 
-  /** This node's, as gossip carries them. */
-  byte[] figures() {
+  /** Returns this node's {@link NodeMetrics}, encoded for gossip. */
+  byte[] encodedMetrics() {
     return new Wire()
         .number(store.vnodes().ownedCount())
         .number(store.vnodes().count())
@@ -75,16 +84,18 @@ public final class RingView {
         .copy();
   }
 
-  /** Those of another node are some seconds old. */
-  Figures figures(RingNode of) {
+  /** Returns a node's metrics, which are a few seconds old if it is another node. */
+  NodeMetrics metrics(RingNode of) {
     Gossip gossip = node.gossip();
     WireReader in =
         new WireReader(
-            of.run() == self().run() || gossip == null ? figures() : gossip.facts(of.run()));
-    return in.hasMore() ? new Figures(in.number(), in.number(), in.number()) : new Figures(0, 0, 0);
+            of.run() == self().run() || gossip == null ? encodedMetrics() : gossip.facts(of.run()));
+    return in.hasMore()
+        ? new NodeMetrics(in.number(), in.number(), in.number())
+        : new NodeMetrics(0, 0, 0);
   }
 
-  /** What gossip reports; a node that this one cannot reach is at least suspect. */
+  /** Returns a node's health according to gossip. An unreachable node is at least suspect. */
   Gossip.Health health(RingNode of) {
     Gossip gossip = node.gossip();
     Peer peer = peers.of(of.member());
@@ -99,25 +110,62 @@ public final class RingView {
     return IntStream.range(0, table().rows().size()).filter(chosen).boxed().toList();
   }
 
-  /** The virtual nodes without a primary that this node can reach. */
+  /** Returns the virtual nodes for which this node cannot serve requests. */
   public List<Integer> unavailable() {
     return vnodes(vnode -> {
       Peer primary = peers.of(table().row(vnode).primary());
       Primary own = primary != null && primary.isSelf() ? node.primaries().of(vnode) : null;
       return primary == null
           || primary.isLost()
-          || (primary.isSelf() && (own == null || (!own.serves() && !own.isHandingOver())));
+          || (primary.isSelf() && (own == null || (!own.serves() && !own.isHandingOver())))
+          || (!primary.isSelf() && lacksQuorum(table().row(vnode)));
     });
   }
 
-  /** The virtual nodes with fewer members than they should have. */
+  /** A reachable primary stops serving if it has no quorum and cannot shrink its in-sync set. */
+  private boolean lacksQuorum(Row row) {
+    long alive = row.inSync().stream().filter(member -> !isDown(member)).count();
+    return alive < Row.quorum(row.inSync()) && !missingVoterMajority().isEmpty();
+  }
+
+  private boolean isDown(Member member) {
+    Peer peer = peers.of(member);
+    return peer == null || peer.isLost();
+  }
+
+  /** Returns the unreachable voters if the others are not a majority, or else an empty list. */
+  private List<String> missingVoterMajority() {
+    List<RingNode> voters =
+        table().nodes().values().stream().filter(each -> each.facts().voter()).toList();
+    List<String> down =
+        voters.stream().filter(each -> isDown(each.member())).map(RingNode::name).toList();
+    return voters.size() - down.size() > table().shape().founders() / 2 ? List.of() : down;
+  }
+
+  /** Returns one sentence for each reason why failovers are waiting. */
+  public List<String> waits() {
+    List<String> reported = waitReports.current();
+    List<String> voters = reported.isEmpty() ? missingVoterMajority() : List.of();
+    List<Integer> unavailable = voters.isEmpty() ? List.of() : unavailable();
+    if (unavailable.isEmpty()) {
+      return reported;
+    }
+    return List.of(
+        "virtual nodes "
+            + Notices.ranges(unavailable)
+            + " are waiting for a majority of the voters, which a failover needs: start or"
+            + " reconnect "
+            + String.join(" or ", voters));
+  }
+
+  /** Returns the under-replicated virtual nodes. */
   public List<Integer> degraded() {
     return vnodes(vnode ->
         table().row(vnode).inSync().stream().filter(member -> peers.of(member) != null).count()
             < Math.max(1, table().planned(vnode).size()));
   }
 
-  /** The virtual nodes that are not where the plan wants them. */
+  /** Returns the virtual nodes whose primary or in-sync set differs from the plan. */
   public List<Integer> moving() {
     return vnodes(vnode -> !isAsPlanned(vnode));
   }
@@ -132,7 +180,12 @@ public final class RingView {
             .allMatch(member -> planned.contains(member.node()) && peers.of(member) != null);
   }
 
-  /** Why this node is not ready: empty once all keys have a primary, and it is in all its sets. */
+  /**
+   * Returns why this node is not ready, or an empty string if it is. A ready node can serve every
+   * key, and has all the replicas that the plan assigns to it, so a rolling restart may stop the
+   * next node. Missing replicas on other nodes do not count, or one stopped node would make all
+   * unready.
+   */
   public String obstacle() {
     RingNode self = table().running(self());
     if (!node.isAdmitted() || self == null) {
@@ -146,7 +199,10 @@ public final class RingView {
     }
     List<Integer> unavailable = unavailable();
     if (!unavailable.isEmpty()) {
-      return "virtual nodes " + Notices.ranges(unavailable) + " have no primary";
+      return "virtual nodes "
+          + Notices.ranges(unavailable)
+          + " have no primary"
+          + waits().stream().map(wait -> "; " + wait).collect(Collectors.joining());
     }
     boolean isPlanned = !self.hasShare() || isPlanCurrent();
     int lacking =
@@ -176,7 +232,7 @@ public final class RingView {
         .toList();
   }
 
-  /** The figures of {@code INFO ring} that are numbers. */
+  /** Returns the numeric fields of {@code INFO ring}. */
   public SequencedMap<String, Long> numbers() {
     SequencedMap<String, Long> all = new LinkedHashMap<>();
     OwnershipTable table = table();
@@ -229,6 +285,7 @@ public final class RingView {
     lines.put("ring_node", facts().name());
     numbers().forEach((field, value) -> lines.put(field, Long.toString(value)));
     lines.put("ring_unavailable", Notices.ranges(unavailable()));
+    lines.put("ring_waiting", String.join("; ", waits()));
     return lines;
   }
 }

@@ -4,37 +4,52 @@ import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Notices;
-import dev.trimaran.cache.cluster.table.Allocator;
+import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
-/** Replaces primaries that are missed, and plans who should hold what. */
+/** Runs the {@link Failover}s and the {@link Planner} while this node leads the table's group. */
 public final class Controller {
+
+  /** How many failure timeouts a failover may take before its reason for waiting is reported. */
+  private static final int REPORT_AFTER_TIMEOUTS = 2;
+
+  /** How often per heartbeat interval lost fences and proposals are repeated. */
+  private static final int RETRIES_PER_HEARTBEAT = 4;
 
   private final Peers peers;
   private final Consumer<TableCommand> proposals;
   private final IntPredicate isDead;
   private final Notices notices;
-  private final SortedMap<Integer, Takeover> takeovers = new TreeMap<>();
-  private boolean leads;
-  private long ledSinceMs;
-  private boolean isDue;
-  private long actedMs;
+  private final Planner planner = new Planner();
 
-  /** The version of the table that needed no other plan. */
-  private long plannedFor;
+  /** The running failovers by virtual node. Empty unless this node leads. */
+  private final SortedMap<Integer, Failover> failovers = new TreeMap<>();
+
+  /** When each bus address last refused a connection. */
+  private final Map<String, Long> refusedMs = new HashMap<>();
+
+  private boolean leads;
+  private long leadsSinceMs;
+  private boolean hasNews;
+  private long actedMs;
+  private List<String> reported = List.of();
+  private long reportedMs;
 
   /**
-   * @param isDead whether gossip takes a run for dead
+   * @param isDead whether gossip considers the incarnation with this number dead
    */
   public Controller(
       Peers peers, Consumer<TableCommand> proposals, IntPredicate isDead, Notices notices) {
@@ -45,159 +60,205 @@ public final class Controller {
   }
 
   /** Sets whether this node leads the table's Raft group. */
-  public void leads(boolean is) {
-    leads = is;
-    ledSinceMs = peers.now();
-    takeovers.clear();
-    isDue = true;
+  public void leads(boolean isLeader) {
+    leads = isLeader;
+    leadsSinceMs = peers.now();
+    failovers.clear();
+    hasNews = true;
   }
 
   public boolean leads() {
     return leads;
   }
 
+  /** Ends the failovers whose row has changed. */
   public void tableChanged() {
-    takeovers
+    failovers
         .values()
-        .removeIf(
-            takeover -> peers.table().row(takeover.vnode).version() != takeover.row.version());
-    isDue = true;
+        .removeIf(each -> peers.table().row(each.vnode()).version() != each.row().version());
+    hasNews = true;
   }
 
-  /** A member reports virtual nodes whose primary it misses. */
+  /** Notes that a bus address has refused a connection. */
+  public void unreachable(String address) {
+    refusedMs.put(address, peers.now());
+  }
+
+  private boolean refusesConnections(Peer peer) {
+    Long lastMs = refusedMs.get(peer.facts().bus());
+    return lastMs != null
+        && peers.now() - lastMs < Failover.SHORT_WAIT_TIMEOUTS * peers.rules().timeoutMs();
+  }
+
+  /** Starts failovers for the primaries that a replica cannot reach. */
   public void missing(Message.Missing report) {
     for (Message.MissingPrimary each : report.primaries()) {
       if (leads && each.rowVersion() == peers.table().row(each.vnode()).version()) {
-        begin(each.vnode());
+        start(each.vnode());
       }
     }
   }
 
-  private void begin(int vnode) {
-    if (!takeovers.containsKey(vnode)) {
-      takeovers.put(vnode, new Takeover(peers, vnode));
-      isDue = true;
+  private void start(int vnode) {
+    if (!failovers.containsKey(vnode)) {
+      failovers.put(vnode, new Failover(peers, vnode, this::refusesConnections));
+      hasNews = true;
     }
   }
 
-  /** Takes the answer to a fence. */
+  /** Handles the answer to a fence. */
   public void fenced(Peer from, Message.Fenced answer) {
-    boolean loading = answer.loading();
     for (Message.FencedReplica replica : answer.replicas()) {
-      Takeover takeover = takeovers.get(replica.vnode());
-      long rowVersion = replica.rowVersion();
-      Takeover.Answer has = new Takeover.Answer(replica.complete(), replica.last());
-      if (takeover != null && takeover.row.version() == rowVersion && loading) {
-        takeover.loadingMs = peers.now();
-      } else if (takeover != null && takeover.row.version() == rowVersion) {
-        isDue |= takeover.answers.put(from.member(), has) == null;
+      Failover failover = failovers.get(replica.vnode());
+      if (failover == null || failover.row().version() != replica.rowVersion()) {
+        continue;
+      }
+      if (answer.loading()) {
+        failover.loading(from.member());
+      } else {
+        hasNews |= failover.answered(from.member(), replica.complete(), replica.last());
       }
     }
   }
 
-  /** Acts on what is new, and repeats from time to time what may have been lost. */
+  /** Acts on new information, and periodically repeats messages that may have been lost. */
   public void flush() {
-    if (!leads
-        || !peers.hasJoined()
-        || !(isDue || peers.now() - actedMs >= peers.rules().heartbeatMs() / 4)) {
+    boolean isRetryDue =
+        peers.now() - actedMs >= peers.rules().heartbeatMs() / RETRIES_PER_HEARTBEAT;
+    if (!leads || !peers.hasJoined() || !(hasNews || isRetryDue)) {
       return;
     }
     List<Row> rows = peers.table().rows();
     for (int vnode = 0; vnode < rows.size(); vnode++) {
-      Peer primary = peers.of(rows.get(vnode).primary());
-      if (primary == null || (primary.isLost() && isDead.test(primary.run()))) {
-        begin(vnode);
+      if (hasFailedPrimary(rows.get(vnode))) {
+        start(vnode);
       }
     }
-    isDue = false;
+    hasNews = false;
     actedMs = peers.now();
-    plan();
-    if (!takeovers.isEmpty()) {
-      decide();
+    long foundersTimeoutMs = Failover.LONG_WAIT_TIMEOUTS * peers.rules().timeoutMs();
+    TableCommand plan = planner.next(peers.table(), actedMs - leadsSinceMs < foundersTimeoutMs);
+    if (plan != null) {
+      proposals.accept(plan);
+    }
+    if (!failovers.isEmpty()) {
+      advance();
+      proposeDecisions();
       peers.all().forEach(this::fence);
+    }
+    reportWaits();
+  }
+
+  /**
+   * Detects the failed primaries that no replica reports, for example because all have restarted.
+   */
+  private boolean hasFailedPrimary(Row row) {
+    Peer primary = peers.of(row.primary());
+    if (primary == null || !primary.isLost()) {
+      return primary == null;
+    }
+    long running = row.inSync().stream().filter(member -> peers.of(member) != null).count();
+    return running < Row.quorum(row.inSync()) || isDead.test(primary.run());
+  }
+
+  private void advance() {
+    Map<Failover.Outcome, List<Integer>> decided = new EnumMap<>(Failover.Outcome.class);
+    for (Failover failover : failovers.values()) {
+      Failover.Decision decision = failover.advance() ? failover.decision() : null;
+      if (decision != null) {
+        decided.computeIfAbsent(decision.outcome(), _ -> new ArrayList<>()).add(failover.vnode());
+      }
+    }
+    decided.forEach((outcome, vnodes) -> log(outcome, Notices.ranges(vnodes)));
+  }
+
+  /** Only the new primary knows whether its files were current, so it warns if they were not. */
+  private void log(Failover.Outcome outcome, String vnodes) {
+    switch (outcome) {
+      case INTACT -> {}
+      case RESTORED ->
+          notices.info(
+              "virtual nodes " + vnodes + " reopen from a replica of their last in-sync set");
+      case OUTDATED ->
+          notices.warn(
+              "too few in-sync replicas of virtual nodes "
+                  + vnodes
+                  + " remain; they reopen from the newest remaining replica, so more recent"
+                  + " writes may be lost");
+      case EMPTY ->
+          notices.warn(
+              "no replica of virtual nodes "
+                  + vnodes
+                  + " remains; their data is lost and they reopen empty");
     }
   }
 
-  private void decide() {
-    SortedMap<Integer, Row> found = new TreeMap<>();
-    List<Integer> recovered = new ArrayList<>();
-    List<Integer> empty = new ArrayList<>();
-    for (Takeover takeover : takeovers.values()) {
-      if (takeover.next == null) {
-        takeover.decide();
-        if (takeover.next != null && takeover.isRecovery()) {
-          (takeover.opensEmpty() ? empty : recovered).add(takeover.vnode);
+  /**
+   * A row that gives up data is proposed only after the table has recorded that. Otherwise a crash
+   * of the controller between the two commands would let a returning node be overwritten.
+   */
+  private void proposeDecisions() {
+    OwnershipTable table = peers.table();
+    Map<String, List<FailoverRecords.Abandoned>> abandoned = new TreeMap<>();
+    SortedMap<Integer, Row> rows = new TreeMap<>();
+    SortedMap<Integer, Row> abandoning = new TreeMap<>();
+    for (Failover failover : failovers.values()) {
+      Failover.Decision decision = failover.decision();
+      if (decision != null) {
+        (decision.abandoned().isEmpty() ? rows : abandoning).put(failover.vnode(), decision.next());
+        FailoverRecords.Abandoned entry =
+            new FailoverRecords.Abandoned(
+                failover.vnode(), decision.next().epoch(), decision.version());
+        for (String node : decision.abandoned()) {
+          abandoned.computeIfAbsent(node, _ -> new ArrayList<>()).add(entry);
         }
       }
-      if (takeover.next != null) {
-        found.put(takeover.vnode, takeover.next);
-      }
     }
-    if (!recovered.isEmpty()) {
-      notices.warn(
-          "all in-sync replicas of virtual nodes "
-              + Notices.ranges(recovered)
-              + " have stopped or restarted; they reopen from the newest replica on disk or in"
-              + " memory, so more recent writes may be lost");
+    TableCommand record = FailoverRecords.addAbandoned(table, abandoned);
+    if (record == null) {
+      rows.putAll(abandoning);
+    } else {
+      proposals.accept(record);
     }
-    if (!empty.isEmpty()) {
-      notices.warn(
-          "no replica of virtual nodes "
-              + Notices.ranges(empty)
-              + " remains; their data is lost and they reopen empty");
-    }
-    if (!found.isEmpty()) {
-      proposals.accept(new TableCommand.SetRows(found));
+    if (!rows.isEmpty()) {
+      proposals.accept(new TableCommand.SetRows(rows));
     }
   }
 
   private void fence(Peer peer) {
-    List<Takeover> asking =
-        takeovers.values().stream().filter(takeover -> takeover.asks(peer)).toList();
-    if (!asking.isEmpty()) {
+    List<Message.NextEpoch> epochs =
+        failovers.values().stream()
+            .filter(each -> each.needsAnswerFrom(peer))
+            .map(each ->
+                new Message.NextEpoch(each.vnode(), each.row().version(), each.row().epoch() + 1))
+            .toList();
+    if (!epochs.isEmpty()) {
       peer.need();
-      peer.send(
-          new Message.Fence(
-              asking.stream()
-                  .map(each ->
-                      new Message.NextEpoch(each.vnode, each.row.version(), each.row.epoch() + 1))
-                  .toList()));
+      peer.send(new Message.Fence(epochs));
     }
   }
 
-  /** The first plan waits for the founders, so that no data moves just after the start. */
-  private void plan() {
-    OwnershipTable table = peers.table();
-    boolean awaitsFounders =
-        table.plan().number() == 0
-            && table.nodes().size() < table.shape().founders()
-            && peers.now() - ledSinceMs < Takeover.SILENT_TIMEOUTS * peers.rules().timeoutMs();
-    if (plannedFor == table.version() || awaitsFounders) {
+  /** Tells all nodes, including this one, what the failovers are waiting for. */
+  private void reportWaits() {
+    if (peers.now() - reportedMs < peers.rules().heartbeatMs()) {
       return;
     }
-    List<NodeFacts> sharing =
-        table.nodes().values().stream().filter(RingNode::hasShare).map(RingNode::facts).toList();
-    List<List<String>> plan = Allocator.plan(table.plan().value(), sharing, table.shape().copies());
-    if (!sharing.isEmpty() && !plan.equals(table.plan().value())) {
-      proposals.accept(new TableCommand.SetPlan(table.plan().number(), plan));
-      return;
-    }
-    for (RingNode node : table.nodes().values()) {
-      if (!node.hasShare() && !node.facts().voter() && !isNeeded(table, node)) {
-        proposals.accept(new TableCommand.Forget(node.member()));
-        return;
+    reportedMs = peers.now();
+    Map<Wait, List<Integer>> vnodes = new LinkedHashMap<>();
+    for (Failover failover : failovers.values()) {
+      Wait wait = failover.waiting();
+      if (wait != null && failover.hasWaited(REPORT_AFTER_TIMEOUTS)) {
+        vnodes.computeIfAbsent(wait, _ -> new ArrayList<>()).add(failover.vnode());
       }
     }
-    plannedFor = table.version();
-  }
-
-  /** A set that names an earlier run of a node may have its only copy on that node's disk. */
-  private static boolean isNeeded(OwnershipTable table, RingNode node) {
-    if (node.state() == RingNode.State.LOST) {
-      return table.isInAnySet(node.member());
+    if (vnodes.isEmpty() && reported.isEmpty()) {
+      return;
     }
-    return table.rows().stream()
-        .flatMap(row -> row.inSync().stream())
-        .anyMatch(member -> member.node().equals(node.name()));
+    reported = vnodes.entrySet().stream().map(e -> e.getKey().describe(e.getValue())).toList();
+    for (Peer peer : peers.all()) {
+      if (peer.facts().release() >= NodeFacts.RELEASE_WITH_FAILOVER_WAITS) {
+        peer.send(new Message.FailoverWaits(reported));
+      }
+    }
   }
 }

@@ -26,7 +26,8 @@ public enum FrameKind {
   UNUSED,
   QUERY,
   ANSWER,
-  BUSY;
+  BUSY,
+  FAILOVER_WAITS;
 
   private static final List<FrameKind> ALL = List.of(values());
 

@@ -80,6 +80,9 @@ public sealed interface Message {
    */
   record FencedReplica(int vnode, long rowVersion, boolean complete, long last) {}
 
+  /** The controller's report of what failovers are waiting for, in sentences for an operator. */
+  record FailoverWaits(List<String> reasons) implements Message {}
+
   /** Tells a primary that the sender stores a replica to which nobody replicates. */
   record Unused(int vnode) implements Message {}
 

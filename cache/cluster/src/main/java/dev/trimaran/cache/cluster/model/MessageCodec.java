@@ -1,5 +1,7 @@
 package dev.trimaran.cache.cluster.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import java.util.ArrayList;
@@ -76,6 +78,11 @@ public final class MessageCodec {
       case Message.Answer(long id, byte[] payload) ->
           writeHeader(FrameKind.ANSWER, header, out).number(id).bytes(payload);
       case Message.Busy busy -> writeHeader(FrameKind.BUSY, header, out).flag(busy.isFunction());
+      case Message.FailoverWaits(List<String> reasons) -> {
+        writeHeader(FrameKind.FAILOVER_WAITS, header, out);
+        reasons.forEach(reason -> out.bytes(reason.getBytes(UTF_8)));
+        yield out;
+      }
       case Message.Unused(int vnode) -> writeHeader(FrameKind.UNUSED, header, out).number(vnode);
     };
   }
@@ -116,6 +123,8 @@ public final class MessageCodec {
       case QUERY -> new Message.Query(in.number(), topic(in.small()), in.flag());
       case ANSWER -> new Message.Answer(in.number(), in.bytes());
       case BUSY -> new Message.Busy(in.flag());
+      case FAILOVER_WAITS ->
+          new Message.FailoverWaits(list(in, () -> new String(in.bytes(), UTF_8)));
       case UNUSED -> new Message.Unused(in.small());
     };
   }

@@ -12,6 +12,10 @@ public enum ClusterBug {
   OPENED_WHILE_SILENT,
   /** A starting node serves clients before it has the users and the password of its cluster. */
   SERVES_BEFORE_USERS_ARE_KNOWN,
+  /** A virtual node reopens after a timeout although an absent node may have its only copy. */
+  ONLY_COPY_GIVEN_UP,
+  /** A returning node lets a resync overwrite data that the cluster has given up. */
+  ABANDONED_DATA_ERASED,
   /** A copy removes entries by its own clock, and evicts. */
   COPY_REMOVES,
   /** A restore keeps outdated replicas along with the newest ones. */

@@ -27,6 +27,9 @@ public record NodeFacts(
   /** Since 0.3.0, scripts and function libraries may say {@code server} for {@code redis}. */
   public static final int RELEASE_WITH_SERVER_NAME = 2;
 
+  /** Since 0.3.0, nodes understand reports of waiting failovers. */
+  public static final int RELEASE_WITH_FAILOVER_WAITS = 2;
+
   /** The version of the protocol between nodes that this release speaks. */
   public static final int RELEASE = RELEASE_WITH_SERVER_NAME;
 

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deletes files that are not needed any more. A failure is only logged. */
-record ObsoleteFiles(Disk disk) {
+record ObsoleteFiles(Disk disk, AbandonedFiles abandoned) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ObsoleteFiles.class);
 
@@ -45,6 +45,9 @@ record ObsoleteFiles(Disk disk) {
   }
 
   void delete(String name) {
+    if (abandoned.moveIfPreserved(name)) {
+      return;
+    }
     disk.delete(
         name,
         Disk.IoQueue.BULK,

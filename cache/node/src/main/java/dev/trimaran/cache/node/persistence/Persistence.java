@@ -52,6 +52,20 @@ public final class Persistence {
   private long earlierBytes;
   private SnapshotStats saved;
   private Runnable onSaved = () -> {};
+  private boolean imported;
+  private boolean wasSynced;
+  private boolean isSnapshotRequested;
+  private @Nullable CleanStopMarker cleanStop;
+
+  /**
+   * The number of cluster records so far, at the start of the running snapshot, and in the last
+   * successful snapshot. A record can change a replica's epoch or completeness without changing a
+   * key.
+   */
+  private long records;
+
+  private long recordsAtStart;
+  private long savedRecords;
 
   /**
    * The dependencies of {@link Persistence}: the cache's event loop, the clock and two callbacks.
@@ -81,7 +95,7 @@ public final class Persistence {
             context.onProgress());
     this.run = new SnapshotRun(disk, source, context.loop(), clock, new Outcome());
     this.saved = SnapshotStats.initial(clock.currentTimeMillis(), 0, 0);
-    this.obsoleteFiles = new ObsoleteFiles(disk);
+    this.obsoleteFiles = new ObsoleteFiles(disk, new AbandonedFiles(disk));
   }
 
   /**
@@ -95,6 +109,9 @@ public final class Persistence {
     Recovery.Recovered found = Recovery.read(disk, replayer);
     generation = found.generation();
     highest = found.highest();
+    obsoleteFiles.abandoned().load();
+    wasSynced =
+        found.log() != null && durability.appendOnly() && durability.sync() == SyncPolicy.ALWAYS;
     obsoleteFiles.delete(found.obsolete());
     if (generation > 0) {
       LOG.info(
@@ -104,7 +121,7 @@ public final class Persistence {
           (clock.nanoTime() - startNanos) / 1_000_000);
     }
     snapshot = found.snapshot();
-    boolean imported = RedisFile.read(disk, generation == 0, replayer, clock.currentTimeMillis());
+    imported = RedisFile.read(disk, generation == 0, replayer, clock.currentTimeMillis());
     saved =
         SnapshotStats.initial(clock.currentTimeMillis(), source.changes(), found.snapshotBytes());
     if (durability.appendOnly() && !imported) {
@@ -152,6 +169,7 @@ public final class Persistence {
 
   /** Appends a cache cluster's replication record to the log, if logging is enabled. */
   public void appendRecord(byte[] record, int offset, int length) {
+    records++;
     if (log.isOpen()) {
       log.appendRecord(record, offset, length);
     }
@@ -322,6 +340,8 @@ public final class Persistence {
     long now = clock.currentTimeMillis();
     startedMs = now;
     changesAtStart = source.changes();
+    recordsAtStart = records;
+    isSnapshotRequested = false;
     try {
       generation = ++highest;
       if (durability.appendOnly()) {
@@ -376,7 +396,7 @@ public final class Persistence {
    * startup.
    */
   public boolean hasChanged() {
-    return source.changes() != saved.changes();
+    return source.changes() != saved.changes() || records != savedRecords;
   }
 
   /**
@@ -403,20 +423,56 @@ public final class Persistence {
     beginLog();
     long changes = source.changes() - saved.changes();
     if (isFailing()
+        || isSnapshotRequested
         || schedule.isDue(durability.savePoints(), saved, now, changes)
         || log.isOpen() && schedule.isLogTooLarge(saved, log().bytes())) {
       snapshot();
     }
   }
 
+  /** Returns whether data files exist, or the current configuration will create some. */
+  public boolean mayHaveData() {
+    return highest > 0 || imported || durability.appendOnly() || !durability.savePoints().isEmpty();
+  }
+
+  /**
+   * Makes {@link #close} record whether everything was saved. Returns whether the files that {@link
+   * #start} has read contained every acknowledged write.
+   */
+  public boolean trackCleanStops() {
+    cleanStop = new CleanStopMarker(disk);
+    return cleanStop.take() || wasSynced;
+  }
+
+  /**
+   * Starts a new generation. Once its snapshot is complete, the existing files move to a
+   * subdirectory instead of being deleted.
+   *
+   * @return the path of the subdirectory, or null if there are no files
+   */
+  public @Nullable String setAside() {
+    if (highest == 0) {
+      return null;
+    }
+    String directory = obsoleteFiles.abandoned().preserveBelow(highest + 1);
+    isSnapshotRequested = !snapshot();
+    return directory;
+  }
+
   /** Writes, syncs and closes the log. {@code done} may be called on any thread. */
   public void close(Runnable done, Consumer<Throwable> onFailure) {
     run.abandon("the node is shutting down");
+    boolean isSaved = highest > 0 && ((log.isOpen() && hasBase) || !hasChanged());
+    CleanStopMarker marker = isSaved ? cleanStop : null;
     log.close(failure -> {
       if (failure != null) {
         onFailure.accept(failure);
       }
-      done.run();
+      if (failure == null && marker != null) {
+        marker.write(done);
+      } else {
+        done.run();
+      }
     });
   }
 
@@ -453,6 +509,7 @@ public final class Persistence {
   private void succeeded() {
     long now = clock.currentTimeMillis();
     saved = saved.succeeded(startedMs, changesAtStart, now, run.bytes());
+    savedRecords = recordsAtStart;
     hasBase = true;
     earlierBytes = 0;
     snapshot = generation;

@@ -97,7 +97,8 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   private boolean flushScheduled;
   private boolean closed;
-  private long statusMs;
+  private boolean filesWereCurrent;
+  private volatile long statusMs;
   private volatile RingStatus status =
       new RingStatus("the cache is loading its files", new LinkedHashMap<>());
 
@@ -200,6 +201,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   @Override
   public void loaded(@Nullable Persistence active) {
     persistence = active;
+    filesWereCurrent = active != null && active.trackCleanStops();
     runOnNode(() -> step(new Input.Loaded()));
   }
 
@@ -309,10 +311,19 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     }
   }
 
-  /** Returns the status, at most one heartbeat interval old. */
+  /**
+   * Returns the status, which the event loop updates once per heartbeat interval. A node whose loop
+   * has stopped doing so cannot serve requests, so it is not ready.
+   */
   @Override
   public Optional<RingStatus> status() {
-    return Optional.of(status);
+    RingStatus last = status;
+    long ageMs = monotonicMs() - statusMs;
+    if (last.obstacle().isEmpty() && ageMs > setup.node().rules().patienceMs()) {
+      String obstacle = "the cache has been busy with one command or script for " + ageMs + " ms";
+      return Optional.of(new RingStatus(obstacle, last.numbers()));
+    }
+    return Optional.of(last);
   }
 
   /**
@@ -436,6 +447,21 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     if (persistence != null) {
       persistence.appendRecord(bytes, offset, length);
     }
+  }
+
+  @Override
+  public boolean mayHaveData() {
+    return persistence != null && persistence.mayHaveData();
+  }
+
+  @Override
+  public boolean wereCurrentAtStart() {
+    return filesWereCurrent;
+  }
+
+  @Override
+  public @Nullable String setAside() {
+    return persistence == null ? null : persistence.setAside();
   }
 
   @Override

@@ -1,0 +1,21 @@
+package dev.trimaran.cache.cluster;
+
+import org.jspecify.annotations.Nullable;
+
+/** The port to a node's data directory as a whole. It is used only after the files are loaded. */
+public interface DataFiles {
+
+  /** Returns whether the node has data files, or is currently configured to write some. */
+  boolean mayHaveData();
+
+  /** Returns whether the loaded files contained every write that the node had acknowledged. */
+  boolean wereCurrentAtStart();
+
+  /**
+   * Continues in new files, and moves the existing files to a directory of their own instead of
+   * deleting them. This is not an effect, because it must precede the next log record.
+   *
+   * @return the path of that directory, or null if the node has no files
+   */
+  @Nullable String setAside();
+}

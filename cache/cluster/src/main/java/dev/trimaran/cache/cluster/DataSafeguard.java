@@ -1,0 +1,140 @@
+package dev.trimaran.cache.cluster;
+
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Notices;
+import dev.trimaran.cache.cluster.replication.Holding;
+import dev.trimaran.cache.cluster.replication.Holdings;
+import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.FailoverRecords;
+import dev.trimaran.cache.cluster.table.FailoverRecords.Abandoned;
+import dev.trimaran.cache.cluster.table.Row;
+import dev.trimaran.cache.cluster.table.TableCommand;
+import dev.trimaran.cache.core.store.VNodeStore;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * A node's own part in protecting the only copy of a virtual node.
+ *
+ * <ol>
+ *   <li>The node records in the table whether it keeps anything on disk. Otherwise a failover would
+ *       wait indefinitely for a node that cannot have data.
+ *   <li>If the cluster has continued without writes that this node has, the node sets its files
+ *       aside. Otherwise the next resync would erase the only copy of those writes.
+ *   <li>If a virtual node reopens from files that may have lagged behind, the node warns. No other
+ *       node knows how this node's previous process ended.
+ * </ol>
+ */
+final class DataSafeguard {
+
+  private final Peers peers;
+  private final Holdings holdings;
+  private final VNodeStore store;
+  private final DataFiles files;
+  private final Notices notices;
+  private final Consumer<TableCommand> proposals;
+
+  /** The replicas from lagging files that have not been in an in-sync set since. */
+  private final BitSet unverified = new BitSet();
+
+  /** The entries that this node has acted on, and that the table still contains. */
+  private Set<Abandoned> processed = Set.of();
+
+  DataSafeguard(
+      ClusterNode node,
+      Peers peers,
+      DataFiles files,
+      Notices notices,
+      Consumer<TableCommand> proposals) {
+    holdings = node.holdings();
+    store = node.parts().store().vnodes();
+    this.peers = peers;
+    this.files = files;
+    this.notices = notices;
+    this.proposals = proposals;
+  }
+
+  /** Called once, when the node's loaded data has become part of the cluster. */
+  void admitted() {
+    for (int vnode = 0; vnode < store.slots().vnodes() && !files.wereCurrentAtStart(); vnode++) {
+      Holding replica = holdings.of(vnode);
+      unverified.set(vnode, replica.isWhole() && replica.last() > Holdings.OWN_DATA);
+    }
+  }
+
+  /** Must see each new table before the replicas and primaries do. */
+  void tableChanged() {
+    setAsideAbandonedData();
+    warnOfLaggingFiles();
+  }
+
+  /** Proposes the updates that the table still lacks. Called periodically. */
+  void updateTable() {
+    TableCommand update =
+        FailoverRecords.setDiskless(peers.table(), peers.self(), !files.mayHaveData());
+    if (update == null && !processed.isEmpty()) {
+      update = FailoverRecords.removeAbandoned(peers.table(), peers.self().node(), processed);
+    }
+    if (update != null) {
+      proposals.accept(update);
+    }
+  }
+
+  private void setAsideAbandonedData() {
+    List<Abandoned> inEffect =
+        FailoverRecords.abandoned(peers.table(), peers.self().node()).stream()
+            .filter(entry -> peers.table().row(entry.vnode()).epoch() >= entry.epoch())
+            .toList();
+    List<Integer> vnodes =
+        inEffect.stream()
+            .filter(entry -> !processed.contains(entry) && hasAbandonedData(entry))
+            .map(Abandoned::vnode)
+            .toList();
+    processed = Set.copyOf(inEffect);
+    if (vnodes.isEmpty() || peers.rules().has(ClusterBug.ABANDONED_DATA_ERASED)) {
+      return;
+    }
+    String directory = files.setAside();
+    notices.warn(
+        "virtual nodes "
+            + Notices.ranges(vnodes)
+            + " were reopened without data that this node has, and the cluster's data replaces it; "
+            + (directory == null
+                ? "this node has no files, so its data is lost"
+                : "this node moves its files to "
+                    + directory
+                    + ", where they stay until you delete them"));
+  }
+
+  private boolean hasAbandonedData(Abandoned entry) {
+    Holding replica = holdings.of(entry.vnode());
+    // The node may have returned just in time to be chosen after all.
+    boolean isInUse =
+        replica.isWhole() && peers.table().row(entry.vnode()).inSync().contains(peers.self());
+    boolean areBothEmpty = entry.version() == 0 && store.count(entry.vnode()) == 0;
+    return entry.covers(replica.last()) && !isInUse && !areBothEmpty;
+  }
+
+  private void warnOfLaggingFiles() {
+    List<Integer> reopened = new ArrayList<>();
+    for (int vnode : unverified.stream().toArray()) {
+      Row row = peers.table().row(vnode);
+      if (row.inSync().contains(peers.self())) {
+        unverified.clear(vnode);
+        if (row.inSync().size() == 1 && holdings.of(vnode).isWhole()) {
+          reopened.add(vnode);
+        }
+      }
+    }
+    if (!reopened.isEmpty()) {
+      notices.warn(
+          "virtual nodes "
+              + Notices.ranges(reopened)
+              + " reopen from this node's files, which were not saved when the node last stopped,"
+              + " so more recent writes may be lost");
+    }
+  }
+}

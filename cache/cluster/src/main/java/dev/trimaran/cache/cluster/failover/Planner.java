@@ -1,0 +1,53 @@
+package dev.trimaran.cache.cluster.failover;
+
+import dev.trimaran.cache.cluster.table.Allocator;
+import dev.trimaran.cache.cluster.table.NodeFacts;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.RingNode;
+import dev.trimaran.cache.cluster.table.TableCommand;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Updates the placement plan when nodes join or leave, and removes nodes that have left. */
+final class Planner {
+
+  /** The version of the last table that needed no change. */
+  private long settledVersion;
+
+  /**
+   * Returns the next command to propose, or null if the table needs no change.
+   *
+   * @param awaitsFounders whether the first plan waits for all founding nodes, so that no data has
+   *     to move right after the cluster has formed
+   */
+  @Nullable TableCommand next(OwnershipTable table, boolean awaitsFounders) {
+    boolean isForming =
+        table.plan().number() == 0 && table.nodes().size() < table.shape().founders();
+    if (settledVersion == table.version() || (isForming && awaitsFounders)) {
+      return null;
+    }
+    List<NodeFacts> sharing =
+        table.nodes().values().stream().filter(RingNode::hasShare).map(RingNode::facts).toList();
+    List<List<String>> plan = Allocator.plan(table.plan().value(), sharing, table.shape().copies());
+    if (!sharing.isEmpty() && !plan.equals(table.plan().value())) {
+      return new TableCommand.SetPlan(table.plan().number(), plan);
+    }
+    for (RingNode node : table.nodes().values()) {
+      if (!node.hasShare() && !node.facts().voter() && !isNeeded(table, node)) {
+        return new TableCommand.Forget(node.member());
+      }
+    }
+    settledVersion = table.version();
+    return null;
+  }
+
+  /** If an in-sync set names an earlier incarnation, the node's disk may have the only copy. */
+  private static boolean isNeeded(OwnershipTable table, RingNode node) {
+    if (node.state() == RingNode.State.LOST) {
+      return table.isInAnySet(node.member());
+    }
+    return table.rows().stream()
+        .flatMap(row -> row.inSync().stream())
+        .anyMatch(member -> member.node().equals(node.name()));
+  }
+}

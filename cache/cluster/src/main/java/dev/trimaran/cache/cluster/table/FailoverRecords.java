@@ -1,0 +1,126 @@
+package dev.trimaran.cache.cluster.table;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and updates the table definitions that protect the only copy of a virtual node.
+ *
+ * <pre>
+ *   user failover diskless         the incarnations that keep nothing on disk, as in "#4 7"
+ *   user failover abandoned NODE   where the cluster continued without NODE: "#VNODE:EPOCH:VERSION ..."
+ * </pre>
+ *
+ * <p>Release 0.2.0 reads a definition that starts with {@code user} as a line of an ACL file, where
+ * {@code #} starts a comment. It therefore ignores these records, also after a downgrade.
+ */
+public final class FailoverRecords {
+
+  /** The definition that names the node whose data the cluster started with. */
+  public static final String ORIGIN = "origin";
+
+  private static final String DISKLESS = "user failover diskless";
+  private static final String ABANDONED = "user failover abandoned ";
+  private static final String COMMENT = "#";
+
+  /**
+   * States that a virtual node began an epoch from the given version, or from 0 if it began empty.
+   * Later writes of earlier epochs are not part of the cluster's data.
+   */
+  public record Abandoned(int vnode, int epoch, long version) {
+
+    /** Returns whether a replica with this last version has writes that the cluster gave up. */
+    public boolean covers(long last) {
+      return last > version && Version.epoch(last) < epoch;
+    }
+
+    private Abandoned merge(Abandoned other) {
+      return new Abandoned(vnode, Math.max(epoch, other.epoch), Math.min(version, other.version));
+    }
+  }
+
+  private FailoverRecords() {}
+
+  /** Returns true only if the incarnation is known to keep nothing on disk. */
+  public static boolean isDiskless(OwnershipTable table, Member member) {
+    return words(table, DISKLESS).contains(Integer.toString(member.run()));
+  }
+
+  /** Returns the command that records whether a node is diskless, or null if none is needed. */
+  public static @Nullable TableCommand setDiskless(
+      OwnershipTable table, Member member, boolean diskless) {
+    if (isDiskless(table, member) == diskless) {
+      return null;
+    }
+    String incarnations =
+        table.nodes().values().stream()
+            .map(RingNode::member)
+            .filter(each -> each.equals(member) ? diskless : isDiskless(table, each))
+            .map(each -> Integer.toString(each.run()))
+            .collect(Collectors.joining(" "));
+    return define(table, Map.of(DISKLESS, incarnations));
+  }
+
+  /** Returns the entries that the node has not processed yet. */
+  public static List<Abandoned> abandoned(OwnershipTable table, String node) {
+    List<Abandoned> entries = new ArrayList<>();
+    for (String word : words(table, ABANDONED + node)) {
+      String[] fields = word.split(":", -1);
+      entries.add(
+          new Abandoned(
+              Integer.parseInt(fields[0]), Integer.parseInt(fields[1]), Long.parseLong(fields[2])));
+    }
+    return entries;
+  }
+
+  /** Returns the command that adds entries by node name, or null if none is needed. */
+  public static @Nullable TableCommand addAbandoned(
+      OwnershipTable table, Map<String, List<Abandoned>> added) {
+    Map<String, String> texts = new TreeMap<>();
+    added.forEach((node, entries) -> {
+      SortedMap<Integer, Abandoned> merged = new TreeMap<>();
+      abandoned(table, node).forEach(entry -> merged.put(entry.vnode(), entry));
+      entries.forEach(entry -> merged.merge(entry.vnode(), entry, Abandoned::merge));
+      texts.put(ABANDONED + node, text(merged.values()));
+    });
+    return define(table, texts);
+  }
+
+  /** Returns the command that removes a node's processed entries, or null if none is needed. */
+  public static @Nullable TableCommand removeAbandoned(
+      OwnershipTable table, String node, Collection<Abandoned> processed) {
+    List<Abandoned> remaining = abandoned(table, node);
+    remaining.removeAll(processed);
+    return define(table, Map.of(ABANDONED + node, text(remaining)));
+  }
+
+  private static @Nullable TableCommand define(OwnershipTable table, Map<String, String> texts) {
+    SortedMap<String, String> changes = new TreeMap<>(texts);
+    changes.entrySet().removeIf(each -> each.getValue().equals(value(table, each.getKey())));
+    changes.replaceAll((_, text) -> text.isEmpty() ? "" : COMMENT + text);
+    return changes.isEmpty()
+        ? null
+        : new TableCommand.Define(table.definitions().number(), changes);
+  }
+
+  private static String text(Collection<Abandoned> entries) {
+    return entries.stream()
+        .map(entry -> entry.vnode() + ":" + entry.epoch() + ":" + entry.version())
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String value(OwnershipTable table, String key) {
+    return table.definitions().value().getOrDefault(key, COMMENT).substring(COMMENT.length());
+  }
+
+  private static List<String> words(OwnershipTable table, String key) {
+    String value = value(table, key);
+    return value.isEmpty() ? List.of() : List.of(value.split(" ", -1));
+  }
+}

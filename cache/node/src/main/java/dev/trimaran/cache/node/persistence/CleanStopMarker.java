@@ -1,0 +1,41 @@
+package dev.trimaran.cache.node.persistence;
+
+import dev.trimaran.base.port.Disk;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An empty file which states that a cluster node saved everything before it stopped. It only
+ * decides whether the next start warns of lost writes, so failures are logged and ignored.
+ */
+record CleanStopMarker(Disk disk) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CleanStopMarker.class);
+  private static final String NAME = "stopped-cleanly";
+
+  /** Removes the marker, and returns whether it existed. */
+  boolean take() {
+    try {
+      if (disk.exists(NAME)) {
+        disk.delete(NAME, Disk.IoQueue.LOG, _ -> {});
+        disk.syncDirectory("", Disk.IoQueue.LOG, _ -> {});
+        return true;
+      }
+    } catch (IOException e) {
+      LOG.warn("cannot read {}", disk.describe(NAME), e);
+    }
+    return false;
+  }
+
+  /** Creates the marker, and then runs {@code done} on any thread. */
+  void write(Runnable done) {
+    try {
+      disk.open(NAME, Disk.IoQueue.LOG).close();
+      disk.syncDirectory("", Disk.IoQueue.LOG, _ -> done.run());
+    } catch (IOException e) {
+      LOG.warn("cannot create {}", disk.describe(NAME), e);
+      done.run();
+    }
+  }
+}
