@@ -192,6 +192,17 @@ final class ScriptSandboxTest {
   }
 
   @Test
+  void theTotalSizeOfEvaluatedScriptsIsLimited() {
+    String comment = " --" + "x".repeat(ScriptCache.MAX_EVALUATED_BYTES / 2);
+    client.eval("return 'small'");
+    String small = (String) client.eval("return redis.sha1hex(ARGV[1])", 0, "return 'small'");
+    client.eval("return 1" + comment);
+    client.eval("return 2" + comment);
+    assertThat(client.scriptExists(small)).isFalse();
+    client.scriptFlush();
+  }
+
+  @Test
   void onlyScriptsThatWereLoadedStayForEver() {
     String loaded = client.scriptLoad("return 'loaded'");
     client.eval("return 'first'");

@@ -4,6 +4,7 @@ import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.commands.pubsub.SubscriptionKind;
+import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Name;
 
 /** A control message on the client link. Each record reads the body that {@link #send} writes. */
@@ -51,8 +52,44 @@ sealed interface ClientMessage {
     }
   }
 
+  /**
+   * The text of a script. See {@link ScriptExchange}.
+   *
+   * @param generation that of the {@link ScriptWanted} being answered, or {@link #UNREQUESTED}
+   * @param loaded whether the script was added by {@code SCRIPT LOAD}
+   * @param code the text, as the only argument
+   */
+  record ScriptText(long generation, boolean loaded, Arguments code) implements ClientMessage {
+
+    static final long UNREQUESTED = 0;
+
+    static ScriptText read(WireReader body) {
+      return new ScriptText(body.number(), body.flag(), Arguments.of(body.bytes()));
+    }
+  }
+
+  /**
+   * A request for the text of a script. There is no answer if the receiver does not have it.
+   *
+   * @param generation the generation of the sender's script cache
+   */
+  record ScriptWanted(long generation, String digest) implements ClientMessage {
+
+    static ScriptWanted read(WireReader body) {
+      return new ScriptWanted(body.number(), body.text());
+    }
+  }
+
   default void send(Link link) {
     switch (this) {
+      case ScriptText(long generation, boolean loaded, Arguments code) ->
+          ClientMessageKind.SCRIPT_TEXT
+              .begin(link)
+              .number(generation)
+              .flag(loaded)
+              .bytes(code.array(), code.offset(0), code.length(0));
+      case ScriptWanted(long generation, String digest) ->
+          ClientMessageKind.SCRIPT_WANTED.begin(link).number(generation).text(digest);
       case Close(long clientId) -> ClientMessageKind.CLOSE.begin(link).number(clientId);
       case Unblock(long clientId, boolean asError) ->
           ClientMessageKind.UNBLOCK.begin(link).number(clientId).flag(asError);

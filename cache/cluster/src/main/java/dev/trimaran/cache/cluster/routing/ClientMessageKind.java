@@ -17,7 +17,7 @@ import java.util.List;
 enum ClientMessageKind {
   /** A client ID, the target of the requests, the client's session state, and the requests. */
   REQUEST,
-  /** A client ID, whether the client's oldest open request has run, and if so its reply. */
+  /** A client ID, a {@link ReplyStatus}, and the data that belongs to the status. */
   REPLY,
   /** See {@link ClientMessage.Close}. */
   CLOSE,
@@ -38,7 +38,11 @@ enum ClientMessageKind {
   /** A line for the clients in {@code MONITOR} mode. */
   MONITORED,
   /** See {@link dev.trimaran.cache.cluster.settings.SettingsMessage}. */
-  SETTINGS;
+  SETTINGS,
+  /** See {@link ClientMessage.ScriptText}. */
+  SCRIPT_TEXT,
+  /** See {@link ClientMessage.ScriptWanted}. */
+  SCRIPT_WANTED;
 
   private static final List<ClientMessageKind> ALL = List.of(values());
 

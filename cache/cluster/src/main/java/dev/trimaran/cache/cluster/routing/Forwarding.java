@@ -124,7 +124,12 @@ final class Forwarding {
 
   void send(PendingRequest pending, Peer to) {
     int vnode = pending.vnode();
-    pending.sent(vnode == PendingRequest.NO_VNODE ? 0 : peers.table().row(vnode).epoch());
+    if (vnode == PendingRequest.NO_VNODE) {
+      pending.sent(0);
+    } else {
+      router.scripts.prepare(to, pending.replay().requests());
+      pending.sent(peers.table().row(vnode).epoch());
+    }
     ForwardedRequest.send(to.clients(), clientId(), pending, peers);
     open.computeIfAbsent(to, _ -> new ArrayDeque<>()).add(pending);
     openCount++;

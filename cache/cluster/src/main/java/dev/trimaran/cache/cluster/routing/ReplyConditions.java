@@ -75,6 +75,9 @@ final class ReplyConditions {
 
   /** Returns the condition under which a stream's current last ID is valid on a later primary. */
   Awaited ofPosition(RoutedClient client, Primary primary) {
+    if (peers.rules().has(ClusterBug.POSITION_BEFORE_QUORUM)) {
+      return new Awaited(peers, primary, 0, null, 0, peers.now());
+    }
     boolean needsRound = client.consistency().read() == Consistency.Level.QUORUM;
     long round = needsRound ? primaries.round(primary) : 0;
     return new Awaited(peers, primary, primary.last(), null, round, peers.now());

@@ -39,11 +39,17 @@ enum Route {
   REFUSED;
 
   static Route of(CommandSpec spec, Arguments request) {
-    if (spec.name().equals("debug")
+    Route route = spec.route().get(Route.class);
+    if (route == null) {
+      route = CommandScopes.route(spec);
+      spec.route().set(route);
+    }
+    if (route != KEYS
+        && spec.name().equals("debug")
         && List.of("reload", "loadaof").contains(request.text(1).toLowerCase(Locale.ROOT))) {
       return REFUSED;
     }
-    return CommandScopes.route(spec);
+    return route;
   }
 
   /** Returns whether a command may change keys. */

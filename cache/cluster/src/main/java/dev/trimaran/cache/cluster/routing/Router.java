@@ -61,6 +61,7 @@ public final class Router implements Link.Listener {
   final Consistency usual;
   final Randomness randomness;
   final ReplyConditions conditions;
+  final ScriptExchange scripts;
   final TableEdits edits;
   final ClusterSettings settings;
   final Broadcasts broadcasts;
@@ -103,6 +104,7 @@ public final class Router implements Link.Listener {
     conditions = new ReplyConditions(peers, primaries, store);
     edits = new TableEdits(peers, context.table());
     settings = new ClusterSettings(this, context.notices());
+    scripts = new ScriptExchange(routed.scripts());
     broadcasts = new Broadcasts(this);
     queries = new NodeQueries(this);
     routed.connect(broadcasts, broadcasts);
@@ -208,6 +210,8 @@ public final class Router implements Link.Listener {
       case CLOSE ->
           Optional.ofNullable(proxiesOf(from).remove(ClientMessage.Close.read(message).clientId()))
               .ifPresent(this::end);
+      case SCRIPT_TEXT -> scripts.received(ClientMessage.ScriptText.read(message));
+      case SCRIPT_WANTED -> scripts.received(from, ClientMessage.ScriptWanted.read(message));
       case UNBLOCK -> {
         ClientMessage.Unblock unblock = ClientMessage.Unblock.read(message);
         Optional.ofNullable(proxiesOf(from).get(unblock.clientId()))
@@ -233,6 +237,7 @@ public final class Router implements Link.Listener {
     proxiesOf(peer).values().forEach(this::end);
     proxies.remove(peer);
     unanswered.remove(peer);
+    scripts.reset(peer);
     connected.values().forEach(client -> client.forwarding.lost(peer));
     broadcasts.reset(peer);
     settings.reset(peer);

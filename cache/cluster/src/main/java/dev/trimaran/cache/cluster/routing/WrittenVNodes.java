@@ -1,6 +1,7 @@
 package dev.trimaran.cache.cluster.routing;
 
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import java.util.BitSet;
 import java.util.stream.IntStream;
@@ -48,7 +49,7 @@ final class WrittenVNodes {
   /** Returns the reply to {@code WAIT}, given the lowest count that the primaries reported. */
   long confirm(long replicas) {
     int[] epochs = unconfirmedEpochs;
-    if (epochs == null) {
+    if (epochs == null || peers.rules().has(ClusterBug.WAIT_IGNORES_FAILOVER)) {
       return replicas;
     }
     boolean mayBeLost = false;

@@ -2,6 +2,10 @@ package dev.trimaran.cache.cluster.table;
 
 /** Mistakes that a test can switch on, to prove that the simulation finds them. */
 public enum ClusterBug {
+  /** The ID that {@code $} stands for counts before a quorum has the stream's last entry. */
+  POSITION_BEFORE_QUORUM,
+  /** {@code WAIT} counts the replicas of a new primary, which may lack the client's write. */
+  WAIT_IGNORES_FAILOVER,
   /** A resync sends an effect without the entry that it changes. */
   EFFECT_WITHOUT_ITS_ENTRY,
   /** The reply to a write that has changed nothing does not wait. */

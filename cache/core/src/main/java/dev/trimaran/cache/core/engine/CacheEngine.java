@@ -466,6 +466,10 @@ public final class CacheEngine {
     return dispatcher;
   }
 
+  ScriptCache scripts() {
+    return server.scripts().cache();
+  }
+
   ScriptRun scriptRun() {
     return scriptRun;
   }

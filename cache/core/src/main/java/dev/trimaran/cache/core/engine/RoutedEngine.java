@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import dev.trimaran.cache.core.commands.acl.User;
 import dev.trimaran.cache.core.commands.pubsub.PubSub;
 import dev.trimaran.cache.core.commands.script.Library;
+import dev.trimaran.cache.core.commands.script.ScriptCache;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.stream.RelativeIds;
 import dev.trimaran.cache.core.model.Arguments;
@@ -87,6 +88,11 @@ public final class RoutedEngine {
   public Outcome run(Client client, Arguments request, Reply reply, long nowMs) {
     engine.request(client, request, reply, nowMs);
     return client.outcome;
+  }
+
+  /** Returns the scripts that {@code EVALSHA} can run on this node. */
+  public ScriptCache scripts() {
+    return engine.scripts();
   }
 
   /** Returns whether a long-running script is blocking all other work. */

@@ -16,21 +16,42 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cache of compiled scripts, indexed by the SHA-1 digest of their source. Scripts added by {@code
  * SCRIPT LOAD} are kept until {@code SCRIPT FLUSH}. Scripts that were added only by {@code EVAL}
- * are limited in number, and the least recently used script is evicted first. Without this limit,
- * an application that embeds values in its script text would add a script with every call, and
- * eventually fill the memory.
+ * are limited in number and size, and the least recently used script is evicted first. Without this
+ * limit, an application that embeds values in its script text would add a script with every call,
+ * and eventually fill the memory.
  */
 public final class ScriptCache {
 
   /** The maximum number of cached scripts that were not added by {@code SCRIPT LOAD}. */
   public static final int MAX_EVALUATED = 10_000;
 
+  /** The maximum total source size of the cached scripts that were not added by SCRIPT LOAD. */
+  public static final int MAX_EVALUATED_BYTES = 32 << 20;
+
+  /** The number of hexadecimal digits in a script's digest. */
+  public static final int DIGEST_LENGTH = 40;
+
   private static final String FLAGS_PREFIX = "flags=";
+
+  /**
+   * The text of a cached script, which a cluster node passes on to other nodes.
+   *
+   * @param loaded whether the script was added by {@code SCRIPT LOAD}
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Never modified or compared.
+  public record Source(byte[] code, boolean loaded) {}
+
+  private record Entry(Script script, Source source) {}
 
   private final Interpreter interpreter;
   private final Sha1 sha1 = new Sha1();
-  private final Map<String, Script> loaded = new HashMap<>();
-  private final LinkedHashMap<String, Script> evaluated = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<String, Entry> loaded = new HashMap<>();
+  private final LinkedHashMap<String, Entry> evaluated = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** The total source size of {@link #evaluated}. */
+  private long evaluatedBytes;
+
+  private long generation = 1;
 
   public ScriptCache(Interpreter interpreter) {
     this.interpreter = interpreter;
@@ -40,10 +61,44 @@ public final class ScriptCache {
     return loaded.size() + evaluated.size();
   }
 
+  /** Returns a positive number that increases with each {@code SCRIPT FLUSH}. */
+  public long generation() {
+    return generation;
+  }
+
+  /** Returns the text of the script with the given lowercase digest, or null. Counts as a use. */
+  public @Nullable Source source(String name) {
+    Entry entry = entry(name);
+    return entry == null ? null : entry.source();
+  }
+
+  /**
+   * Caches the script whose source is the given argument, without running it. Does nothing if the
+   * script cannot be compiled.
+   *
+   * @param load whether to keep the script until {@link #flush}
+   */
+  public void addIfValid(Arguments request, int index, boolean load) {
+    try {
+      if (load) {
+        load(request, index);
+      } else {
+        getOrCompile(request, index);
+      }
+    } catch (CommandException _) {
+      // The node that runs the script reports the error.
+    }
+  }
+
   /** Returns the script with the given lowercase digest, or null. */
   @Nullable Script find(String name) {
-    Script script = loaded.get(name);
-    return script == null ? evaluated.get(name) : script;
+    Entry entry = entry(name);
+    return entry == null ? null : entry.script();
+  }
+
+  private @Nullable Entry entry(String name) {
+    Entry entry = loaded.get(name);
+    return entry == null ? evaluated.get(name) : entry;
   }
 
   /** Returns the script whose source is the given argument, compiling it if necessary. */
@@ -51,28 +106,42 @@ public final class ScriptCache {
     String name = sha1.hex(request.array(), request.offset(index), request.length(index));
     Script script = find(name);
     if (script == null) {
-      if (evaluated.size() == MAX_EVALUATED) {
-        requireNonNull(evaluated.pollFirstEntry()).getValue().routine().close();
-      }
-      script = compile(name, request.copy(index));
-      evaluated.put(name, script);
+      byte[] code = request.copy(index);
+      makeRoom(code.length);
+      script = compile(name, code);
+      evaluated.put(name, new Entry(script, new Source(code, false)));
+      evaluatedBytes += code.length;
     }
     return script;
+  }
+
+  private void makeRoom(int bytes) {
+    while (evaluated.size() >= MAX_EVALUATED
+        || (!evaluated.isEmpty() && evaluatedBytes + bytes > MAX_EVALUATED_BYTES)) {
+      Entry evicted = requireNonNull(evaluated.pollFirstEntry()).getValue();
+      evaluatedBytes -= evicted.source().code().length;
+      evicted.script().routine().close();
+    }
   }
 
   /** Compiles a script if necessary, and keeps it until {@link #flush}. */
   Script load(Arguments request, int index) {
     Script script = getOrCompile(request, index);
-    evaluated.remove(script.name());
-    loaded.put(script.name(), script);
+    Entry entry = evaluated.remove(script.name());
+    if (entry != null) {
+      evaluatedBytes -= entry.source().code().length;
+      loaded.put(script.name(), new Entry(script, new Source(entry.source().code(), true)));
+    }
     return script;
   }
 
   void flush() {
-    for (Map<String, Script> scripts : List.of(loaded, evaluated)) {
-      scripts.values().forEach(script -> script.routine().close());
-      scripts.clear();
+    for (Map<String, Entry> entries : List.of(loaded, evaluated)) {
+      entries.values().forEach(entry -> entry.script().routine().close());
+      entries.clear();
     }
+    evaluatedBytes = 0;
+    generation++;
     interpreter.collect();
   }
 

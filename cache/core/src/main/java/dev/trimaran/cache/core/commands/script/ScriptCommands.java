@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** {@code EVAL}, {@code EVALSHA}, {@code FCALL}, their {@code _RO} forms, and {@code SCRIPT}. */
 public final class ScriptCommands {
 
-  private static final int DIGEST_LENGTH = 40;
   private static final Word SYNC = Word.of("SYNC");
   private static final Word ASYNC = Word.of("ASYNC");
   private static final CommandException NO_SCRIPT =
@@ -134,7 +133,7 @@ public final class ScriptCommands {
   }
 
   private void evalSha(Call call, boolean readOnly) {
-    if (call.arguments().length(1) != DIGEST_LENGTH) {
+    if (call.arguments().length(1) != ScriptCache.DIGEST_LENGTH) {
       throw NO_SCRIPT;
     }
     int keys = keys(call, CommandErrors.NOT_AN_INTEGER);

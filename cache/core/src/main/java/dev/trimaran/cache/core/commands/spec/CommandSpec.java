@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param subcommands the subcommands in registration order, followed by {@code HELP}
  * @param handler the code that runs the command; each subcommand has a separate handler
  * @param stats call counts and durations
+ * @param route where a cluster runs the command
  */
 public record CommandSpec(
     String name,
@@ -36,7 +37,8 @@ public record CommandSpec(
     String syntax,
     List<CommandSpec> subcommands,
     @Nullable Handler handler,
-    CommandStats stats) {
+    CommandStats stats,
+    AssignedRoute route) {
 
   public CommandSpec {
     EnumSet<Flag> copy = EnumSet.noneOf(Flag.class);
@@ -182,7 +184,8 @@ public record CommandSpec(
           syntax,
           all,
           handler,
-          new CommandStats());
+          new CommandStats(),
+          new AssignedRoute());
     }
   }
 }
