@@ -4,6 +4,7 @@ import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.commands.server.NodeTotals;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -55,17 +56,24 @@ final class InfoTotals {
   }
 
   /**
-   * Returns the first {@code INFO} text with the keys of all texts in its keyspace section. This is
-   * the fallback for a cluster with nodes of release 0.2.0, which report their keys only as text.
+   * Writes the first {@code INFO} reply with the keys of all replies in its keyspace section. This
+   * is the fallback for a cluster with nodes of release 0.2.0, which report their keys only as
+   * text.
    */
-  static String mergeTexts(List<String> texts) {
+  static void mergeTexts(List<byte[]> replies, Reply out) {
+    if (ReplyBytes.isError(replies.getFirst())) {
+      out.raw(replies.getFirst());
+      return;
+    }
+    List<String> texts =
+        replies.stream().filter(each -> !ReplyBytes.isError(each)).map(ReplyBytes::text).toList();
     StringBuilder section = new StringBuilder(KEYSPACE_HEADING);
     texts.stream()
         .map(InfoTotals::parse)
         .reduce(NodeTotals.NONE, NodeTotals::plus)
         .databases()
         .forEach((number, keys) -> section.append("db" + number + ":" + keys.infoValue() + "\r\n"));
-    return texts.getFirst().replace(KEYSPACE_HEADING + keyspace(texts.getFirst()), section);
+    out.verbatim(texts.getFirst().replace(KEYSPACE_HEADING + keyspace(texts.getFirst()), section));
   }
 
   private static NodeTotals parse(String text) {

@@ -39,7 +39,7 @@ final class KeylessCommands {
       case DATABASE -> isPerNode ? scatter(spec, request, route) : client.atSlot(0, spec, request);
       case NODE_DATA -> isPerNode ? onThisNode(spec, request) : client.atSlot(0, spec, request);
       case WAIT ->
-          router.peers.hasJoined() && Scatter.isValidWait(request)
+          router.peers.hasJoined() && DatabaseCommands.isValidWait(request)
               ? scatter(spec, request, route)
               : local(spec, request, route);
       case EVERY_NODE ->

@@ -42,7 +42,7 @@ final class NodeReplies {
         case "script|exists" -> existsOnAnyNode(succeeded, out);
         case "slowlog|get" -> slowlog(request, succeeded, out);
         case "acl|log" -> aclLog(request, succeeded, out);
-        default -> out.integer(succeeded.stream().mapToLong(ReplyBytes::integer).sum());
+        default -> out.integer(ReplyBytes.sum(succeeded));
       }
     }
   }

@@ -37,6 +37,10 @@ final class ReplyBytes {
     return elements;
   }
 
+  static long sum(List<byte[]> integers) {
+    return integers.stream().mapToLong(ReplyBytes::integer).sum();
+  }
+
   static void writeArray(List<byte[]> elements, Reply out) {
     out.array(elements.size());
     elements.forEach(out::raw);

@@ -1,0 +1,158 @@
+package dev.trimaran.cache.cluster.routing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.packed.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Runs a command that names no key but needs the primaries of several virtual nodes. */
+final class DatabaseCommands {
+
+  private static final Word COUNT = Word.of("COUNT");
+  private static final int DEFAULT_SCAN_COUNT = 10;
+
+  private final Scatter scatter;
+  private final ConnectedClient client;
+  private final CommandSpec spec;
+  private final Arguments request;
+  private final Slots slots;
+  private final Reply reply;
+
+  DatabaseCommands(Scatter scatter) {
+    this.scatter = scatter;
+    client = scatter.client;
+    spec = scatter.spec;
+    request = scatter.request;
+    slots = client.router.slots;
+    reply = scatter.reply;
+  }
+
+  /** Returns whether the arguments of {@code WAIT} are valid. */
+  static boolean isValidWait(Arguments request) {
+    View word = new View();
+    return word.of(request, 1).isInteger()
+        && word.of(request, 2).isInteger()
+        && word.integer() >= 0;
+  }
+
+  void begin() {
+    switch (spec.name()) {
+      case "scan" -> scan(request.text(1), new ArrayList<>());
+      case "randomkey" -> randomKey();
+      case "wait" -> await();
+      case "keys" ->
+          onEveryVNode(replies ->
+              ReplyBytes.writeArray(
+                  replies.stream().flatMap(keys -> ReplyBytes.elements(keys).stream()).toList(),
+                  reply));
+      case "dbsize" -> onEveryVNode(sizes -> reply.integer(ReplyBytes.sum(sizes)));
+      default -> onEveryVNode(_ -> reply.ok());
+    }
+  }
+
+  private void onEveryVNode(Consumer<List<byte[]>> merge) {
+    vnodes().forEach(vnode -> scatter.part(vnode, request));
+    scatter.merge(merge, false);
+  }
+
+  /** Returns all virtual nodes, or on the cluster port those of which this node is the primary. */
+  private List<Integer> vnodes() {
+    Peers peers = client.peers;
+    return IntStream.range(0, slots.vnodes())
+        .filter(
+            vnode -> !client.redirects || peers.table().row(vnode).primary().equals(peers.self()))
+        .boxed()
+        .toList();
+  }
+
+  /** Continues with the next virtual node until it has found the requested number of keys. */
+  private void scan(String cursor, List<byte[]> found) {
+    boolean isNumber = cursor.matches("[0-9]{1,18}");
+    int from = isNumber && slots.isSpread() ? VNodeStore.vnodeOfCursor(Long.parseLong(cursor)) : 0;
+    Integer vnode = vnodes().stream().filter(each -> each >= from).findFirst().orElse(null);
+    if (vnode == null) {
+      scatter.merge(_ -> writeScanReply("0", found), true);
+      return;
+    }
+    byte[][] words =
+        IntStream.range(0, request.count()).mapToObj(request::copy).toArray(byte[][]::new);
+    words[1] =
+        (vnode == from || !isNumber ? cursor : Long.toString(VNodeStore.firstCursor(vnode)))
+            .getBytes(UTF_8);
+    scatter.part(vnode, Arguments.of(words));
+    scatter.merge(
+        replies -> {
+          List<byte[]> answer = ReplyBytes.elements(replies.getFirst());
+          String next = ReplyBytes.text(answer.getFirst());
+          found.addAll(ReplyBytes.elements(answer.getLast()));
+          boolean isAtNext =
+              slots.isSpread() && VNodeStore.vnodeOfCursor(Long.parseLong(next)) > vnode;
+          if (isAtNext && found.size() < scanCount()) {
+            scan(next, found);
+          } else {
+            writeScanReply(next, found);
+          }
+        },
+        true);
+  }
+
+  private long scanCount() {
+    long count = DEFAULT_SCAN_COUNT;
+    for (int i = 2; i + 1 < request.count(); i += 2) {
+      count = request.is(i, COUNT) ? Long.parseLong(request.text(i + 1)) : count;
+    }
+    return count;
+  }
+
+  private void writeScanReply(String cursor, List<byte[]> found) {
+    reply.array(2);
+    reply.bulk(cursor);
+    ReplyBytes.writeArray(found, reply);
+  }
+
+  /** Picks a virtual node with a probability proportional to its size, and then one of its keys. */
+  private void randomKey() {
+    List<Integer> vnodes = vnodes();
+    vnodes.forEach(vnode -> scatter.part(vnode, Arguments.of("DBSIZE")));
+    scatter.merge(
+        sizes -> {
+          long all = ReplyBytes.sum(sizes);
+          long left = Math.floorMod(client.router.randomness.nextLong(), Math.max(1, all));
+          for (int i = 0; i < sizes.size(); i++) {
+            left -= ReplyBytes.integer(sizes.get(i));
+            if (left < 0) {
+              scatter.part(vnodes.get(i), request);
+              scatter.merge(keys -> reply.raw(keys.getFirst()), true);
+              return;
+            }
+          }
+          reply.nil();
+        },
+        true);
+  }
+
+  /**
+   * Replies with the minimum, over all virtual nodes, of the replicas that have the client's
+   * writes.
+   */
+  private void await() {
+    client.written.stream().forEach(vnode -> scatter.part(vnode, request));
+    long withoutWrites = Math.max(0, client.peers.table().row(0).inSync().size() - 1);
+    scatter.merge(
+        counts ->
+            reply.integer(
+                client.written.confirm(
+                    counts.stream().mapToLong(ReplyBytes::integer).min().orElse(withoutWrites))),
+        true);
+  }
+}
