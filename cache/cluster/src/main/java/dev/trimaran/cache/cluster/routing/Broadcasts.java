@@ -1,5 +1,6 @@
 package dev.trimaran.cache.cluster.routing;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
@@ -124,6 +125,13 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
       peers.all().forEach(Peer::need);
     }
     subscribers.tick();
+    check();
+  }
+
+  private void check() {
+    for (Peer peer : greeted) {
+      Checks.that(isReachable(peer), "a lost peer must be greeted again on its next link");
+    }
   }
 
   private void greetNewPeers() {

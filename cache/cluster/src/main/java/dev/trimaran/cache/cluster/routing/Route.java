@@ -61,6 +61,9 @@ enum Route {
   static boolean needsConnection(CommandSpec spec) {
     return switch (spec.name()) {
       case "ping", "echo", "select", "unwatch", "publish", "spublish", "time" -> false;
+      // Every node knows the subscriber counts of the whole cluster.
+      case "pubsub|channels", "pubsub|numpat", "pubsub|numsub" -> false;
+      case "pubsub|shardchannels", "pubsub|shardnumsub" -> false;
       default ->
           spec.is(Flag.ADMIN) || spec.group() == Group.CONNECTION || spec.group() == Group.PUBSUB;
     };

@@ -2,6 +2,11 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.cluster.model.FrameHeader;
+import dev.trimaran.cache.cluster.model.Input;
+import dev.trimaran.cache.cluster.model.Message;
+import dev.trimaran.cache.cluster.model.MessageCodec;
+import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +44,8 @@ final class ClusterScopeTest {
     assertThat(ask("PUBLISH room hello")).isEqualTo("3");
     assertThat(ask("SPUBLISH shard hello")).isEqualTo("1");
     assertThat(ask("MULTI", "SET k v", "PUBLISH room hello", "EXEC")).isEqualTo("[OK, 3]");
+    assertThat(ask("MULTI", "GET k", "PUBSUB NUMSUB room", "EXEC")).isEqualTo("[v, [room, 1]]");
+    assertThat(ask("EVAL return(redis.call('publish','room','hello')) 1 k")).isEqualTo("3");
     assertThat(scenario.ask(clusterPort(primary), "PUBLISH room hello")).isEqualTo("2");
   }
 
@@ -138,5 +145,21 @@ final class ClusterScopeTest {
     assertThat(replies).hasSize(4);
     assertThat(replies.toString())
         .contains("cmd=client|list", "db0:keys=1,expires=1", "-NOTBUSY", "running_script, nil");
+  }
+
+  @Test
+  void requestsForABusyPrimaryThatCannotBeReplacedFailWithBusy() {
+    FrameHeader header = new FrameHeader(scenario.cluster.row("").primary().run(), 0, 0);
+    byte[] busy = MessageCodec.write(header, new Message.Busy(false), new Wire()).copy();
+    scenario.cluster.table.away.addAll(List.of(replica, other));
+    scenario.pause(primary);
+    List<String> read = scenario.begin(operator, "GET k");
+    for (int i = 0; i < 16; i++) {
+      operator.cache.deliver(new Input.Received(primary, busy));
+      scenario.run(500);
+    }
+    assertThat(read).singleElement().asString().startsWith("-BUSY");
+    scenario.run(2000);
+    assertThat(ask("GET k")).startsWith("-CLUSTERDOWN");
   }
 }
