@@ -273,7 +273,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
 
   @Override
   public Consistency defaultConsistency() {
-    return router.usual;
+    return router.defaultConsistency;
   }
 
   @Override

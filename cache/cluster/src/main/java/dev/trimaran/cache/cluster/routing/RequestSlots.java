@@ -8,13 +8,13 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.model.Word;
 
-/** The slot of a request. */
+/** Computes the hash slot of a request. */
 final class RequestSlots {
 
-  /** It names no key. */
+  /** The request names no key. */
   static final int NONE = -1;
 
-  /** Its keys lie in several slots. */
+  /** The request's keys are in several slots. */
   static final int SEVERAL = -2;
 
   private static final Word BY = Word.of("BY");
@@ -42,13 +42,13 @@ final class RequestSlots {
     return Slots.of(request.array(), request.offset(index), request.length(index));
   }
 
-  /** The slot of two requests together. */
+  /** Returns the slot of two requests that run together. */
   static int join(int one, int other) {
     return one == NONE || one == other ? other : other == NONE ? one : SEVERAL;
   }
 
   /**
-   * The keys that a pattern of {@code SORT} names have one slot only by a hash tag before its star.
+   * The keys that match a {@code SORT} pattern share a slot only if a hash tag precedes the star.
    */
   private static int ofPatterns(Arguments request) {
     int slot = NONE;

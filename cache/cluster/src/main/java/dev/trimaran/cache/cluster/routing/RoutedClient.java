@@ -99,7 +99,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
 
   final Consistency consistency() {
     Consistency own = client.session().consistency();
-    return own == null ? router.usual : own;
+    return own == null ? router.defaultConsistency : own;
   }
 
   /** Returns whether a primary has too few in-sync replicas for this client's writes. */

@@ -22,30 +22,28 @@ import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.VNodeStore;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** All clients of a node in a cluster, those with a connection and the proxies, and their links. */
+/**
+ * The entry point of request routing on one node. The router owns the node's clients, dispatches
+ * the messages of the client links, and reviews the clients that may be able to make progress.
+ */
 public final class Router implements Link.Listener {
 
-  /** A proxy client ends after this time without a request. */
-  private static final long IDLE_MS = 60_000;
-
   /**
-   * What the clients need beside the engine.
+   * The router's dependencies on the shell.
    *
-   * @param usual the levels of clients that ask for none
-   * @param replies makes a buffer for the replies of a client
-   * @param table takes commands; one that is lost is proposed again
+   * @param defaultConsistency the consistency levels of clients that have not chosen any
+   * @param replies creates the reply buffer of a client
+   * @param table proposes a command to the ownership table; the router repeats lost proposals
    */
   public record Context(
-      Consistency usual,
+      Consistency defaultConsistency,
       Randomness randomness,
       Supplier<Reply> replies,
       Consumer<TableCommand> table,
@@ -58,7 +56,7 @@ public final class Router implements Link.Listener {
   final Units units;
   final VNodeStore store;
   final Slots slots;
-  final Consistency usual;
+  final Consistency defaultConsistency;
   final Randomness randomness;
   final ReplyConditions conditions;
   final ScriptExchange scripts;
@@ -68,24 +66,33 @@ public final class Router implements Link.Listener {
   private final NodeQueries queries;
   private final Supplier<Reply> replies;
   private final Map<Long, ConnectedClient> connected = new LinkedHashMap<>();
-  private final Map<Peer, Map<Long, ProxyClient>> proxies = new LinkedHashMap<>();
+  private final Proxies proxies = new Proxies(this);
+
+  /** The number of forwarded requests that each peer has not answered yet. */
   private final Map<Peer, int[]> unanswered = new LinkedHashMap<>();
 
-  /** The clients that the next flush looks at. */
+  /** The clients that the next flush reviews. */
   private List<RoutedClient> attended = new ArrayList<>();
 
   /** An empty list that replaces {@link #attended} during a flush. */
   private List<RoutedClient> spare = new ArrayList<>();
 
-  /** By virtual node: since when requests have found no primary, and when they last did. */
+  /** By virtual node, the time since which requests have found no primary. */
   private final long[] downSinceMs;
 
+  /** By virtual node, the last time at which a request found no primary, or 0 if it has one. */
   private final long[] downSeenMs;
+
   private long running;
-  private long epochs;
-  private boolean hasNews;
-  private boolean reviewsAll;
-  private long sweptMs;
+
+  /** The sum of all epochs in the table, which changes whenever any primary changes. */
+  private long epochSum;
+
+  /** Whether a client was scheduled since the start of the current flush. */
+  private boolean hasNewWork;
+
+  /** Whether the next flush must check that blocked requests still have their primaries. */
+  private boolean reviewsBlocked;
 
   public Router(
       CacheEngine engine, VNodeStore store, Peers peers, Primaries primaries, Context context) {
@@ -96,7 +103,7 @@ public final class Router implements Link.Listener {
     routed = engine.routed();
     units = primaries.units();
     slots = store.slots();
-    usual = context.usual();
+    defaultConsistency = context.defaultConsistency();
     randomness = context.randomness();
     replies = context.replies();
     downSinceMs = new long[slots.vnodes()];
@@ -124,7 +131,7 @@ public final class Router implements Link.Listener {
   }
 
   public int proxies() {
-    return proxies.values().stream().mapToInt(Map::size).sum();
+    return (int) proxies.stream().count();
   }
 
   Reply newReply() {
@@ -140,15 +147,16 @@ public final class Router implements Link.Listener {
   public void close(ConnectedClient client) {
     connected.remove(client.client.session().id());
     client.forwarding.close();
-    end(client);
+    release(client);
   }
 
-  private void end(RoutedClient client) {
+  /** Releases a client's state in the engine. */
+  void release(RoutedClient client) {
     client.markClosed();
     engine.close(client.client);
   }
 
-  /** Runs a request on the engine, and ends its units. */
+  /** Runs a request on the engine, and passes its changes to replication. */
   Outcome run(RoutedClient client, Arguments request) {
     running = client.client.session().id();
     Outcome outcome = routed.run(client.client, request, client.staged, peers.wallMs());
@@ -157,18 +165,18 @@ public final class Router implements Link.Listener {
     return outcome;
   }
 
-  /** The id of the client whose request is running; 0 for none. */
+  /** Returns the ID of the client whose request is running, or 0. */
   long running() {
     return running;
   }
 
-  /** The primary of a virtual node by the table, which may be this node; null where it is lost. */
+  /** Returns the primary that the table names, which may be this node, or null if it is lost. */
   @Nullable Peer owner(int vnode) {
     Peer owner = peers.hasJoined() ? peers.of(peers.table().row(vnode).primary()) : null;
     return owner == null || owner.isLost() ? null : owner;
   }
 
-  /** A request has found no primary; returns whether requests have waited long enough for one. */
+  /** Records that a request found no primary. Returns whether requests should stop waiting. */
   boolean isDown(int vnode) {
     long now = peers.now();
     if (downSeenMs[vnode] == 0 || now - downSeenMs[vnode] > peers.rules().timeoutMs()) {
@@ -186,37 +194,28 @@ public final class Router implements Link.Listener {
     unanswered.computeIfAbsent(peer, _ -> new int[1])[0] += change;
   }
 
-  /** Something may let a client go on. */
+  /** Schedules a client for review, because an event may allow it to make progress. */
   void attend(RoutedClient client) {
     if (client.schedule()) {
       attended.add(client);
     }
-    hasNews = true;
+    hasNewWork = true;
   }
 
   @Override
   public void received(Peer from, WireReader message) {
     switch (ClientMessageKind.read(message)) {
-      case REQUEST ->
-          proxiesOf(from)
-              .computeIfAbsent(message.number(), id -> new ProxyClient(this, from, id))
-              .received(message);
+      case REQUEST -> proxies.request(from, message);
       case REPLY -> {
         ConnectedClient client = connected.get(message.number());
         if (client != null) {
           client.forwarding.replied(from, message);
         }
       }
-      case CLOSE ->
-          Optional.ofNullable(proxiesOf(from).remove(ClientMessage.Close.read(message).clientId()))
-              .ifPresent(this::end);
+      case CLOSE -> proxies.close(from, ClientMessage.Close.read(message));
+      case UNBLOCK -> proxies.unblock(from, ClientMessage.Unblock.read(message));
       case SCRIPT_TEXT -> scripts.received(ClientMessage.ScriptText.read(message));
       case SCRIPT_WANTED -> scripts.received(from, ClientMessage.ScriptWanted.read(message));
-      case UNBLOCK -> {
-        ClientMessage.Unblock unblock = ClientMessage.Unblock.read(message);
-        Optional.ofNullable(proxiesOf(from).get(unblock.clientId()))
-            .ifPresent(proxy -> routed.unblock(proxy.client, unblock.asError()));
-      }
       case INTEREST -> broadcasts.received(from, ClientMessage.Interest.read(message));
       case SUBSCRIBERS -> broadcasts.received(from, ClientMessage.Subscribers.read(message));
       case MONITORED -> broadcasts.receivedMonitored(message);
@@ -228,14 +227,9 @@ public final class Router implements Link.Listener {
     }
   }
 
-  private Map<Long, ProxyClient> proxiesOf(Peer peer) {
-    return proxies.computeIfAbsent(peer, _ -> new LinkedHashMap<>());
-  }
-
   @Override
   public void reset(Peer peer) {
-    proxiesOf(peer).values().forEach(this::end);
-    proxies.remove(peer);
+    proxies.reset(peer);
     unanswered.remove(peer);
     scripts.reset(peer);
     connected.values().forEach(client -> client.forwarding.lost(peer));
@@ -246,17 +240,17 @@ public final class Router implements Link.Listener {
   public void tableChanged() {
     settings.tableChanged();
     long sum = peers.table().rows().stream().mapToLong(Row::epoch).sum();
-    if (sum != epochs) {
-      epochs = sum;
+    if (sum != epochSum) {
+      epochSum = sum;
       routed.invalidateTracked();
     }
-    reviewsAll = true;
+    reviewsBlocked = true;
   }
 
-  /** This node has ceased to be the primary of a virtual node. */
+  /** Called when this node stops being the primary of a virtual node. */
   public void primaryLost() {
     routed.invalidateLeases();
-    reviewsAll = true;
+    reviewsBlocked = true;
   }
 
   public void tick() {
@@ -265,11 +259,7 @@ public final class Router implements Link.Listener {
         peer.need();
       }
     });
-    proxies.forEach((peer, some) -> {
-      if (!some.isEmpty()) {
-        peer.need();
-      }
-    });
+    proxies.tick();
     broadcasts.tick();
     settings.tick();
     queries.tick();
@@ -278,28 +268,16 @@ public final class Router implements Link.Listener {
         client.check();
       }
     }
-    if (peers.now() - sweptMs >= IDLE_MS / 4) {
-      sweptMs = peers.now();
-      for (Map<Long, ProxyClient> some : proxies.values()) {
-        List<ProxyClient> idle =
-            some.values().stream().filter(proxy -> proxy.isIdle(IDLE_MS)).toList();
-        some.values().removeAll(new HashSet<>(idle));
-        idle.forEach(this::end);
-      }
-    }
   }
 
-  /** Lets replies leave and clients go on; returns whether that has given any client news. */
+  /** Sends ready replies and starts waiting requests. Returns whether that created more work. */
   public boolean flush() {
-    if (reviewsAll) {
-      reviewsAll = false;
+    if (reviewsBlocked) {
+      reviewsBlocked = false;
       connected.values().stream().filter(RoutedClient::isBlockedHere).forEach(this::attend);
-      proxies
-          .values()
-          .forEach(some ->
-              some.values().stream().filter(RoutedClient::isBlockedHere).forEach(this::attend));
+      proxies.stream().filter(RoutedClient::isBlockedHere).forEach(this::attend);
     }
-    hasNews = false;
+    hasNewWork = false;
     List<RoutedClient> due = attended;
     attended = spare;
     for (RoutedClient client : due) {
@@ -309,6 +287,6 @@ public final class Router implements Link.Listener {
     }
     due.clear();
     spare = due;
-    return hasNews;
+    return hasNewWork;
   }
 }

@@ -1,19 +1,25 @@
 /**
- * The way of a request in a cluster: to the primary of its keys, and back once enough copies have
- * what its reply rests on.
+ * Routes each request to the primary of its keys, and holds its reply until enough replicas have
+ * the writes that the reply depends on.
  *
  * <pre>{@code
- * connection -> ConnectedClient --here---------------------------> engine --> Units
- *                 |      \--elsewhere--> Link --> ProxyClient --/      |
- *                 |                                   |                v
- * replies <-- its queue <-----------------------------+-------- Primary: is it on a quorum?
+ * connection -> ConnectedClient -> KeyedCommands --- this node is the primary ---> engine
+ *                 ^      |              |                                           ^  |
+ *                 |      v              +--> Forwarding --> link --> ProxyClient ---+  |
+ *                 |   KeylessCommands                                                  v
+ *                 +------- queue of PendingRequests <------- a quorum has the writes --+
  * }</pre>
  *
- * <p>A client goes on with its next request while replies wait; they leave in order. Each request
- * names the epoch that it is meant for, and a primary runs none of another epoch. So when a virtual
- * node moves, the requests that come back have not run, and are sent again in their order.
+ * <p>A client starts its next request while earlier replies are waiting, and the replies are sent
+ * in request order. Each forwarded request names an epoch, and a primary runs only requests of its
+ * own epoch. When a virtual node moves, the requests that the old primary returns have therefore
+ * changed nothing, and are sent again in their original order.
  *
- * <p>More in docs/internals/cache-cluster.md.
+ * <p>A request that is sent again must mean what it meant the first time. {@code Forwarding.resend}
+ * lists the general rules. {@code StreamPositions} covers {@code XREAD ... $}, {@code
+ * ScriptExchange} covers {@code EVALSHA}, and {@code WrittenVNodes} covers {@code WAIT}.
+ *
+ * <p>See docs/internals/cache-cluster.md.
  */
 @NullMarked
 package dev.trimaran.cache.cluster.routing;

@@ -25,7 +25,9 @@ public final class ScriptCache {
   /** The maximum number of cached scripts that were not added by {@code SCRIPT LOAD}. */
   public static final int MAX_EVALUATED = 10_000;
 
-  /** The maximum total source size of the cached scripts that were not added by SCRIPT LOAD. */
+  /**
+   * The maximum total source size of the cached scripts that were not added by {@code SCRIPT LOAD}.
+   */
   public static final int MAX_EVALUATED_BYTES = 32 << 20;
 
   /** The number of hexadecimal digits in a script's digest. */
