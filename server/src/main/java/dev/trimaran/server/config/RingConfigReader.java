@@ -124,7 +124,12 @@ final class RingConfigReader {
       throw invalid(Setting.CACHE_FAILURE_TIMEOUT, "between 200ms and 1m");
     }
     return new RingRules(
-        min, timeout.toMillis(), bytes(Setting.CACHE_MOVE_RATE), backlogBytes(), Set.of());
+        min,
+        timeout.toMillis(),
+        bytes(Setting.CACHE_MOVE_RATE),
+        backlogBytes(),
+        parser.duration(Setting.CACHE_RESTART_GRACE).toMillis(),
+        Set.of());
   }
 
   private long backlogBytes() {

@@ -295,6 +295,12 @@ public enum Setting {
       "1s",
       "Time after which an unresponsive node is considered failed and other nodes take over its"
           + " keys. The allowed range is 200ms to 1m."),
+  CACHE_RESTART_GRACE(
+      "cache.restart-grace",
+      "cache-restart-grace",
+      "1m",
+      "How long to wait for a node that was stopped cleanly before its replicas are recreated on"
+          + " other nodes. The replicas of a node that crashes are recreated without waiting."),
   CACHE_MOVE_RATE(
       "cache.move-rate",
       "cache-move-rate",

@@ -101,6 +101,7 @@ class RingConfigTest {
             zone = "east"
             weight = 4
             failure-timeout = "2s"
+            restart-grace = "5m"
             move-rate = "1mb"
             backlog = "2mb"
             write-consistency = "ALL"
@@ -113,7 +114,8 @@ class RingConfigTest {
                 .formatted(secret));
     ServerConfig.Ring ring = ring("--roles cache --config " + file);
     assertThat(ring.node().shape()).isEqualTo(new RingShape(new Slots(256), 3, 1));
-    assertThat(ring.node().rules()).isEqualTo(new RingRules(2, 2000, 1 << 20, 2 << 20, Set.of()));
+    assertThat(ring.node().rules())
+        .isEqualTo(new RingRules(2, 2000, 1 << 20, 2 << 20, 300_000, Set.of()));
     assertThat(ring.node().usual())
         .isEqualTo(new Consistency(Consistency.Level.ALL, Consistency.Level.QUORUM));
     assertThat(ring.node().discardsData()).isTrue();
@@ -162,6 +164,7 @@ class RingConfigTest {
           --cache-weight 0                        | a number from 1 to 100
           --cache-failure-timeout 10ms            | between 200ms and 1m
           --cache-failure-timeout 5               | expected a duration
+          --cache-restart-grace soon              | expected a duration
           --cache-move-rate 0                     | at least 64kb
           --cache-backlog 9tb                     | a quarter of the heap
           --cache-read-consistency all            | one of [one, quorum]

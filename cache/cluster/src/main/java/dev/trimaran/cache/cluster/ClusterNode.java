@@ -231,6 +231,9 @@ public final class ClusterNode {
       case Message.Fence fence -> copies.fenced(from, fence);
       case Message.Fenced answer -> controller.fenced(from, answer);
       case Message.FailoverWaits(List<String> reasons) -> waits.received(reasons);
+      case Message.ReplicaRequests requests -> primaries.redundancy().requested(from, requests);
+      case Message.ReplicaDecisions decisions -> primaries.decided(from, decisions);
+      case Message.LimitRaised _ -> primaries.limitRaised(from);
       case Message.Unused(int vnode) -> primaries.offered(from, vnode);
       case Message.Query query -> router.queries().received(from, query);
       case Message.Answer answer -> router.queries().received(from, answer);

@@ -208,7 +208,8 @@ public final class RingView {
     int lacking =
         vnodes(vnode ->
                 table().planned(vnode).contains(self.name())
-                    && !table().row(vnode).inSync().contains(self()))
+                    && !table().row(vnode).inSync().contains(self())
+                    && !node.primaries().redundancy().hasNoRoomFor(vnode))
             .size();
     return lacking > 0 || !isPlanned
         ? "this node is still receiving " + lacking + " virtual nodes"
@@ -285,6 +286,8 @@ public final class RingView {
     lines.put("ring_node", facts().name());
     numbers().forEach((field, value) -> lines.put(field, Long.toString(value)));
     lines.put("ring_unavailable", Notices.ranges(unavailable()));
+    lines.put(
+        "ring_under_replicated_reason", node.primaries().redundancy().underReplicationReasons());
     lines.put("ring_waiting", String.join("; ", waits()));
     return lines;
   }

@@ -27,7 +27,10 @@ public enum FrameKind {
   QUERY,
   ANSWER,
   BUSY,
-  FAILOVER_WAITS;
+  FAILOVER_WAITS,
+  REPLICA_REQUESTS,
+  REPLICA_DECISIONS,
+  LIMIT_RAISED;
 
   private static final List<FrameKind> ALL = List.of(values());
 

@@ -103,4 +103,41 @@ public sealed interface Message {
 
   /** Answers a {@link Ping} while a script or function is running past its time limit. */
   record Busy(boolean isFunction) implements Message {}
+
+  /**
+   * Asks whether the receiver has enough memory for new replicas. Since release 2.
+   *
+   * @param bytesPerVnode the sender's memory limit, divided by the number of its virtual nodes
+   */
+  record ReplicaRequests(long bytesPerVnode, List<ReplicaRequest> requests) implements Message {}
+
+  /** A replica that a primary wants to create, with its number of keys and its estimated size. */
+  record ReplicaRequest(int vnode, Purpose purpose, long keys, long bytes) {}
+
+  /** Why a primary wants a new replica. The ordinal is sent. */
+  enum Purpose {
+    /** The plan assigns the virtual node to the receiver. */
+    PLANNED,
+    /** The replica stands in for one on a node that is down or out of memory. */
+    REPLACEMENT,
+    /** The only in-sync replica is on a node that is stopping, and no node has room for it. */
+    RESCUE
+  }
+
+  /** Answers {@link ReplicaRequests}, or gives replicas back unasked. Since release 2. */
+  record ReplicaDecisions(List<ReplicaDecision> decisions) implements Message {}
+
+  /** The sender's decision about its replica of one virtual node. */
+  record ReplicaDecision(int vnode, Verdict verdict) {}
+
+  /** Whether a node has room for a replica. The ordinal is sent. */
+  enum Verdict {
+    ACCEPT,
+    DECLINE,
+    /** The sender needs the memory of a replica that it holds, and asks the primary to drop it. */
+    RELEASE
+  }
+
+  /** Says that the sender's earlier reports of being out of memory are void. Since release 2. */
+  record LimitRaised() implements Message {}
 }

@@ -83,6 +83,17 @@ public final class MessageCodec {
         reasons.forEach(reason -> out.bytes(reason.getBytes(UTF_8)));
         yield out;
       }
+      case Message.ReplicaRequests all -> {
+        writeHeader(FrameKind.REPLICA_REQUESTS, header, out).number(all.bytesPerVnode());
+        all.requests().forEach(each -> write(each, out));
+        yield out;
+      }
+      case Message.ReplicaDecisions all -> {
+        writeHeader(FrameKind.REPLICA_DECISIONS, header, out);
+        all.decisions().forEach(each -> out.number(each.vnode()).number(each.verdict().ordinal()));
+        yield out;
+      }
+      case Message.LimitRaised _ -> writeHeader(FrameKind.LIMIT_RAISED, header, out);
       case Message.Unused(int vnode) -> writeHeader(FrameKind.UNUSED, header, out).number(vnode);
     };
   }
@@ -125,6 +136,10 @@ public final class MessageCodec {
       case BUSY -> new Message.Busy(in.flag());
       case FAILOVER_WAITS ->
           new Message.FailoverWaits(list(in, () -> new String(in.bytes(), UTF_8)));
+      case REPLICA_REQUESTS ->
+          new Message.ReplicaRequests(in.number(), list(in, () -> readReplicaRequest(in)));
+      case REPLICA_DECISIONS -> new Message.ReplicaDecisions(list(in, () -> readDecision(in)));
+      case LIMIT_RAISED -> new Message.LimitRaised();
       case UNUSED -> new Message.Unused(in.small());
     };
   }
@@ -146,6 +161,20 @@ public final class MessageCodec {
   private static Acknowledgement readAcknowledgement(WireReader in) {
     return new Acknowledgement(
         in.small(), in.small(), in.small(), in.fixed(), in.flag(), in.number(), in.flag());
+  }
+
+  private static void write(Message.ReplicaRequest request, Wire out) {
+    out.number(request.vnode()).number(request.purpose().ordinal());
+    out.number(request.keys()).number(request.bytes());
+  }
+
+  private static Message.ReplicaRequest readReplicaRequest(WireReader in) {
+    return new Message.ReplicaRequest(
+        in.small(), Message.Purpose.values()[in.small()], in.number(), in.number());
+  }
+
+  private static Message.ReplicaDecision readDecision(WireReader in) {
+    return new Message.ReplicaDecision(in.small(), Message.Verdict.values()[in.small()]);
   }
 
   private static <T> List<T> list(WireReader in, Supplier<T> element) {

@@ -112,7 +112,7 @@ public final class Copies implements Link.Listener {
         copy.epoch = epoch;
         copy.promised = epoch;
       }
-      if (token == Follower.NO_TOKEN) {
+      if (token == ReplicaProgress.NO_TOKEN) {
         copy.interrupt();
       }
       RangeSums sums = copy.sums;

@@ -23,21 +23,23 @@ final class PeerStream {
   private static final long MOST_BATCH = 4 << 20;
 
   final Peer peer;
-  final Map<Primary, Follower> followers = new LinkedHashMap<>();
+  final Map<Primary, ReplicaProgress> replicas = new LinkedHashMap<>();
 
   /** The virtual nodes that the next flush probes. */
   final Set<Primary> toProbe = new LinkedHashSet<>();
 
-  /** The last report of too much memory that was acted on answers a probe before this stamp. */
-  long relievedAt;
+  /** Memory reports count only from this stamp on, and from this time on. */
+  private long firstReportStamp;
 
-  /** Whether the peer has too much, and nothing can give way. */
-  boolean full;
+  private long firstReportMs;
 
-  /** Whether the peer takes no more. */
+  /** Whether the peer is above its memory limit and nothing can be evicted for it. */
+  private boolean isFull;
+
+  /** Whether the peer is so far above its memory limit that it accepts no more data. */
   boolean pastReserve;
 
-  /** Whether a follower waits for a resync or has one; false only after a look at all of them. */
+  /** Whether a replica waits for a resync or has one; false only after a look at all of them. */
   boolean hasResyncs;
 
   private final Holdings holdings;
@@ -50,15 +52,38 @@ final class PeerStream {
     this.stamps = stamps;
   }
 
+  boolean isFull() {
+    return isFull;
+  }
+
+  void setFull(boolean value) {
+    isFull = value;
+  }
+
+  boolean isMemoryReportCurrent(long stamp, long nowMs) {
+    return stamp >= firstReportStamp && nowMs >= firstReportMs;
+  }
+
+  /** Keys were evicted for the peer. Reports up to this stamp would evict them a second time. */
+  void ignoreMemoryReportsUpTo(long stamp) {
+    firstReportStamp = stamp + 1;
+  }
+
+  /** A memory limit was raised, so the latest report and those still in flight are void. */
+  void ignoreMemoryReportsUntil(long timeMs) {
+    isFull = false;
+    firstReportMs = Math.max(firstReportMs, timeMs);
+  }
+
   void probe(long nowMs) {
     if (!toProbe.isEmpty() && !peer.isLost()) {
       Wire out = peer.stream().begin(StreamMessages.PROBE).number(stamps.next(nowMs));
       for (Primary primary : toProbe) {
-        Follower follower = followers.get(primary);
-        if (follower != null) {
+        ReplicaProgress replica = replicas.get(primary);
+        if (replica != null) {
           out.number(primary.vnode())
               .number(primary.epoch())
-              .fixed(follower.expected(primary.last()));
+              .fixed(replica.expected(primary.last()));
         }
       }
       peer.stream().end();
@@ -81,12 +106,14 @@ final class PeerStream {
     long before = link.written();
     long left = batch;
     int running = 0;
-    for (Map.Entry<Primary, Follower> each : followers.entrySet()) {
-      Follower follower = each.getValue();
-      if (follower.resync != null && left > 0 && !each.getKey().isClosed()) {
-        left = advance(each.getKey(), follower, follower.resync, left);
+    for (Map.Entry<Primary, ReplicaProgress> each : replicas.entrySet()) {
+      ReplicaProgress replica = each.getValue();
+      Resync resync = replica.resync();
+      if (resync != null && left > 0 && !each.getKey().isClosed()) {
+        left = advance(each.getKey(), replica, resync, left);
       }
-      running += follower.resync != null || follower.state == Follower.State.COMPARING ? 1 : 0;
+      running +=
+          replica.resync() != null || replica.state() == ReplicaProgress.State.COMPARING ? 1 : 0;
     }
     hasResyncs = begin(MOST_RESYNCS - running) || running > 0;
     if (left < batch) {
@@ -97,12 +124,12 @@ final class PeerStream {
     return link.written() - before;
   }
 
-  private long advance(Primary primary, Follower follower, Resync resync, long bytes) {
+  private long advance(Primary primary, ReplicaProgress replica, Resync resync, long bytes) {
     long left = resync.advance(bytes);
     if (resync.isComplete()) {
       peer.stream().begin(StreamMessages.END).number(primary.vnode()).fixed(primary.last());
       peer.stream().end();
-      follower.become(Follower.State.STREAMING, stamps.last());
+      replica.become(ReplicaProgress.State.STREAMING, stamps.last());
       toProbe.add(primary);
       holdings.counts.resyncs++;
     }
@@ -113,19 +140,18 @@ final class PeerStream {
   private boolean begin(int most) {
     int left = most;
     boolean any = false;
-    for (Map.Entry<Primary, Follower> each : followers.entrySet()) {
+    for (Map.Entry<Primary, ReplicaProgress> each : replicas.entrySet()) {
       Primary primary = each.getKey();
-      Follower follower = each.getValue();
-      if (follower.state != Follower.State.BEHIND) {
+      ReplicaProgress replica = each.getValue();
+      if (replica.state() != ReplicaProgress.State.BEHIND) {
         continue;
       }
       any = true;
       // Only a node outside the set is resynced, so every member is whole.
-      if (!primary.counts(peer.member()) && !primary.isClosed() && !pastReserve && left-- > 0) {
-        follower.token = -stamps.next(0);
-        follower.matched = 0;
-        follower.become(Follower.State.COMPARING, stamps.last());
-        peer.stream().begin(StreamMessages.COMPARE).number(primary.vnode()).fixed(follower.token);
+      if (primary.mayResync(peer.member()) && !primary.isClosed() && !pastReserve && left-- > 0) {
+        long token = -stamps.next(0);
+        replica.startComparing(token, stamps.last());
+        peer.stream().begin(StreamMessages.COMPARE).number(primary.vnode()).fixed(token);
         peer.stream().end();
       }
     }

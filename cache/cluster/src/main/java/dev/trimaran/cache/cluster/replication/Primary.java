@@ -1,7 +1,9 @@
 package dev.trimaran.cache.cluster.replication;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.core.protocol.session.Consistency;
@@ -10,60 +12,93 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node as the primary of one virtual node: what it may answer, and what its copies have.
+ * This node's role as the primary of one virtual node: whether it may serve requests, and which
+ * writes have reached which replicas.
  *
- * <p>While a change of the set is open, everything counts in the old and in the new set.
+ * <pre>{@code
+ *             barrier on a quorum           successor chosen                successor has all writes
+ * RECOVERING --------------------> SERVING <----------------> HANDING_OVER -----------> HANDED_OVER
+ *     ^  |                            |     timeout, or no         |                        |
+ *     |  |                            v     longer wanted          |                        |
+ *     |  +-----------------------> FENCED <------------------------+                        |
+ *     |      a later epoch was promised |                                                   |
+ *     +---------------------------------+---------------------------------------------------+
+ *                           the table names this node for a new epoch
+ *
+ * any state --> ENDED: another node is the primary
+ * }</pre>
+ *
+ * <ol>
+ *   <li>A new primary serves nothing until the <i>barrier</i>, the first version of its epoch, is
+ *       on a quorum. Until then a failover can still discard the writes that it has inherited (as
+ *       in section 5.4.2 of the Raft paper).
+ *   <li>While a change of the in-sync set is pending, a quorum must be reached in both the old and
+ *       the new set, because a failover may find either set in the table.
+ *   <li>Replicas are identified by incarnation, not by node name. A restarted process has lost what
+ *       its predecessor acknowledged.
+ *   <li>A primary serves only while a quorum has answered a probe that was sent within the last two
+ *       failure timeouts. This lease bounds how stale a read from a replaced primary can be.
+ *   <li>Only a new epoch leaves {@link State#HANDED_OVER} or {@link State#FENCED}. No timeout does,
+ *       because another node may already be serving.
+ * </ol>
  */
 public final class Primary {
 
-  final Holding holding;
-  final List<Follower> followers = new ArrayList<>();
+  enum State {
+    /** The barrier is not on a quorum yet. */
+    RECOVERING,
+    SERVING,
+    /** New requests wait while the successor receives the remaining writes. */
+    HANDING_OVER,
+    /** The table has been asked to name the successor. */
+    HANDED_OVER,
+    /** This epoch is over, or this node's replica is incomplete. */
+    FENCED,
+    /** Another node has the role. Writes that have not reached their level by now never will. */
+    ENDED
+  }
 
-  /** The unit that is being written; empty between requests. */
-  final Wire unit = new Wire();
+  /** A handover to {@code successor} that started at {@code startedMs}. */
+  record Handover(Member successor, long startedMs) {}
 
-  /** The version of that unit. */
-  long opened;
+  /** A pending change of the in-sync set, whose quorum must first have {@code requiredVersion}. */
+  record SetChange(List<Member> members, long requiredVersion) {}
+
+  /** A row that was last proposed at {@code sentMs}. It is repeated until the row changes. */
+  record Proposal(Row row, long sentMs) {}
 
   private final Peers peers;
   private final Stamps stamps;
-  Row row;
+  private final Holding holding;
+  private final List<ReplicaProgress> replicas = new ArrayList<>();
 
-  /** The first version of this epoch. Nothing is answered until a quorum has it. */
-  long barrier = Long.MAX_VALUE;
+  /** The unit that the current request is writing; empty between requests. */
+  private final Wire unit = new Wire();
 
-  /** The set that is to follow the row's; null where no change is open. */
-  @Nullable List<Member> nextSet;
+  private long unitVersion;
+  private Row row;
+  private State state = State.FENCED;
+  private long barrier = Long.MAX_VALUE;
 
-  /** What the new set must have before the change is asked for. */
-  long nextNeeds;
+  /** Non-null exactly in {@link State#HANDING_OVER} and {@link State#HANDED_OVER}. */
+  private @Nullable Handover handover;
 
-  /** The member that is to take the role over; new requests wait meanwhile. */
-  @Nullable Member heir;
+  private @Nullable SetChange setChange;
+  private @Nullable Proposal proposal;
 
-  long heirSinceMs;
-
-  /** The row that was asked for. It is asked for again until the table has another. */
-  @Nullable Row asked;
-
-  long askedMs;
-
-  /** Whether it has asked to end its epoch, or was fenced: it executes and counts nothing more. */
-  boolean closed;
-
-  boolean ended;
-
-  /** The last versions on a quorum, on a quorum of at least {@code min-copies}, and on all. */
+  /** The last version on a quorum. Invariant: {@code onAll <= onMinCopies <= onQuorum <= last}. */
   private long onQuorum;
 
-  private long onEnough;
+  /** The last version on a quorum of a set with at least {@code min-copies} members. */
+  private long onMinCopies;
+
+  /** The last version on all members of a set with at least {@code min-copies} members. */
   private long onAll;
 
   /** The stamp of the last probe that a quorum has answered. */
   private long confirmed;
 
-  /** The last version that has removed an entry. */
-  long lastRemoval;
+  private long lastRemoval;
 
   Primary(Peers peers, Stamps stamps, Holding holding, Row row) {
     this.stamps = stamps;
@@ -84,143 +119,301 @@ public final class Primary {
     return holding.last;
   }
 
+  /** Returns the last version that removed an entry. */
   public long lastRemoval() {
     return lastRemoval;
   }
 
-  /** The last version that no takeover can take back. */
+  /** Returns the last version that no failover can discard. */
   public long committed() {
     return onQuorum;
   }
 
-  /** Whether another node has the role now. What was not reached by then never will be. */
+  /** Returns whether another node has the role now. */
   public boolean hasEnded() {
-    return ended;
+    return state == State.ENDED;
   }
 
-  /** Whether it executes nothing more in this epoch. */
+  /** Returns whether this primary executes and acknowledges nothing more in this epoch. */
   public boolean isClosed() {
-    return closed || ended;
+    return state == State.HANDED_OVER || state == State.FENCED || state == State.ENDED;
   }
 
-  /** Whether it is giving its role to another node, which takes some milliseconds. */
+  /** Returns whether the role is moving to another node, which takes a few milliseconds. */
   public boolean isHandingOver() {
-    return heir != null;
+    return handover != null;
   }
 
-  /** Whether it may execute a request now. */
+  /** Returns whether a request may be executed now. */
   public boolean serves() {
-    long leaseMs = 2 * peers.rules().timeoutMs();
-    return !isClosed()
-        && heir == null
-        && onQuorum >= barrier
-        && peers.now() - Stamps.ms(confirmed) < leaseMs;
+    return state == State.SERVING
+        && peers.now() - Stamps.ms(confirmed) < 2 * peers.rules().timeoutMs();
   }
 
-  /** Whether its set is smaller than {@code min-copies}. */
+  /** Returns whether the in-sync set is smaller than {@code min-copies}. */
   public boolean lacksCopies() {
     return row.inSync().size() < peers.rules().minCopies();
   }
 
-  /** Whether a version is on as many members as a write of that level needs. */
+  /** Returns whether a version is on as many members as a write at this level requires. */
   public boolean has(long version, Consistency.Level level) {
     return switch (level) {
       case ONE -> true;
-      case QUORUM -> onEnough >= version;
+      case QUORUM -> onMinCopies >= version;
       case ALL -> onAll >= version;
     };
   }
 
-  /** Whether a quorum has answered a probe with this stamp or a later one. */
+  /** Returns whether a quorum has answered a probe with this stamp or a later one. */
   public boolean isConfirmed(long stamp) {
     return confirmed >= stamp;
   }
 
-  /** How many copies have a version. */
+  /** Returns the number of replicas, not counting this node, that have a version. */
   public int copiesWith(long version) {
-    return (int) followers.stream().filter(follower -> follower.matched >= version).count();
+    return (int) replicas.stream().filter(replica -> replica.matched() >= version).count();
   }
 
-  /** Whether a member has no room, and nothing can give way. */
+  /** Returns whether an in-sync replica is out of memory and nothing can be evicted for it. */
   public boolean isFullElsewhere() {
-    for (Follower follower : followers) {
-      if (follower.full && row.inSync().contains(follower.peer.member())) {
+    for (ReplicaProgress replica : replicas) {
+      if (replica.stream().isFull() && row.inSync().contains(replica.peer().member())) {
         return true;
       }
     }
     return false;
   }
 
-  /** Whether so much is under way to a copy that writers must wait. */
+  /** Returns whether writers must wait because a replica has too much unacknowledged data. */
   public boolean isCongested() {
-    for (Follower follower : followers) {
-      if (follower.getsUnits()
-          && follower.peer.stream().underWay() > peers.rules().backlogBytes()) {
+    for (ReplicaProgress replica : replicas) {
+      if (replica.receivesWrites()
+          && replica.peer().stream().underWay() > peers.rules().backlogBytes()) {
         return true;
       }
     }
     return false;
   }
 
-  @Nullable Follower follower(Member member) {
-    for (Follower follower : followers) {
-      if (follower.peer.run() == member.run()) {
-        return follower;
+  State state() {
+    return state;
+  }
+
+  Holding holding() {
+    return holding;
+  }
+
+  Row row() {
+    return row;
+  }
+
+  long barrier() {
+    return barrier;
+  }
+
+  @Nullable Handover handover() {
+    return handover;
+  }
+
+  @Nullable SetChange setChange() {
+    return setChange;
+  }
+
+  @Nullable Proposal proposal() {
+    return proposal;
+  }
+
+  // Transitions.
+
+  /** Adopts the row of a new epoch. The primary stays closed until {@link #startRecovery}. */
+  void beginEpoch(Row first) {
+    Checks.that(state != State.ENDED && replicas.isEmpty(), "an epoch must start without replicas");
+    close(State.FENCED);
+    rowChanged(first);
+  }
+
+  /** Opens the epoch, whose barrier is about to be written. */
+  void startRecovery(long barrierVersion) {
+    barrier = barrierVersion;
+    lastRemoval = barrierVersion;
+    state = State.RECOVERING;
+  }
+
+  /** Adopts a newer row, which settles the pending proposal one way or the other. */
+  void rowChanged(Row next) {
+    row = next;
+    proposal = null;
+    setChange = null;
+    updateQuorum();
+  }
+
+  /** Starts a handover, or cancels the current one if {@code successor} is null. */
+  void handOverTo(@Nullable Member successor) {
+    if (state == State.SERVING || state == State.HANDING_OVER) {
+      state = successor == null ? State.SERVING : State.HANDING_OVER;
+      handover = successor == null ? null : new Handover(successor, peers.now());
+    }
+  }
+
+  /** Enters {@link State#HANDED_OVER}, {@link State#FENCED} or {@link State#ENDED}. */
+  void close(State closed) {
+    state = closed;
+    handover = closed == State.HANDED_OVER ? handover : null;
+  }
+
+  /** Breaks rule 5, for {@link ClusterBug#HANDOVER_RESUMES}. */
+  void resume() {
+    state = State.SERVING;
+    handover = null;
+  }
+
+  /** Sets the pending change of the in-sync set, or cancels it if {@code members} is null. */
+  void changeSetTo(@Nullable List<Member> members) {
+    if (members == null) {
+      setChange = null;
+    } else if (setChange == null || !setChange.members().equals(members)) {
+      setChange = new SetChange(members, Math.max(onQuorum, barrier));
+    }
+    updateQuorum();
+  }
+
+  void proposed(Row next) {
+    proposal = new Proposal(next, peers.now());
+  }
+
+  // Writes.
+
+  Wire unit() {
+    return unit;
+  }
+
+  void openUnit(long version) {
+    unitVersion = version;
+  }
+
+  /** Makes the open unit the last version of this node's replica. */
+  void commitUnit(boolean hasRemovedEntries) {
+    holding.last = unitVersion;
+    if (hasRemovedEntries) {
+      lastRemoval = unitVersion;
+    }
+  }
+
+  // Replicas and quorums.
+
+  /** Returns the live list, to avoid a copy on the write path. Callers must not modify it. */
+  List<ReplicaProgress> replicas() {
+    return replicas;
+  }
+
+  void add(ReplicaProgress replica) {
+    replicas.add(replica);
+  }
+
+  void remove(ReplicaProgress replica) {
+    replicas.remove(replica);
+  }
+
+  @Nullable ReplicaProgress replica(Member member) {
+    for (ReplicaProgress replica : replicas) {
+      if (replica.peer().run() == member.run()) {
+        return replica;
       }
     }
     return null;
   }
 
-  /** Whether a member counts for acknowledgements, in the old set or in the new. */
+  /** Returns whether a member belongs to the in-sync set or to the pending set. */
   boolean counts(Member member) {
-    return row.inSync().contains(member) || (nextSet != null && nextSet.contains(member));
+    return row.inSync().contains(member)
+        || (setChange != null && setChange.members().contains(member));
   }
 
-  /** Finds out what the members have reached together. */
-  void count() {
+  /** A replica is incomplete during a resync, so it must not count for a quorum or a failover. */
+  boolean mayResync(Member member) {
+    return !counts(member) || peers.rules().has(ClusterBug.RESYNC_INSIDE_THE_SET);
+  }
+
+  /** Recomputes which versions and probes have reached a quorum (rules 1 to 4). */
+  void updateQuorum() {
     if (isClosed()) {
       return;
     }
     stamps.next(peers.now()); // This node answers its own probe.
     List<Member> old = row.inSync();
-    List<Member> next = nextSet == null ? old : nextSet;
-    long quorum =
-        Math.min(reached(old, Row.quorum(old), false), reached(next, Row.quorum(next), false));
-    confirmed =
-        Math.max(
-            confirmed,
-            Math.min(reached(old, Row.quorum(old), true), reached(next, Row.quorum(next), true)));
-    if (quorum >= barrier) {
-      onQuorum = Math.max(onQuorum, quorum);
-      if (Math.min(old.size(), next.size()) >= peers.rules().minCopies()) {
-        onEnough = Math.max(onEnough, quorum);
-        onAll =
-            Math.max(
-                onAll,
-                Math.min(reached(old, old.size(), false), reached(next, next.size(), false)));
+    List<Member> next = setChange == null ? old : setChange.members();
+    long quorum = onQuorumOf(old);
+    long stamp = reached(old, Row.quorum(old), true);
+    if (setChange != null && !peers.rules().has(ClusterBug.ONLY_OLD_SET_ACKNOWLEDGES)) {
+      quorum = Math.min(quorum, onQuorumOf(next));
+    }
+    if (setChange != null && !peers.rules().has(ClusterBug.ONLY_OLD_SET_CONFIRMS)) {
+      stamp = Math.min(stamp, reached(next, Row.quorum(next), true));
+    }
+    confirmed = Math.max(confirmed, stamp);
+    if (quorum < barrier) {
+      if (!peers.rules().has(ClusterBug.NO_BARRIER)) {
+        return;
       }
+      quorum = barrier;
+    }
+    state = state == State.RECOVERING ? State.SERVING : state;
+    onQuorum = Math.max(onQuorum, quorum);
+    if (Math.min(old.size(), next.size()) >= peers.rules().minCopies()) {
+      onMinCopies = Math.max(onMinCopies, quorum);
+      long all = Math.min(reached(old, old.size(), false), reached(next, next.size(), false));
+      onAll = Math.max(onAll, all);
     }
   }
 
-  /** The highest version, or stamp, that so many members of a set have. */
-  long reached(List<Member> set, int members, boolean ofStamps) {
+  /** Returns the last version that a quorum of the set has. */
+  long onQuorumOf(List<Member> set) {
+    return reached(set, Row.quorum(set), false);
+  }
+
+  /** Returns the highest version, or stamp, that {@code count} members of the set have. */
+  private long reached(List<Member> set, int count, boolean ofStamps) {
     long best = 0;
     for (int i = 0; i < set.size(); i++) {
-      long candidate = of(set.get(i), ofStamps);
+      long candidate = progress(set.get(i), ofStamps);
       int having = 0;
       for (int j = 0; j < set.size() && candidate > best; j++) {
-        having += of(set.get(j), ofStamps) >= candidate ? 1 : 0;
+        having += progress(set.get(j), ofStamps) >= candidate ? 1 : 0;
       }
-      best = having >= members ? candidate : best;
+      best = having >= count ? candidate : best;
     }
     return best;
   }
 
-  private long of(Member member, boolean ofStamps) {
+  private long progress(Member member, boolean ofStamps) {
     if (member.run() == peers.self().run()) {
       return ofStamps ? stamps.last() : holding.last;
     }
-    Follower follower = follower(member);
-    return follower == null ? 0 : ofStamps ? follower.confirmed : follower.matched;
+    ReplicaProgress replica = replica(member);
+    return replica == null ? 0 : ofStamps ? replica.confirmed() : replica.matched();
+  }
+
+  /** Verifies the invariants. Runs after each reconfiguration step, not for each request. */
+  void check() {
+    Checks.that(row.primary().equals(peers.self()), "a primary's row must name this node");
+    Checks.that(
+        onAll <= onMinCopies && onMinCopies <= onQuorum,
+        "a stricter level cannot be ahead of a weaker one",
+        onAll,
+        onQuorum);
+    Checks.that(
+        (handover != null) == (state == State.HANDING_OVER || state == State.HANDED_OVER),
+        "a primary has a successor exactly while it hands over");
+    Checks.that(
+        setChange == null || setChange.members().contains(peers.self()),
+        "a primary cannot remove itself from the in-sync set");
+    if (!isClosed()) {
+      Checks.that(onQuorum <= last(), "a quorum cannot be ahead of the primary", onQuorum, last());
+      Checks.that(
+          (state == State.RECOVERING) == (onQuorum < barrier),
+          "a primary is recovering exactly until its barrier is on a quorum");
+      Checks.that(holding.whole, "an open primary must have a complete replica");
+      replicas.forEach(replica -> replica.check(last()));
+    }
   }
 }

@@ -112,8 +112,8 @@ public final class Units implements Journal {
   }
 
   private boolean isResynced(Primary primary) {
-    for (Follower follower : primary.followers) {
-      if (follower.resync != null) {
+    for (ReplicaProgress replica : primary.replicas()) {
+      if (replica.resync() != null) {
         return true;
       }
     }
@@ -122,10 +122,11 @@ public final class Units implements Journal {
 
   private void sendAhead(int database, View changing) {
     if (current != null && !peers.rules().has(ClusterBug.EFFECT_WITHOUT_ITS_ENTRY)) {
-      for (Follower follower : current.followers) {
-        if (follower.resync != null) {
-          follower.resync.changing(database, changing);
-          touched.add(follower.resync);
+      for (ReplicaProgress replica : current.replicas()) {
+        Resync resync = replica.resync();
+        if (resync != null) {
+          resync.changing(database, changing);
+          touched.add(resync);
         }
       }
     }
@@ -150,22 +151,22 @@ public final class Units implements Journal {
   private void add(@Nullable Primary primary, int database, Arguments request) {
     if (primary != null) {
       Checks.that(!primary.isClosed(), "a primary must not write after it has closed its epoch");
-      if (primary.unit.length() == 0) {
+      if (primary.unit().length() == 0) {
         open(primary, primary.last() + 1);
       }
-      primary.unit.request(database, request);
+      primary.unit().request(database, request);
     }
   }
 
   private void open(Primary primary, long version) {
     primary
-        .unit
+        .unit()
         .number(StreamMessages.UNIT)
         .number(primary.vnode())
         .fixed(primary.last())
         .fixed(version);
-    primary.unit.number(holdings.store.databases().now());
-    primary.opened = version;
+    primary.unit().number(holdings.store.databases().now());
+    primary.openUnit(version);
     open.add(primary);
   }
 
@@ -179,10 +180,9 @@ public final class Units implements Journal {
   /** Writes the first unit of an epoch, which has no effects. */
   void barrier(Primary primary) {
     long position = Version.position(primary.last());
-    primary.barrier =
-        Version.of(primary.epoch(), position < Version.LATE_POSITION ? position + 1 : 1);
-    primary.lastRemoval = primary.barrier;
-    open(primary, primary.barrier);
+    primary.startRecovery(
+        Version.of(primary.epoch(), position < Version.LATE_POSITION ? position + 1 : 1));
+    open(primary, primary.barrier());
     commit();
   }
 
@@ -202,24 +202,21 @@ public final class Units implements Journal {
   }
 
   private void commit(Primary primary) {
-    Wire unit = primary.unit;
-    primary.holding.last = primary.opened;
-    if (holdings.store.removals() != removals) {
-      primary.lastRemoval = primary.opened;
-    }
+    Wire unit = primary.unit();
+    primary.commitUnit(holdings.store.removals() != removals);
     holdings.storage.append(unit.array(), 0, unit.length());
-    if (!primary.followers.isEmpty() || peers.table().shape().copies() > 1) {
+    if (!primary.replicas().isEmpty() || peers.table().shape().copies() > 1) {
       holdings.backlog.add(unit.array(), 0, unit.length()); // Else no copy will ask for it.
     }
-    for (int i = 0; i < primary.followers.size(); i++) {
-      Follower follower = primary.followers.get(i);
-      if (follower.getsUnits()) {
-        follower.peer.stream().send(unit.array(), 0, unit.length());
+    for (int i = 0; i < primary.replicas().size(); i++) {
+      ReplicaProgress replica = primary.replicas().get(i);
+      if (replica.receivesWrites()) {
+        replica.peer().stream().send(unit.array(), 0, unit.length());
       }
     }
     unit.clear();
-    if (primary.row.inSync().size() == 1) {
-      primary.count();
+    if (primary.row().inSync().size() == 1) {
+      primary.updateQuorum();
     }
   }
 }

@@ -5,7 +5,7 @@
  * <pre>{@code
  * engine --effects--> Primaries --units--> Link --> Copies --> Holdings --> engine
  *                      |   |  ^                       |           |
- *               Steering Resync +--acknowledgements---+       Backlog, the append log
+ *        Reconfiguration Resync +--acknowledgements---+       Backlog, the append log
  * }</pre>
  *
  * <p>All that one request does to a virtual node is a <i>unit</i>. It has one version, names the

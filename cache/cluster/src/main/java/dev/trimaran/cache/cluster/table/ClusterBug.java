@@ -6,6 +6,24 @@ public enum ClusterBug {
   POSITION_BEFORE_QUORUM,
   /** {@code WAIT} counts the replicas of a new primary, which may lack the client's write. */
   WAIT_IGNORES_FAILOVER,
+  /** A new in-sync set is proposed before a quorum of it has every acknowledged write. */
+  SET_CHANGED_TOO_EARLY,
+  /** While a change of the in-sync set is pending, a write needs a quorum of the old set only. */
+  ONLY_OLD_SET_ACKNOWLEDGES,
+  /** While a change is pending, a read at level QUORUM needs a quorum of the old set only. */
+  ONLY_OLD_SET_CONFIRMS,
+  /** A replica is resynced while it is still in the in-sync set. */
+  RESYNC_INSIDE_THE_SET,
+  /** A new primary serves before its barrier is on a quorum. */
+  NO_BARRIER,
+  /** A primary that has proposed a handover resumes serving after a timeout. */
+  HANDOVER_RESUMES,
+  /** The replicas of a node that was stopped on purpose are recreated at once. */
+  NO_RESTART_GRACE,
+  /** A node accepts a replica that does not fit below its memory limit. */
+  REPLICA_WITHOUT_ROOM,
+  /** A node keeps its replacement replicas when memory runs short. */
+  REPLACEMENT_NEVER_RELEASED,
   /** A resync sends an effect without the entry that it changes. */
   EFFECT_WITHOUT_ITS_ENTRY,
   /** The reply to a write that has changed nothing does not wait. */

@@ -194,6 +194,12 @@ final class CommandChecks {
   }
 
   CommandException outOfMemory() {
+    if (databases.isFullOnlyOnReplica()) {
+      return new CommandException(
+          CommandErrors.OUT_OF_MEMORY.text()
+              + " A node that holds a replica of this key has reached its memory limit. Raise the"
+              + " limit of that node, or delete keys.");
+    }
     long limit = databases.maxBytes();
     if (limit > 0 && limit <= databases.heapBudget()) {
       return CommandErrors.OUT_OF_MEMORY;

@@ -51,11 +51,37 @@ final class Evictor {
   /** The number of bytes freed by the last eviction step. */
   private long released;
 
+  /** Memory that does not count toward the limit; see {@link VNodeStore#exempt}. */
+  private long exemptBytes;
+
   Evictor(StoreState state, @Nullable Database[] databases, PromotionScan promotions) {
     this.promotions = promotions;
     this.state = state;
     this.databases = databases;
     sampler = new Sampler(state, databases);
+  }
+
+  void exempt(long bytes) {
+    exemptBytes = bytes;
+  }
+
+  /** Returns the memory usage that counts toward the limit. */
+  private long chargedBytes() {
+    return state.usedBytes() - exemptBytes;
+  }
+
+  /** Returns the memory usage at which eviction starts. */
+  long evictionThreshold() {
+    return state.capacity() - headroom(state.capacity());
+  }
+
+  /** Frees memory without evicting entries, until the usage is at most {@code targetBytes}. */
+  void compact(long targetBytes) {
+    while (state.usedBytes() > targetBytes && (state.slabs.releaseSpare() || reclaim())) {}
+  }
+
+  boolean isWithinLimit() {
+    return chargedBytes() <= state.capacity();
   }
 
   /** Discards the pool of eviction candidates. */
@@ -65,17 +91,17 @@ final class Evictor {
 
   /** Called after the memory limit or the policy has changed. */
   void reconfigured() {
-    mayShrink = state.usedBytes() > state.capacity();
+    mayShrink = chargedBytes() > state.capacity();
   }
 
   boolean needsShrinking() {
-    return mayShrink && !state.frozen && state.usedBytes() > state.capacity();
+    return mayShrink && !state.frozen && chargedBytes() > state.capacity();
   }
 
   /** Performs up to {@code steps} eviction steps to get below the memory limit. */
   void shrink(int steps) {
     for (int i = 0; i < steps && needsShrinking(); i++) {
-      mayShrink = freeSome() && state.usedBytes() > state.capacity();
+      mayShrink = freeSome() && chargedBytes() > state.capacity();
     }
   }
 
@@ -91,7 +117,7 @@ final class Evictor {
     // eviction is not enabled in a cluster, where the primaries decide what to evict.
     mayShrink |= !state.isClustered && state.policy.ranking() != Policy.Ranking.NONE;
     long max = Math.min(limit(), state.heapBudget - extraBytes);
-    if (state.usedBytes() <= max - 3L * Slab.MAX_LENGTH) {
+    if (chargedBytes() <= max - 3L * Slab.MAX_LENGTH) {
       state.written = 0;
       return true;
     }
@@ -104,8 +130,8 @@ final class Evictor {
    */
   long excessBytes() {
     long max = Math.min(limit(), state.heapBudget);
-    while (state.usedBytes() > max && (state.slabs.releaseSpare() || reclaim())) {}
-    return Math.max(0, state.usedBytes() - max);
+    while (chargedBytes() > max && (state.slabs.releaseSpare() || reclaim())) {}
+    return Math.max(0, chargedBytes() - max);
   }
 
   /**
@@ -134,19 +160,19 @@ final class Evictor {
 
   private boolean makeRoomWithin(long max) {
     long softLimit = max - headroom(max);
-    if (state.usedBytes() <= softLimit) {
+    if (chargedBytes() <= softLimit) {
       state.written = 0;
       return true;
     }
     state.slabs.releaseSpare();
     long goal = Math.min(state.written + state.written / 4, MAX_BYTES_PER_CALL);
     state.written = 0;
-    while (goal > 0 && state.usedBytes() > softLimit && evict()) {
+    while (goal > 0 && chargedBytes() > softLimit && evict()) {
       goal -= released + RECORD_COST_BYTES;
     }
-    while (state.usedBytes() > max) {
+    while (chargedBytes() > max) {
       if (!freeSome()) {
-        return state.usedBytes() <= max;
+        return chargedBytes() <= max;
       }
     }
     return true;

@@ -182,6 +182,11 @@ public final class Store implements MaintainedDatabases {
   }
 
   @Override
+  public boolean isFullOnlyOnReplica() {
+    return state.replicaFull && evictor.isWithinLimit();
+  }
+
+  @Override
   public void heapBudget(long bytes, long unit) {
     Checks.argument(bytes > 0, "memory must be positive, but is " + bytes);
     state.heapBudget = bytes;

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.store.eviction.Policy;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
@@ -232,9 +233,52 @@ public final class VNodeStore {
    * limit on its Java heap usage by an eighth.
    */
   public boolean isFarOverLimit() {
-    long used = state.usedBytes();
-    return used - evictor.limit() > Math.max(MIN_RESERVE_BYTES, evictor.limit() / 4)
-        || used - state.heapBudget > state.heapBudget / 8;
+    return state.usedBytes() - state.capacity() > reserveBytes();
+  }
+
+  /** Returns how far the store may exceed {@link #capacityBytes} with replicated data. */
+  private long reserveBytes() {
+    long aboveLimit = Math.max(MIN_RESERVE_BYTES, evictor.limit() / 4);
+    long aboveHeapBudget = state.heapBudget / 8;
+    long gap = evictor.limit() - state.heapBudget;
+    // The higher of the two limits binds only if its reserve ends first. No term can overflow.
+    return gap >= 0
+        ? aboveLimit + Math.min(gap, aboveHeapBudget - aboveLimit)
+        : aboveHeapBudget + Math.min(-gap, aboveLimit - aboveHeapBudget);
+  }
+
+  /** Returns the effective memory limit: the smaller of {@code maxmemory} and the heap budget. */
+  public long capacityBytes() {
+    return state.capacity();
+  }
+
+  /** Returns the memory usage at which eviction starts, slightly below {@link #capacityBytes}. */
+  public long evictionThreshold() {
+    return evictor.evictionThreshold();
+  }
+
+  public long usedBytes() {
+    return state.usedBytes();
+  }
+
+  /** Returns whether the current policy evicts entries at all. */
+  public boolean mayEvict() {
+    return state.policy.ranking() != Policy.Ranking.NONE;
+  }
+
+  /** Frees memory without evicting entries, until the usage is at most {@code targetBytes}. */
+  public void compact(long targetBytes) {
+    evictor.compact(targetBytes);
+  }
+
+  /**
+   * Sets how many bytes belong to replicas that the cluster drops when memory is short. Dropping a
+   * replica takes a few round trips, and no key may be evicted for it in the meantime, so these
+   * bytes do not count toward the limit. The exemption is capped at three quarters of the reserve,
+   * so it never causes {@link #isFarOverLimit}.
+   */
+  public void exempt(long bytes) {
+    evictor.exempt(Math.min(bytes, reserveBytes() / 4 * 3));
   }
 
   /**

@@ -63,6 +63,14 @@ public interface Databases {
   boolean makeRoom(long extraBytes);
 
   /**
+   * Returns whether {@link #makeRoom} fails only because another node, which holds a replica of the
+   * current request's keys, is out of memory.
+   */
+  default boolean isFullOnlyOnReplica() {
+    return false;
+  }
+
+  /**
    * Sets the heap budget: the number of bytes of Java heap that all databases together may use. The
    * store stays within this budget even if {@link #maxBytes} is higher.
    *

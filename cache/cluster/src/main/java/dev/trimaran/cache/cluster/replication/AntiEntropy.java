@@ -1,0 +1,70 @@
+package dev.trimaran.cache.cluster.replication;
+
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.packed.View;
+import java.util.function.Consumer;
+
+/**
+ * The primary's side of anti-entropy and read repair. The primary writes a checksum or a key's
+ * version into the stream, and each replica computes its own at the same position. A difference
+ * means a bug or faulty memory, and the replica is then resynced.
+ */
+final class AntiEntropy {
+
+  /** One range is compared in each interval. */
+  private static final long INTERVAL_MS = 50;
+
+  private final VNodeStore store;
+  private final Primaries primaries;
+  private long checkedMs;
+
+  /** Counts through all virtual nodes for range 0, then for range 1, and so on. */
+  private int next;
+
+  AntiEntropy(VNodeStore store, Primaries primaries) {
+    this.store = store;
+    this.primaries = primaries;
+  }
+
+  void tick(long nowMs) {
+    if (nowMs - checkedMs >= INTERVAL_MS) {
+      checkedMs = nowMs;
+      checkNextRange();
+    }
+  }
+
+  private void checkNextRange() {
+    int vnodes = store.slots().vnodes();
+    for (int i = 0; i < vnodes; i++) {
+      int range = next / vnodes;
+      Primary primary = primaries.of(next % vnodes);
+      next = (next + 1) % Slots.COUNT;
+      if (primary != null && primary.serves() && !primary.replicas().isEmpty()) {
+        long sum = RangeSums.ofValues(store, primary.vnode(), range);
+        send(primary, StreamMessages.CHECK, out -> out.number(range).fixed(sum));
+        return;
+      }
+    }
+  }
+
+  /** Lets the replicas compare their version of a key with this node's. */
+  void verify(Primary primary, int database, View key) {
+    long version = store.version(database, key);
+    send(
+        primary,
+        StreamMessages.VERIFY,
+        out -> out.number(database).bytes(key.array(), key.offset(), key.length()).fixed(version));
+  }
+
+  private static void send(Primary primary, int kind, Consumer<Wire> body) {
+    for (ReplicaProgress replica : primary.replicas()) {
+      if (replica.state() == ReplicaProgress.State.STREAMING) {
+        body.accept(
+            replica.peer().stream().begin(kind).number(primary.vnode()).fixed(primary.last()));
+        replica.peer().stream().end();
+      }
+    }
+  }
+}

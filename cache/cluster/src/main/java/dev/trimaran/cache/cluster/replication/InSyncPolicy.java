@@ -1,0 +1,111 @@
+package dev.trimaran.cache.cluster.replication;
+
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.table.Member;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the next step from a virtual node's current in-sync set toward the members that {@link
+ * ReplicaPlacement} wants. The first rule that applies wins.
+ *
+ * <ol>
+ *   <li>Remove members that have failed, lag behind or need their memory back. Writes would
+ *       otherwise wait for them. A member that needs a resync counts as failed, because every
+ *       member of the set must be complete.
+ *   <li>Remove members that are stopping. If the set would fall below {@code min-copies}, they stay
+ *       until their replacement is in sync, so that no write is rejected in between.
+ *   <li>Add one wanted member that has caught up.
+ *   <li>Remove surplus members, but only when all wanted members are in sync, so that a move never
+ *       reduces redundancy.
+ *   <li>Hand the primary role over to the preferred member. A primary that is stopping or leaving
+ *       takes any wanted member that is in sync. Otherwise it waits for the preferred member, so
+ *       that clients are redirected only once.
+ * </ol>
+ */
+final class InSyncPolicy {
+
+  private final Peers peers;
+  private final Admissions admissions;
+
+  InSyncPolicy(Peers peers, Admissions admissions) {
+    this.peers = peers;
+    this.admissions = admissions;
+  }
+
+  /** Returns the next in-sync set under rules 1 to 4, or null if the set should stay as it is. */
+  @Nullable List<Member> nextSet(Primary primary, List<Member> wanted) {
+    List<Member> set = primary.row().inSync();
+    List<Member> healthy =
+        set.stream()
+            .filter(member -> isSelf(member) || !hasFailed(primary, member, wanted))
+            .toList();
+    List<Member> staying =
+        healthy.stream()
+            .filter(member -> isSelf(member) || !ReplicaPlacement.isStopping(peers, member))
+            .toList();
+    boolean awaitsReplacement =
+        staying.size() < peers.rules().minCopies() && !set.containsAll(wanted);
+    List<Member> kept = awaitsReplacement ? healthy : staying;
+    if (kept.size() < set.size()) {
+      return kept;
+    }
+    for (Member member : wanted) {
+      if (!set.contains(member) && isCaughtUp(primary, member)) {
+        return Stream.concat(set.stream(), Stream.of(member)).toList();
+      }
+    }
+    List<Member> needed =
+        set.stream().filter(member -> wanted.contains(member) || isSelf(member)).toList();
+    boolean isComplete =
+        wanted.size() >= peers.table().planned(primary.vnode()).size() && set.containsAll(wanted);
+    return isComplete && needed.size() < set.size() && wanted.contains(peers.self())
+        ? needed
+        : null;
+  }
+
+  /** Returns the member that should become the primary under rule 5, or null if there is none. */
+  @Nullable Member successor(Primary primary, List<Member> wanted) {
+    for (Member member : wanted) {
+      if (isSelf(member)) {
+        return null;
+      }
+      if (primary.row().inSync().contains(member) && isCaughtUp(primary, member)) {
+        return member;
+      }
+      if (ReplicaPlacement.isUp(peers, peers.self())) {
+        return null;
+      }
+    }
+    return null;
+  }
+
+  private boolean isSelf(Member member) {
+    return member.equals(peers.self());
+  }
+
+  private boolean hasFailed(Primary primary, Member member, List<Member> wanted) {
+    ReplicaProgress replica = primary.replica(member);
+    return peers.table().running(member) == null
+        || replica == null
+        || replica.peer().isLost()
+        || replica.state() == ReplicaProgress.State.BEHIND
+        || isLagging(replica)
+        || (admissions.hasDeclined(primary.vnode(), member) && !wanted.contains(member));
+  }
+
+  /** The time during which this node itself was paused does not count against a replica. */
+  private boolean isLagging(ReplicaProgress replica) {
+    return peers.now() - Math.max(replica.healthyMs(), peers.pausedUntil())
+        > peers.rules().timeoutMs();
+  }
+
+  private boolean isCaughtUp(Primary primary, Member member) {
+    ReplicaProgress replica = primary.replica(member);
+    return replica != null
+        && replica.isCaughtUp()
+        && replica.matched() >= primary.barrier()
+        && peers.now() - replica.healthyMs() <= 2 * peers.rules().heartbeatMs();
+  }
+}

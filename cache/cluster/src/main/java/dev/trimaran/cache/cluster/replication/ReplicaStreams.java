@@ -1,0 +1,232 @@
+package dev.trimaran.cache.cluster.replication;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.cache.cluster.link.Link;
+import dev.trimaran.cache.cluster.link.Peer;
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Acknowledgement;
+import dev.trimaran.cache.cluster.model.Message;
+import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.replication.ReplicaProgress.State;
+import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.Version;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The streams from this node's primaries to their replicas, one for each peer. This class processes
+ * acknowledgements, brings lagging replicas up to date, and evicts keys on behalf of replicas.
+ */
+final class ReplicaStreams {
+
+  private final Peers peers;
+  private final Holdings holdings;
+  private final Stamps stamps;
+  private final Primaries primaries;
+  private final Map<Peer, PeerStream> streams = new LinkedHashMap<>();
+
+  /** The bytes that resyncs may still send; a token bucket that holds 100 ms of the move rate. */
+  private long allowance;
+
+  private long allowanceMs;
+
+  ReplicaStreams(Peers peers, Holdings holdings, Stamps stamps, Primaries primaries) {
+    this.peers = peers;
+    this.holdings = holdings;
+    this.stamps = stamps;
+    this.primaries = primaries;
+  }
+
+  /** Returns the number of replicas that are being resynced or wait for a resync. */
+  long resyncing() {
+    return streams.values().stream()
+        .flatMap(stream -> stream.replicas.values().stream())
+        .filter(replica -> replica.state() != State.STREAMING && replica.state() != State.UNKNOWN)
+        .count();
+  }
+
+  /** Starts to replicate a virtual node to a peer. */
+  void add(Primary primary, Peer peer) {
+    PeerStream stream = streams.computeIfAbsent(peer, _ -> new PeerStream(peer, holdings, stamps));
+    ReplicaProgress replica = new ReplicaProgress(stream, stamps.last(), peers.now());
+    primary.add(replica);
+    stream.replicas.put(primary, replica);
+    stream.toProbe.add(primary);
+  }
+
+  /** Stops replicating to a replica, which keeps its data. */
+  void remove(Primary primary, ReplicaProgress replica) {
+    primary.remove(replica);
+    replica.stream().replicas.remove(primary);
+    if (replica.stream().replicas.isEmpty()) {
+      streams.remove(replica.peer());
+    }
+  }
+
+  void removeAll(Primary primary) {
+    List.copyOf(primary.replicas()).forEach(replica -> remove(primary, replica));
+  }
+
+  /** Makes a peer delete its replica. The probe identifies this node as the current primary. */
+  void drop(Primary primary, Peer peer) {
+    Link link = peer.stream();
+    link.begin(StreamMessages.PROBE)
+        .number(stamps.next(peers.now()))
+        .number(primary.vnode())
+        .number(primary.epoch())
+        .fixed(ReplicaProgress.NO_TOKEN);
+    link.end();
+    link.begin(StreamMessages.DROP).number(primary.vnode());
+    link.end();
+  }
+
+  /** Handles the loss of all messages that were in flight to a peer. */
+  void reset(Peer peer) {
+    PeerStream stream = streams.get(peer);
+    if (stream != null) {
+      stream.replicas.values().forEach(replica -> replica.become(State.UNKNOWN, stamps.last()));
+      stream.toProbe.addAll(stream.replicas.keySet());
+    }
+  }
+
+  void acknowledged(Peer from, Message.Acknowledgements report) {
+    PeerStream stream = streams.get(from);
+    if (stream == null) {
+      return;
+    }
+    stream.pastReserve = report.pastReserve();
+    long stamp = 0;
+    List<Acknowledgement> unknown = new ArrayList<>();
+    for (Acknowledgement ack : report.replicas()) {
+      Primary primary = primaries.of(ack.vnode());
+      ReplicaProgress replica = primary == null ? null : stream.replicas.get(primary);
+      if (primary != null && replica != null && ack.epoch() == primary.epoch()) {
+        stamp = Math.max(stamp, ack.stamp());
+        if (apply(primary, replica, ack) && !stream.pastReserve) {
+          unknown.add(ack);
+        }
+      }
+    }
+    if (!unknown.isEmpty()) {
+      catchUp(stream, unknown);
+    }
+    if (stream.isMemoryReportCurrent(stamp, peers.now())) {
+      evictFor(stream, report.excessBytes());
+    }
+  }
+
+  /** Returns whether the acknowledgement reveals the position of a replica in state UNKNOWN. */
+  private boolean apply(Primary primary, ReplicaProgress replica, Acknowledgement ack) {
+    if (ack.promised() > primary.epoch() && !peers.rules().has(ClusterBug.FENCED_ACKNOWLEDGES)) {
+      primary.holding().promised = Math.max(primary.holding().promised, ack.promised());
+      primaries.fenced(primary.vnode());
+      return false;
+    }
+    boolean fromAnswer = peers.rules().has(ClusterBug.LEASE_FROM_THE_ANSWER);
+    replica.confirm(fromAnswer ? stamps.next(peers.now()) : ack.stamp());
+    boolean isCurrent = replica.isCurrent(ack.stamp());
+    boolean hasCaughtUp =
+        ack.complete()
+            && Version.epoch(ack.last()) == primary.epoch()
+            && replica.acknowledge(ack.last(), isCurrent && ack.agrees(), peers.now());
+    primary.updateQuorum();
+    if (hasCaughtUp || primary.setChange() != null || primary.isHandingOver()) {
+      primaries.reconsider(primary);
+    }
+    if (isCurrent
+        && replica.expected(primary.last()) != ReplicaProgress.NO_TOKEN
+        && !ack.agrees()) {
+      replica.become(State.UNKNOWN, stamps.last());
+      return false;
+    }
+    return isCurrent && replica.state() == State.UNKNOWN && !primary.isClosed();
+  }
+
+  /** Sends replicas their missing writes from the backlog, or schedules a resync if it has none. */
+  private void catchUp(PeerStream stream, List<Acknowledgement> acks) {
+    long[] reached = new long[holdings.all().size()];
+    acks.forEach(ack -> reached[ack.vnode()] = ack.complete() ? ack.last() : 0);
+    if (acks.stream()
+        .anyMatch(ack -> ack.complete() && ack.last() != holdings.of(ack.vnode()).last)) {
+      holdings.backlog.send(reached, stream.peer.stream());
+    }
+    for (Acknowledgement ack : acks) {
+      Primary primary = requireNonNull(primaries.of(ack.vnode()));
+      ReplicaProgress replica = requireNonNull(stream.replicas.get(primary));
+      if (reached[ack.vnode()] == primary.last()) {
+        replica.become(State.STREAMING, stamps.last());
+        holdings.counts.catchUps++;
+        stream.toProbe.add(primary);
+      } else {
+        replica.become(State.BEHIND, stamps.last());
+        stream.hasResyncs = true;
+        primaries.reconsider(primary);
+      }
+    }
+  }
+
+  /**
+   * A replica never evicts, because a later write to a missing key would create a partial value.
+   * Its primaries evict for it. If they cannot, they reject writes.
+   */
+  private void evictFor(PeerStream stream, long excessBytes) {
+    boolean hasEvicted = excessBytes > 0 && holdings.store.evictBytes(excessBytes);
+    stream.setFull(excessBytes > 0 && !hasEvicted);
+    if (hasEvicted) {
+      primaries.units().commit();
+      stream.ignoreMemoryReportsUpTo(stamps.last());
+      stream.toProbe.add(stream.replicas.keySet().iterator().next());
+    }
+  }
+
+  /** A peer's limit was raised. Its reports that are still in flight refer to the old limit. */
+  void limitRaised(Peer peer) {
+    PeerStream stream = streams.get(peer);
+    if (stream != null) {
+      stream.ignoreMemoryReportsUntil(peers.now() + peers.rules().heartbeatMs());
+    }
+  }
+
+  /** This node's limit was raised. The same command is usually on its way to the other nodes. */
+  void ownLimitRaised() {
+    long untilMs = peers.now() + peers.rules().timeoutMs();
+    streams.values().forEach(stream -> stream.ignoreMemoryReportsUntil(untilMs));
+  }
+
+  /** Starts the resync of a replica that has sent its checksums. */
+  void compared(Peer from, Primary primary, WireReader message) {
+    ReplicaProgress replica = primary.replica(from.member());
+    long token = message.fixed();
+    if (replica != null && replica.awaitsChecksums(token)) {
+      Link link = from.stream();
+      link.begin(StreamMessages.BEGIN).number(primary.vnode()).fixed(token).fixed(primary.last());
+      link.end();
+      long[] sums = RangeSums.read(message, holdings.store.ranges());
+      replica.startResync(new Resync(holdings.store, link, primary.holding(), sums), stamps.last());
+    }
+  }
+
+  /** Schedules a probe of every replica. */
+  void probeAll() {
+    streams.values().forEach(stream -> stream.toProbe.addAll(stream.replicas.keySet()));
+  }
+
+  void tick() {
+    streams.keySet().forEach(Peer::need);
+    long perSecond = peers.rules().moveBytesPerSecond();
+    long elapsedMs = Math.min(peers.now() - allowanceMs, 1000);
+    allowance = Math.min(perSecond / 10, allowance + perSecond * elapsedMs / 1000);
+    allowanceMs = peers.now();
+  }
+
+  /** Writes the resync data and the probes that are due. */
+  void flush() {
+    for (PeerStream stream : streams.values()) {
+      allowance -= stream.resync(allowance);
+      stream.probe(peers.now());
+    }
+  }
+}
