@@ -24,18 +24,26 @@ async function run(name, client) {
   }
 }
 
-run(
-  "ioredis",
-  new Cluster(nodes, { lazyConnect: true, slotsRefreshInterval: 1000, redisOptions: { commandTimeout: 1000 } }),
-);
-run(
-  "node-redis",
+const ioredis = (scaleReads) =>
+  new Cluster(nodes, {
+    scaleReads,
+    lazyConnect: true,
+    slotsRefreshInterval: 1000,
+    redisOptions: { commandTimeout: 1000 },
+  });
+
+const nodeRedis = (useReplicas) =>
   createCluster({
+    useReplicas,
     rootNodes: nodes.map((socket) => ({ socket })),
     topologyRefreshOnReconnectionAttemptStrategy: 100,
     defaults: {
       disableOfflineQueue: true,
       socket: { connectTimeout: 1000, socketTimeout: 1000, reconnectStrategy: 100 },
     },
-  }),
-);
+  });
+
+run("ioredis", ioredis("master"));
+run("ioredis-replica", ioredis("slave"));
+run("node-redis", nodeRedis(false));
+run("node-redis-replica", nodeRedis(true));

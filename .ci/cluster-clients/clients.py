@@ -7,11 +7,11 @@ import time
 
 from redis import Redis, RedisError
 from redis.backoff import ConstantBackoff, NoBackoff
-from redis.cluster import ClusterNode, RedisCluster
+from redis.cluster import ClusterNode, LoadBalancingStrategy, RedisCluster
 from redis.exceptions import RedisClusterException
 from redis.retry import Retry
 
-plain, *ports = sys.argv[1:]
+names, plain, *ports = sys.argv[1:]
 KEYS = range(12)
 
 
@@ -51,16 +51,22 @@ def run(name, one):
         time.sleep(0.05)
 
 
-cluster = RedisCluster(
-    startup_nodes=[ClusterNode("127.0.0.1", int(port)) for port in ports],
-    socket_timeout=1,
-    socket_connect_timeout=1,
-    retry=Retry(ConstantBackoff(0.1), 3),
-)
+def cluster(**options):
+    return RedisCluster(
+        startup_nodes=[ClusterNode("127.0.0.1", int(port)) for port in ports],
+        socket_timeout=1,
+        socket_connect_timeout=1,
+        retry=Retry(ConstantBackoff(0.1), 3),
+        **options,
+    )
+
+
 for client in {
     "server": by_library(Redis("127.0.0.1", int(plain), socket_timeout=None, retry=Retry(NoBackoff(), 0))),
-    "redis-py": by_library(cluster),
+    "redis-py": by_library(cluster()),
+    "redis-py-replica": by_library(cluster(load_balancing_strategy=LoadBalancingStrategy.ROUND_ROBIN_REPLICAS)),
     "redis-cli": by_cli,
     "redis-benchmark": by_benchmark,
 }.items():
-    threading.Thread(target=run, args=client).start()
+    if client[0] in names.split(","):
+        threading.Thread(target=run, args=client).start()

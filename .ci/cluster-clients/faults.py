@@ -1,8 +1,9 @@
-"""Breaks a cluster under its clients: faults.py PORT_BASE [spread | move | whole ...].
+"""Injects faults into a cluster while clients use it: faults.py PORT_BASE [sharded | unsharded | move | jobs ...].
 
-Each client repeats a round: it writes twelve keys and reads them back. Then it prints its name and `done`,
-`failed` or `wrong`. No round may be wrong, and each client must finish rounds again while a fault lasts.
-The client `server` uses the plain port of a node that is not hit, so its time is the cluster's own.
+Each client repeats a round in which it writes twelve keys and reads them back. After each round it prints its name and
+`done`, `failed` or `wrong`. No round may be wrong, and every client must complete rounds again while a fault lasts.
+The client `server` uses the plain port of a node that has no fault, so its stall is that of the cluster itself.
+Redisson, and the clients whose names end in `-replica`, read from replicas if the cluster lists any.
 """
 import contextlib
 import json
@@ -18,8 +19,10 @@ from redis import Redis
 
 HERE = Path(__file__).parent
 BASE = int(sys.argv[1])
-PATIENCE = 60
-CLIENTS = "server Jedis Lettuce Redisson ioredis node-redis redis-py redis-cli redis-benchmark".split()
+TIMEOUT_S = 60
+NODES = ("n1", "n2", "n3")
+CLIENTS = """server Jedis Lettuce Lettuce-replica Redisson ioredis ioredis-replica node-redis node-redis-replica
+    redis-py redis-py-replica redis-cli""".split()
 
 
 def need(holds, otherwise):
@@ -28,7 +31,7 @@ def need(holds, otherwise):
 
 
 def await_(condition, otherwise):
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + TIMEOUT_S
     while not condition():
         need(time.monotonic() < deadline, otherwise())
         time.sleep(0.05)
@@ -51,8 +54,12 @@ class Cluster:
         return BASE + 4000 + 10 * (int(node[1:]) - 1)
 
     @staticmethod
+    def cluster_port(node):
+        return BASE + 4622 + 10 * (int(node[1:]) - 1)
+
+    @staticmethod
     def client(node):
-        return Redis("127.0.0.1", Cluster.plain(node), socket_timeout=PATIENCE, decode_responses=True)
+        return Redis("127.0.0.1", Cluster.plain(node), socket_timeout=TIMEOUT_S, decode_responses=True)
 
     def primary(self, key):
         return json.loads(self.run("ring", "lookup", key, "-o", "json"))["primary"]
@@ -62,7 +69,7 @@ class Cluster:
 
     def settle(self):
         def ring():
-            return [self.client(node).info("ring") for node in ("n1", "n2", "n3")]
+            return [self.client(node).info("ring") for node in NODES]
 
         def settled(info):
             return info["ring_ready"] and not any(info[f"ring_vnodes_{state}"] for state in ("degraded", "moving"))
@@ -71,7 +78,7 @@ class Cluster:
 
 
 class Rounds:
-    """When each client has finished its rounds."""
+    """Records the times at which each client completes a round."""
 
     def __init__(self, names, *commands):
         self.done = {name: [] for name in names}
@@ -95,17 +102,17 @@ class Rounds:
                 self.wrong.append(line)
 
     def await_all(self, rounds=10):
-        """Waits until each client has finished so many more."""
+        """Waits until each client has completed this many more rounds."""
         aim = {name: len(times) + rounds for name, times in self.done.items()}
 
         def behind():
             return {name: self.last.get(name) for name in aim if len(self.done[name]) < aim[name]}
 
-        await_(lambda: not behind(), lambda: f"these do not go on: {behind()}")
-        need(not self.wrong, f"a client read another value than it wrote: {self.wrong}")
+        await_(lambda: not behind(), lambda: f"these clients make no progress: {behind()}")
+        need(not self.wrong, f"a client did not read the value that it wrote: {self.wrong}")
 
     def measure(self, fault, begin):
-        """Prints the longest time without a finished round, of each client."""
+        """Starts a fault, and prints each client's longest time without a completed round."""
         first = {name: len(times) - 1 for name, times in self.done.items()}
         begin()
         self.await_all()
@@ -122,25 +129,27 @@ class Rounds:
         self.log.close()
 
 
-def spread():
-    print("check: cluster clients, and their longest time without a round", flush=True)
-    cluster = Cluster("spread", "--cache-vnodes", "256")
-    ports = [str(BASE + 4622 + 10 * i) for i in range(3)]
+def check_clients(cluster, names, bystander, to_hang, to_kill):
+    """Runs the cluster clients through a hang, a crash and a new node. `to_hang` and `to_kill` return a node's name."""
+    nodes = sorted(NODES, key=lambda node: node != bystander)  # Redis's tools connect to the first node.
+    ports = [str(cluster.cluster_port(node)) for node in nodes]
     path = f"classes:{(HERE / 'classpath').read_text()}"
     rounds = Rounds(
-        CLIENTS,
+        names,
         [os.environ["JAVA"], "-XX:TieredStopAtLevel=1", "-cp", path, "dev.trimaran.clients.Clients", *ports],
         ["node", "clients.mjs", *ports],
-        [sys.executable, "clients.py", str(cluster.plain("n1")), *ports],
+        [sys.executable, "clients.py", ",".join(names), str(cluster.plain(bystander)), *ports],
     )
     with contextlib.closing(rounds):
         rounds.await_all(30)
         rounds.measure("no fault", lambda: None)
-        rounds.measure("hang", lambda: cluster.signal("n3", signal.SIGSTOP))
-        cluster.signal("n3", signal.SIGCONT)
+        hung = to_hang()
+        rounds.measure("hang", lambda: cluster.signal(hung, signal.SIGSTOP))
+        cluster.signal(hung, signal.SIGCONT)
         cluster.settle()
         rounds.await_all()
-        rounds.measure("kill", lambda: cluster.signal("n2", signal.SIGKILL))
+        killed = to_kill()
+        rounds.measure("kill", lambda: cluster.signal(killed, signal.SIGKILL))
         cluster.run("up", "--timeout", "120")
         cluster.settle()
         rounds.await_all()
@@ -148,8 +157,25 @@ def spread():
     cluster.run("down", "--force")
 
 
+def sharded():
+    print("check: the longest stall of each cluster client in a sharded cluster", flush=True)
+    cluster = Cluster("sharded", "--cache-vnodes", "256")
+    check_clients(cluster, [*CLIENTS, "redis-benchmark"], "n1", lambda: "n3", lambda: "n2")
+
+
+def unsharded():
+    """Every fault hits the primary. redis-benchmark is left out, because its cluster mode needs two masters."""
+    print("check: the longest stall of each cluster client in an unsharded cluster", flush=True)
+    cluster = Cluster("unsharded")
+
+    def primary():
+        return cluster.primary("any")
+
+    check_clients(cluster, CLIENTS, next(node for node in NODES if node != primary()), primary, primary)
+
+
 def sets(cluster):
-    return sum(cluster.client(node).info("commandstats")["cmdstat_set"]["calls"] for node in ("n1", "n2", "n3"))
+    return sum(cluster.client(node).info("commandstats")["cmdstat_set"]["calls"] for node in NODES)
 
 
 def move():
@@ -160,8 +186,8 @@ def move():
     client = cluster.client(other)
     for first in range(0, 1_000_000, 10_000):
         client.rpush("large", *range(first, first + 10_000))
-    load = ["redis-benchmark", "--cluster", "-p", str(BASE + 4622), "-c", "12", "-P", "64", "-r", "100000"]
-    load += ["-d", "100", "-t", "set"]
+    load = ["redis-benchmark", "--cluster", "-p", str(cluster.cluster_port("n1")), "-c", "12", "-P", "64"]
+    load += ["-r", "100000", "-d", "100", "-t", "set"]
     subprocess.run([*load, "-n", "1000000"], check=True, stdout=subprocess.DEVNULL)
     writers = subprocess.Popen([*load, "-n", "2000000000"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     try:
@@ -170,17 +196,17 @@ def move():
         removal.start()
         while removal.is_alive():
             length += 1
-            need(client.rpush("large", length - 1) == length, "the list has another length")
+            need(client.rpush("large", length - 1) == length, "the list has the wrong length")
             time.sleep(0.005)
         seconds = time.monotonic() - began
         writes = sets(cluster) - before
-        need(writers.poll() is None, "redis-benchmark has met an error")
+        need(writers.poll() is None, "redis-benchmark has failed")
     finally:
         writers.kill()
         writers.wait()
     need(cluster.primary("large") != primary, "the list has not moved")
     need(client.lrange("large", 0, -1) == [str(i) for i in range(length)], "the list has changed")
-    print(f"  {primary} gave all away in {seconds:.1f} s, under {writes / seconds:,.0f} SET a second")
+    print(f"  {primary} handed over its data in {seconds:.1f} s, under {writes / seconds:,.0f} SETs per second")
     cluster.run("down", "--force")
 
 
@@ -191,9 +217,9 @@ def over_any_keys(client, round_):
     need(client.eval(script, 2, "c", "d") == int(round_), "EVAL")
 
 
-def whole():
-    print("check: a whole cluster loses its primary under BullMQ", flush=True)
-    cluster = Cluster("whole")
+def jobs():
+    print("check: an unsharded cluster loses its primary while BullMQ runs jobs", flush=True)
+    cluster = Cluster("jobs")
     primary = cluster.primary("a")
     other = "n2" if primary == "n1" else "n1"
     over_any_keys(cluster.client(other), "1")
@@ -204,5 +230,5 @@ def whole():
     cluster.run("down", "--force")
 
 
-for stage in sys.argv[2:] or ["spread", "move", "whole"]:
-    {"spread": spread, "move": move, "whole": whole}[stage]()
+for stage in sys.argv[2:] or ["sharded", "unsharded", "move", "jobs"]:
+    {"sharded": sharded, "unsharded": unsharded, "move": move, "jobs": jobs}[stage]()

@@ -1,5 +1,6 @@
 package dev.trimaran.clients;
 
+import io.lettuce.core.ReadFrom;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
@@ -27,7 +28,8 @@ public class Clients {
   public static void main(String[] ports) {
     List<String> nodes = Arrays.stream(ports).map(port -> "127.0.0.1:" + port).toList();
     connect(() -> jedis(nodes.stream().map(HostAndPort::from).collect(Collectors.toSet())));
-    connect(() -> lettuce(nodes));
+    connect(() -> lettuce("Lettuce", nodes, ReadFrom.UPSTREAM));
+    connect(() -> lettuce("Lettuce-replica", nodes, ReadFrom.REPLICA_PREFERRED));
     connect(() -> redisson(nodes));
   }
 
@@ -57,7 +59,7 @@ public class Clients {
     start("Jedis", client::set, client::get);
   }
 
-  private static void lettuce(List<String> nodes) {
+  private static void lettuce(String name, List<String> nodes, ReadFrom readFrom) {
     var client =
         RedisClusterClient.create(
             nodes.stream().map(at -> RedisURI.create("redis://" + at + "?timeout=1s")).toList());
@@ -67,8 +69,10 @@ public class Clients {
                 ClusterTopologyRefreshOptions.builder().enablePeriodicRefresh(SECOND).build())
             .timeoutOptions(TimeoutOptions.enabled(SECOND))
             .build());
-    var commands = client.connect().sync();
-    start("Lettuce", commands::set, commands::get);
+    var connection = client.connect();
+    connection.setReadFrom(readFrom);
+    var commands = connection.sync();
+    start(name, commands::set, commands::get);
   }
 
   private static void redisson(List<String> nodes) {
