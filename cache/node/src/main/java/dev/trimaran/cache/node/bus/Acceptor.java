@@ -3,15 +3,16 @@ package dev.trimaran.cache.node.bus;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.concurrent.TimeUnit;
 
-/** The receiving end of a connection. */
+/** The receiving end of a connection. It authenticates the dialer and then passes its frames on. */
 final class Acceptor extends BusFrames {
 
-  private final TcpBus bus;
   private final Handshake handshake;
+
+  /** The bus address of the dialer, once it has authenticated. */
   private String from = "";
 
   Acceptor(TcpBus bus) {
-    this.bus = bus;
+    super(bus);
     handshake = new Handshake(bus.identity.secret());
   }
 
@@ -20,32 +21,38 @@ final class Acceptor extends BusFrames {
     send(context.channel(), handshake.challenge());
     context
         .executor()
-        .schedule(() -> closeUnproved(context), TcpBus.PATIENCE_MS, TimeUnit.MILLISECONDS);
+        .schedule(
+            () -> closeIfUnauthenticated(context), TcpBus.STALL_TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
-  private void closeUnproved(ChannelHandlerContext context) {
-    if (!proved) {
+  private void closeIfUnauthenticated(ChannelHandlerContext context) {
+    if (!authenticated) {
       context.close();
     }
   }
 
   @Override
   void received(ChannelHandlerContext context, byte[] frame) {
-    if (proved) {
+    if (authenticated) {
       bus.receiver.received(from, frame);
       return;
     }
-    String address = handshake.check(frame);
+    String address = handshake.verify(frame);
     if (address == null) {
-      bus.warn(
-          "rejected the node at "
-              + context.channel().remoteAddress()
-              + ": it has a different cluster secret");
+      if (Handshake.isAnswer(
+          frame)) { // Anything else is not from a node, and is not worth a warning.
+        bus.warn(
+            TcpBus.Warning.PEER_REJECTED,
+            "rejected the node at "
+                + context.channel().remoteAddress()
+                + ": it has a different cluster secret");
+        send(context.channel(), Handshake.rejection());
+      }
       context.close();
       return;
     }
     from = address;
-    proved = true;
+    authenticated = true;
     send(context.channel(), handshake.welcome());
   }
 }

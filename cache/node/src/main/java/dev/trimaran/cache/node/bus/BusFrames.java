@@ -4,18 +4,41 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import java.io.IOException;
 import java.util.List;
 
-/** Reads frames that begin with their length; small ones only, until the peer has proved itself. */
+/**
+ * Reads and writes length-prefixed frames. Until the peer has authenticated, only small frames are
+ * accepted, so that a stranger cannot make the node allocate much memory.
+ */
 abstract class BusFrames extends ByteToMessageDecoder {
 
-  /** A table with all its definitions is the longest frame. */
-  private static final int MOST_BYTES = 16 << 20;
+  /** The limit leaves room for the longest frame, an ownership table with all its definitions. */
+  private static final int MAX_FRAME_BYTES = 16 << 20;
+
+  final TcpBus bus;
 
   /** Whether the handshake is complete. */
-  boolean proved;
+  boolean authenticated;
+
+  BusFrames(TcpBus bus) {
+    this.bus = bus;
+  }
 
   abstract void received(ChannelHandlerContext context, byte[] frame);
+
+  /** Called before the connection is closed because of a frame with an impossible length. */
+  void invalidLength(ChannelHandlerContext context, int length) {
+    if (authenticated) {
+      bus.warn(
+          TcpBus.Warning.BAD_FRAME,
+          "closed the connection to the node at %s: it sent a frame of %s bytes, and the limit is %s"
+              .formatted(
+                  context.channel().remoteAddress(),
+                  Integer.toUnsignedString(length),
+                  MAX_FRAME_BYTES));
+    }
+  }
 
   static void write(Channel channel, byte[] frame) {
     ByteBuf out = channel.alloc().ioBuffer(Integer.BYTES + frame.length);
@@ -32,8 +55,11 @@ abstract class BusFrames extends ByteToMessageDecoder {
     while (in.readableBytes() >= Integer.BYTES) {
       int length = in.getInt(in.readerIndex());
       if (length < 0
-          || length > (proved ? MOST_BYTES : Handshake.MOST_BYTES)
+          || length > (authenticated ? MAX_FRAME_BYTES : Handshake.MAX_FRAME_BYTES)
           || !context.channel().isOpen()) {
+        if (context.channel().isOpen()) {
+          invalidLength(context, length);
+        }
         in.skipBytes(in.readableBytes());
         context.close();
         return;
@@ -47,9 +73,20 @@ abstract class BusFrames extends ByteToMessageDecoder {
     }
   }
 
-  /** Links mend what a broken connection has lost. */
+  /**
+   * Closes the connection; the cluster's links send lost frames again. An I/O error is normal when
+   * a node restarts, so only other exceptions are logged.
+   */
   @Override
   public final void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (!(cause instanceof IOException)) {
+      bus.warn(
+          TcpBus.Warning.BAD_FRAME,
+          "closed the connection to the node at "
+              + context.channel().remoteAddress()
+              + ": "
+              + cause);
+    }
     context.close();
   }
 }

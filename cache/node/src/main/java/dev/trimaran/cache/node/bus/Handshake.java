@@ -13,22 +13,29 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How two nodes prove that they know the cluster's secret, without sending it.
+ * Mutual authentication of two nodes with the cluster secret, which is never sent. One instance
+ * serves one end of one connection.
  *
  * <pre>{@code
- * acceptor:  "TRIMBUS1" | nonce 16
- * dialer:    nonce 16 | proof 32 | the address of its bus
- * acceptor:  proof 32
+ * acceptor:  "TRIMBUS1" | nonce 16                     challenge
+ * dialer:    nonce 16 | proof 32 | its bus address     answer
+ * acceptor:  proof 32, or "REJECTED"                   welcome, or rejection
  * }</pre>
  *
- * <p>A proof is the HMAC-SHA256 of its sender's part, both nonces and that address.
+ * <p>A proof is the HMAC-SHA256 of the sender's role, both nonces and the dialer's address. The
+ * nonces prevent replay, and the role prevents one side's proof from being reflected as the
+ * other's.
+ *
+ * <p>The rejection lets a dialer tell a wrong secret from a connection that merely broke. Release
+ * 0.2.0 does not send it, and closes the connection on receiving it.
  */
 public final class Handshake {
 
-  /** The longest message before the proofs. */
-  static final int MOST_BYTES = 1024;
+  /** The maximum length of a frame before the peer has authenticated. */
+  static final int MAX_FRAME_BYTES = 1024;
 
   private static final byte[] MAGIC = "TRIMBUS1".getBytes(US_ASCII);
+  private static final byte[] REJECTION = "REJECTED".getBytes(US_ASCII);
   private static final String HMAC = "HmacSHA256";
   private static final int NONCE_BYTES = 16;
   private static final int PROOF_BYTES = 32;
@@ -43,7 +50,7 @@ public final class Handshake {
     NONCES.nextBytes(nonces);
   }
 
-  /** A number that all nodes with this secret share, and that no client can guess. */
+  /** Derives the seed of the key hash, which all nodes must share and no client may guess. */
   public static long hashSeed(String secret) {
     return ByteBuffer.wrap(mac(secret, "hash").doFinal()).getLong();
   }
@@ -59,8 +66,8 @@ public final class Handshake {
     }
   }
 
-  private byte[] proof(String part) {
-    Mac mac = mac(secret, part);
+  private byte[] proof(String role) {
+    Mac mac = mac(secret, role);
     mac.update(nonces);
     return mac.doFinal(address);
   }
@@ -72,7 +79,7 @@ public final class Handshake {
         .array();
   }
 
-  /** The dialer's answer to a challenge; null where that is none. */
+  /** Returns the dialer's answer to a challenge, or null if the frame is not a challenge. */
   byte @Nullable [] answer(byte[] challenge, String ownAddress) {
     if (challenge.length != MAGIC.length + NONCE_BYTES
         || !Arrays.equals(challenge, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
@@ -87,9 +94,9 @@ public final class Handshake {
         .array();
   }
 
-  /** The address of the dialer; null where its answer proves nothing. */
-  @Nullable String check(byte[] answer) {
-    if (answer.length <= NONCE_BYTES + PROOF_BYTES) {
+  /** Verifies the dialer's proof. Returns the dialer's address, or null if the proof is wrong. */
+  @Nullable String verify(byte[] answer) {
+    if (!isAnswer(answer)) {
       return null;
     }
     System.arraycopy(answer, 0, nonces, NONCE_BYTES, NONCE_BYTES);
@@ -98,9 +105,18 @@ public final class Handshake {
     return MessageDigest.isEqual(theirs, proof("dialer")) ? new String(address, UTF_8) : null;
   }
 
-  /** The acceptor's proof. */
+  /** Returns the acceptor's proof. */
   byte[] welcome() {
     return proof("acceptor");
+  }
+
+  /** Returns whether a frame has the form of an answer, whether or not its proof is right. */
+  static boolean isAnswer(byte[] frame) {
+    return frame.length > NONCE_BYTES + PROOF_BYTES;
+  }
+
+  static byte[] rejection() {
+    return REJECTION.clone();
   }
 
   boolean isWelcome(byte[] message) {

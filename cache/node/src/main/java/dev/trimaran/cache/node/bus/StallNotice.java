@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells other nodes that this one is busy, not dead, while its loop stands still: for a command on
- * a large value, or a slow script. It has a thread and connections of its own.
+ * Notifies other nodes that this node is busy rather than dead while its event loop is blocked, for
+ * example by a command on a large value or by a slow script. This avoids a needless failover. The
+ * notices are sent from a separate thread, over separate connections.
  */
 public final class StallNotice implements TcpBus.Receiver {
 
@@ -28,16 +29,24 @@ public final class StallNotice implements TcpBus.Receiver {
     loop.scheduleWithFixedDelay(this::check, 0, rules.heartbeatMs() / 2, TimeUnit.MILLISECONDS);
   }
 
-  /** The cache's loop runs; on any thread. */
+  /**
+   * Records that the cache's event loop is running. May be called from any thread.
+   *
+   * @param frame the frame to send if the event loop stalls
+   * @param addresses the bus addresses of the other nodes
+   */
   public void beat(byte[] frame, List<String> addresses) {
     last = new Beat(System.nanoTime(), frame, addresses);
   }
 
-  /** A loop that stands still for as long as requests wait is replaced after all. */
+  /**
+   * Sends the notice if the event loop has stalled. The notices stop after the request timeout, so
+   * that a node that hangs for good is replaced.
+   */
   private void check() {
     Beat beat = last;
-    long stillMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beat.nanos());
-    if (stillMs > rules.heartbeatMs() && stillMs < rules.patienceMs()) {
+    long stalledMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beat.nanos());
+    if (stalledMs > rules.heartbeatMs() && stalledMs < rules.patienceMs()) {
       beat.addresses().forEach(address -> bus.send(address, Bus.Channel.CONTROL, beat.frame()));
       bus.flush();
     }

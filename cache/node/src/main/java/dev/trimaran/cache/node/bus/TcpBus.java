@@ -21,36 +21,48 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The bus of one node. All methods belong to its loop. */
+/**
+ * Sends and receives one node's frames over TCP. Unless a method says otherwise, it must be called
+ * on the bus's event loop.
+ */
 public final class TcpBus implements Bus {
 
-  /** A connection that makes no progress for so long is closed. */
-  static final int PATIENCE_MS = 5000;
+  /**
+   * A connection is closed if its handshake or its queued frames make no progress for this long.
+   */
+  static final int STALL_TIMEOUT_MS = 5000;
 
   private static final Logger LOG = LoggerFactory.getLogger(TcpBus.class);
-  private static final int CONNECT_MS = 1000;
-  private static final long WARN_EVERY_MS = 10_000;
-  private static final WriteBufferWaterMark MARKS = new WriteBufferWaterMark(256 << 10, 1 << 20);
+  private static final int CONNECT_TIMEOUT_MS = 1000;
+  private static final long WARNING_INTERVAL_MS = 10_000;
+  private static final WriteBufferWaterMark WATER_MARKS =
+      new WriteBufferWaterMark(256 << 10, 1 << 20);
 
-  /** Called on the loop, also while it reads its sockets. */
+  /**
+   * Receives the events of a bus. It is called on the event loop, possibly during a socket read.
+   */
   public interface Receiver {
 
     void received(String from, byte[] frame);
 
-    /** Nobody listens at that address. */
+    /** Called when a connection to the address is refused, or its host is unknown. */
     void unreachable(String address);
   }
 
   /**
-   * @param address at which others reach this bus, {@code host:port}
+   * What a node presents in the handshake. The secret is left out of {@link #toString}.
+   *
+   * @param address the {@code host:port} at which other nodes reach this bus
    */
   public record Identity(String address, String secret) {
 
@@ -58,6 +70,14 @@ public final class TcpBus implements Bus {
     public String toString() {
       return address;
     }
+  }
+
+  /** Each kind of warning is rate-limited separately, so that one cannot hide another. */
+  enum Warning {
+    PEER_REJECTED,
+    REJECTED_BY_PEER,
+    OTHER_PROTOCOL,
+    BAD_FRAME
   }
 
   final Identity identity;
@@ -68,11 +88,14 @@ public final class TcpBus implements Bus {
   private final Map<String, Dialer[]> dialers = new HashMap<>();
   private final List<Dialer> unflushed = new ArrayList<>();
   private final ChannelGroup channels;
-  private long warnedMs = Long.MIN_VALUE / 2;
+  private final Map<Warning, Long> warnedMs = new EnumMap<>(Warning.class);
+  private Consumer<String> warnings = text -> LOG.warn("{}", text);
   private boolean open = true;
 
   /**
-   * @param loop made by {@code transport}
+   * Creates a bus.
+   *
+   * @param loop an event loop that was created by {@code transport}
    */
   public TcpBus(EventLoop loop, Transport transport, Identity identity, Receiver receiver) {
     this.loop = loop;
@@ -82,7 +105,9 @@ public final class TcpBus implements Bus {
     channels = new DefaultChannelGroup(loop, true);
   }
 
-  /** Starts to accept other nodes. Blocks; not to be called on the loop. */
+  /**
+   * Starts accepting connections. This method blocks, so it must not be called on the event loop.
+   */
   public void listen(InetSocketAddress at) throws IOException {
     ChannelFuture bound =
         new ServerBootstrap()
@@ -109,13 +134,13 @@ public final class TcpBus implements Bus {
     channels.add(bound.channel());
   }
 
-  /** Loses and delays frames as somebody asks; to be called before the first is sent. */
-  public TcpBus with(LinkFaults next) {
-    faults = next;
+  /** Sets the injected delay and loss. Must be called before the first frame is sent. */
+  public TcpBus with(LinkFaults injected) {
+    faults = injected;
     return this;
   }
 
-  /** Sends a frame at the next {@link #flush}. */
+  /** Queues a frame for the next {@link #flush}. */
   @Override
   public void send(String address, Channel channel, byte[] frame) {
     long delayMs = faults.delayMs(address);
@@ -133,13 +158,13 @@ public final class TcpBus implements Bus {
 
   private void add(String address, Channel channel, byte[] frame) {
     if (open) {
-      Dialer dialer = dialers.computeIfAbsent(address, this::dialersOf)[channel.ordinal()];
+      Dialer dialer = dialers.computeIfAbsent(address, this::newDialers)[channel.ordinal()];
       dialer.add(frame);
       unflushed.add(dialer);
     }
   }
 
-  private Dialer[] dialersOf(String address) {
+  private Dialer[] newDialers(String address) {
     return Arrays.stream(Channel.values())
         .map(_ -> new Dialer(this, address))
         .toArray(Dialer[]::new);
@@ -175,7 +200,7 @@ public final class TcpBus implements Bus {
     }
   }
 
-  /** Blocks; the result is unresolved where the host is unknown. */
+  /** Resolves an address, and may block. The result is unresolved if the host is unknown. */
   static InetSocketAddress resolve(String address) {
     int colon = address.lastIndexOf(':');
     return new InetSocketAddress(
@@ -188,22 +213,29 @@ public final class TcpBus implements Bus {
             .group(loop)
             .channel(transport.channel())
             .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS)
-            .option(ChannelOption.WRITE_BUFFER_WATER_MARK, MARKS)
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
+            .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARKS)
             .handler(handler);
     if (transport.channel() == EpollSocketChannel.class) {
-      // After a long cut TCP would wait for minutes before it sends again.
-      bootstrap.option(EpollChannelOption.TCP_USER_TIMEOUT, PATIENCE_MS);
+      // After a long network partition, TCP would otherwise back off for minutes.
+      bootstrap.option(EpollChannelOption.TCP_USER_TIMEOUT, STALL_TIMEOUT_MS);
     }
     ChannelFuture attempt = bootstrap.connect(to);
     channels.add(attempt.channel());
     return attempt;
   }
 
-  void warn(String text) {
-    if (nowMs() - warnedMs >= WARN_EVERY_MS) {
-      warnedMs = nowMs();
-      LOG.warn("{}", text);
+  /** Redirects the warnings, which otherwise go to the log. */
+  void warnTo(Consumer<String> target) {
+    warnings = target;
+  }
+
+  /** Logs a warning, unless one of the same kind was logged recently. Dialers retry constantly. */
+  void warn(Warning kind, String text) {
+    Long lastMs = warnedMs.get(kind);
+    if (lastMs == null || nowMs() - lastMs >= WARNING_INTERVAL_MS) {
+      warnedMs.put(kind, nowMs());
+      warnings.accept(text);
     }
   }
 }

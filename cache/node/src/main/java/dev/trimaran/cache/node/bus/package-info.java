@@ -6,8 +6,8 @@
  *                    \--- Handshake ---/
  * }</pre>
  *
- * <p>A connection carries the frames of one channel in one direction. Both ends prove that they
- * know the cluster's secret before the first frame; the frames themselves are not encrypted.
+ * <p>A connection carries the frames of one channel in one direction. Both ends authenticate with
+ * the cluster secret before the first frame; the frames themselves are not encrypted.
  */
 @NullMarked
 package dev.trimaran.cache.node.bus;
