@@ -4,10 +4,10 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Ack;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.Facts;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Known;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.Metadata;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Nack;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumours;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumors;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Ping;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.PingRequest;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Push;
@@ -18,48 +18,60 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's part of the protocol. Members are run ids, which are never used twice. One thread
- * makes all calls, with the milliseconds of one monotonic clock.
+ * One member's instance of the protocol. Members are identified by run IDs, which are never reused.
+ * All methods must be called from one thread, with times in milliseconds from one monotonic clock.
  */
 public final class Gossip {
 
-  /** The way to the other members. */
+  /** Sends messages to other members. */
   public interface Sender {
 
     /**
-     * Sends a message, which may be lost, repeated or overtaken. The run may be one that {@link
-     * Gossip#members} has not named yet. This method must not call back into its {@code Gossip}.
+     * Sends a message, which may be lost, duplicated or reordered. The recipient may be one that
+     * has not yet been passed to {@link Gossip#members}. This method must not call back into its
+     * {@code Gossip}.
      */
     void send(int run, byte[] message);
   }
 
-  /** From best to worst. Messages hold the ordinals. */
+  /** The health of a member, from best to worst. The ordinals are part of the wire format. */
   public enum Health {
     ALIVE,
-    /** A probe has failed, and the member has some seconds to refute. */
+    /** A probe has failed, and the member has a few seconds to refute the suspicion. */
     SUSPECT,
-    /** It has not refuted in time. It still can, and is alive again then. */
+    /** The member did not refute in time. It becomes alive again if it refutes later. */
     DEAD
   }
 
-  /** No message is longer. */
-  public static final int MOST_MESSAGE_BYTES = 1_400;
+  /**
+   * The maximum size of a message. It fits into one packet with the usual MTU of 1,500 bytes, and
+   * bounds the bandwidth of gossip. More rumors than that have to wait for later messages.
+   */
+  public static final int MAX_MESSAGE_BYTES = 1_400;
 
-  /** The limit of {@link #facts(byte[])}. */
-  public static final int MOST_FACTS_BYTES = 64;
+  /**
+   * The maximum size of the metadata that is set with {@link #facts(byte[])}. Every ping and ack
+   * carries it, and it must fit into the header space that {@link GossipCodec#PAYLOAD_BYTES}
+   * leaves.
+   */
+  public static final int MAX_METADATA_BYTES = 64;
 
-  /** So many members get the waiting rumours in each gossip interval. */
+  /**
+   * How many random members receive the pending rumors in each gossip interval. The number of
+   * informed members grows up to (1 + FAN_OUT)-fold per interval, so a rumor reaches n members in
+   * about log(n) / log(4) intervals. A higher value spreads rumors faster but sends more messages.
+   */
   private static final int FAN_OUT = 3;
 
   private final GossipTimes times;
-  private final RumourQueue rumours = new RumourQueue();
+  private final RumorQueue rumors = new RumorQueue();
   private final LocalHealth localHealth = new LocalHealth();
   private final GossipView view;
   private final GossipOutbox outbox;
   private final Prober prober;
   private final GossipPeer self;
 
-  /** The time in which this member has run. All timers count in it. */
+  /** The time during which this member has been running, excluding pauses. All timers use it. */
   private long awakeMs;
 
   private boolean hasStarted;
@@ -69,24 +81,24 @@ public final class Gossip {
   private long nextGossipMs;
   private long nextPushPullMs;
 
-  /** The latest of its incarnations that this member has heard declared dead, or -1. */
+  /** The highest incarnation number in which this member was declared dead, or -1. */
   private long lastDeadIncarnation = -1;
 
   private long refutations;
 
-  /** A member that knows no others yet. */
+  /** Creates a member that does not know any others yet. */
   public Gossip(int self, GossipTimes times, Randomness randomness, Sender sender) {
     this(self, times, randomness, sender, GossipBug.NONE);
   }
 
   Gossip(int self, GossipTimes times, Randomness randomness, Sender sender, GossipBug bug) {
-    Checks.argument(self >= 0, "the incarnation ID must not be negative");
+    Checks.argument(self >= 0, "the run ID must not be negative");
     this.times = times;
-    view = new GossipView(times, randomness, rumours, bug);
-    outbox = new GossipOutbox(self, sender, view, rumours);
+    view = new GossipView(times, randomness, rumors, bug);
+    outbox = new GossipOutbox(self, sender, view, rumors);
     prober = new Prober(times, view, outbox, localHealth);
     this.self = outbox.self;
-    // Members that start together must not send in step.
+    // A random phase keeps members that start together from sending at the same time.
     double phase = randomness.nextDouble();
     nextProbeMs = (long) (phase * times.probeIntervalMs());
     nextRecheckMs = nextProbeMs;
@@ -95,9 +107,9 @@ public final class Gossip {
   }
 
   /**
-   * Sets who is a member. New ones begin alive, and those that are missing are forgotten.
+   * Sets the members. New members start out alive, and members that are not listed are forgotten.
    *
-   * @param runs all running members, with or without this one
+   * @param runs the run IDs of all members, with or without this member
    */
   public void members(Set<Integer> runs, long nowMs) {
     advance(nowMs);
@@ -105,39 +117,38 @@ public final class Gossip {
   }
 
   /**
-   * Takes a message in. An unknown run gets an ack for its ping, because its table may be newer
-   * than this member's; nothing else that it sends counts.
+   * Handles a message. A ping from an unknown member is acknowledged, because the sender's table
+   * may be newer than this member's. Everything else from an unknown member is ignored.
    *
-   * @param from the run that the transport has authenticated
-   * @throws DecodeException if the bytes are no message; then nothing has changed
+   * @param from the sender, as authenticated by the transport
+   * @throws DecodeException if the message is malformed, in which case nothing has changed
    */
   public void received(int from, byte[] message, long nowMs) throws DecodeException {
     GossipMessage decoded = GossipCodec.decode(message);
     advance(nowMs);
     GossipPeer sender = view.peer(from);
     if (sender != null) {
-
-      view.hear(sender, Rumour.alive(from, decoded.incarnation()), awakeMs);
-      hear(sender, decoded.rumours());
+      view.hear(sender, Rumor.alive(from, decoded.incarnation()), awakeMs);
+      hear(sender, decoded.rumors());
       answer(sender, decoded.body());
     } else if (decoded.body() instanceof Ping ping) {
-      outbox.send(from, new Ack(ping.number(), self.facts));
+      outbox.send(from, new Ack(ping.number(), self.metadata));
     }
   }
 
   private void answer(GossipPeer sender, GossipMessage.Body body) {
     switch (body) {
-      case Ping(long number, Facts facts) -> {
-        sender.learnFacts(facts);
-        outbox.send(sender.run, new Ack(number, self.facts));
+      case Ping(long number, Metadata metadata) -> {
+        sender.updateMetadata(metadata);
+        outbox.send(sender.run, new Ack(number, self.metadata));
       }
-      case Ack(long number, Facts facts) -> {
-        sender.learnFacts(facts);
+      case Ack(long number, Metadata metadata) -> {
+        sender.updateMetadata(metadata);
         prober.acked(sender.run, number);
       }
       case PingRequest request -> prober.relay(sender.run, request, awakeMs);
       case Nack(long number) -> prober.nacked(sender.run, number);
-      case OnlyRumours _ -> {}
+      case OnlyRumors _ -> {}
       case Push push -> merge(sender, push);
     }
   }
@@ -147,7 +158,7 @@ public final class Gossip {
     for (Known known : push.members()) {
       GossipPeer peer = view.peer(known.state().run());
       if (peer != null) {
-        peer.learnFacts(known.facts());
+        peer.updateMetadata(known.metadata());
       }
     }
     if (push.pulls()) {
@@ -155,35 +166,38 @@ public final class Gossip {
     }
   }
 
-  /** A sender that spreads a refuted death has missed the refutation, so it gets it in return. */
-  private void hear(GossipPeer sender, List<Rumour> heard) {
-    List<Rumour> corrections = new ArrayList<>();
-    for (Rumour rumour : heard) {
-      GossipPeer peer = view.peer(rumour.run());
-      if (rumour.run() == self.run) {
-        hearOfSelf(sender, rumour);
-      } else if (peer != null && !(rumour.accuses() && sender.isDead())) {
-        view.hear(peer, rumour, awakeMs);
-        if (rumour.health() == Health.DEAD && !peer.isDead()) {
-          corrections.add(Rumour.alive(peer.run, peer.state.incarnation()));
+  /**
+   * Applies rumors. If the sender spreads a death that has already been refuted, it has missed the
+   * refutation, so the refutation is sent back to it.
+   */
+  private void hear(GossipPeer sender, List<Rumor> heard) {
+    List<Rumor> corrections = new ArrayList<>();
+    for (Rumor rumor : heard) {
+      GossipPeer peer = view.peer(rumor.run());
+      if (rumor.run() == self.run) {
+        hearOfSelf(sender, rumor);
+      } else if (peer != null && !(rumor.accuses() && sender.isDead())) {
+        view.hear(peer, rumor, awakeMs);
+        if (rumor.health() == Health.DEAD && !peer.isDead()) {
+          corrections.add(Rumor.alive(peer.run, peer.state.incarnation()));
         }
       }
     }
     if (!corrections.isEmpty()) {
-      outbox.sendRumours(sender.run, corrections);
+      outbox.sendRumors(sender.run, corrections);
     }
   }
 
-  private void hearOfSelf(GossipPeer sender, Rumour rumour) {
-    if (rumour.accuses() && rumour.overrides(self.state)) {
-      self.state = Rumour.alive(self.run, rumour.incarnation() + 1);
-      rumours.add(self.state);
+  private void hearOfSelf(GossipPeer sender, Rumor rumor) {
+    if (rumor.accuses() && rumor.overrides(self.state)) {
+      self.state = Rumor.alive(self.run, rumor.incarnation() + 1);
+      rumors.add(self.state);
       refutations++;
-      localHealth.worsen(1);
+      localHealth.increase(1);
     }
-    if (rumour.health() == Health.DEAD && rumour.incarnation() > lastDeadIncarnation) {
-      // This member was away for long: it has missed news, and its own verdicts may be wrong.
-      lastDeadIncarnation = rumour.incarnation();
+    if (rumor.health() == Health.DEAD && rumor.incarnation() > lastDeadIncarnation) {
+      // This member was unreachable for a long time, so its own view may be wrong (rule 3).
+      lastDeadIncarnation = rumor.incarnation();
       view.doubtAccusations(awakeMs);
       prober.abandonProbes();
       nextRecheckMs = awakeMs;
@@ -191,7 +205,10 @@ public final class Gossip {
     }
   }
 
-  /** Probes a member at once, because it has refused a connection; at most once in an interval. */
+  /**
+   * Probes a member immediately because it has refused a connection, but at most once per probe
+   * interval.
+   */
   public void unreachable(int run, long nowMs) {
     advance(nowMs);
     GossipPeer peer = view.peer(run);
@@ -201,15 +218,15 @@ public final class Gossip {
   }
 
   /**
-   * Lets time pass; about every 20 ms. Half a probe's timeout without any call counts as a pause of
-   * this member.
+   * Runs the timers that are due. Call this about every 20 ms. A gap of more than half the probe
+   * timeout between calls counts as a pause of this member.
    */
   public void tick(long nowMs) {
     advance(nowMs);
     prober.tick(awakeMs);
-    view.endSuspicions(awakeMs);
+    view.expireSuspicions(awakeMs);
     if (awakeMs >= nextProbeMs) {
-      nextProbeMs = awakeMs + localHealth.stretch(times.probeIntervalMs());
+      nextProbeMs = awakeMs + localHealth.scale(times.probeIntervalMs());
       prober.probeNext(awakeMs);
     }
     if (awakeMs >= nextRecheckMs) {
@@ -219,8 +236,8 @@ public final class Gossip {
     if (awakeMs >= nextGossipMs) {
       nextGossipMs = awakeMs + times.gossipIntervalMs();
       for (GossipPeer peer : view.draw(view.living(), FAN_OUT)) {
-        if (!rumours.isEmpty()) {
-          outbox.send(peer.run, new OnlyRumours());
+        if (!rumors.isEmpty()) {
+          outbox.send(peer.run, new OnlyRumors());
         }
       }
     }
@@ -230,46 +247,49 @@ public final class Gossip {
     }
   }
 
-  /** Answers to open probes may have been lost during a pause, so those probes prove nothing. */
+  /**
+   * Advances the clock. After a pause, pending probes are abandoned, because their answers may have
+   * been lost.
+   */
   private void advance(long nowMs) {
     long stepMs = hasStarted ? Math.max(0, nowMs - lastCallMs) : 0;
     lastCallMs = hasStarted ? lastCallMs + stepMs : nowMs;
     hasStarted = true;
-    if (stepMs > times.longestStepMs()) {
+    if (stepMs > times.maxStepMs()) {
       prober.abandonProbes();
-      localHealth.worsen(1);
+      localHealth.increase(1);
     }
-    awakeMs += Math.min(stepMs, times.longestStepMs());
+    awakeMs += Math.min(stepMs, times.maxStepMs());
   }
 
-  /** The health of a member: alive for this one, dead for an unknown run. */
+  /** Returns a member's health. This member is always alive, and an unknown member is dead. */
   public Health health(int run) {
     GossipPeer member = member(run);
     return member == null ? Health.DEAD : member.state.health();
   }
 
   /**
-   * Sets what this member says of itself. The bytes ride on its pings and acks and on push-pull,
-   * and cause no message of their own.
+   * Sets this member's metadata. It is piggybacked on pings, acks and push-pull, and causes no
+   * additional messages.
    *
-   * @throws IllegalArgumentException if there are more than {@link #MOST_FACTS_BYTES}
+   * @throws IllegalArgumentException if it is longer than {@link #MAX_METADATA_BYTES}
    */
   public void facts(byte[] mine) {
     Checks.argument(
-        mine.length <= MOST_FACTS_BYTES,
+        mine.length <= MAX_METADATA_BYTES,
         "gossip metadata must be at most 64 bytes, but is " + mine.length);
-    if (!Arrays.equals(mine, self.facts.bytes())) {
-      self.facts = new Facts(self.facts.number() + 1, mine.clone());
+    if (!Arrays.equals(mine, self.metadata.bytes())) {
+      self.metadata = new Metadata(self.metadata.number() + 1, mine.clone());
     }
   }
 
-  /** The newest facts that have come from a member; empty where none are known. */
+  /** Returns the newest metadata received from a member, or an empty array if there is none. */
   public byte[] facts(int run) {
     GossipPeer member = member(run);
-    return (member == null ? Facts.NONE : member.facts).bytes().clone();
+    return (member == null ? Metadata.NONE : member.metadata).bytes().clone();
   }
 
-  /** The counters for INFO. */
+  /** Returns this member's statistics. */
   public GossipStats stats() {
     return new GossipStats(
         outbox.messagesSent, outbox.bytesSent, prober.suspicions, refutations, localHealth.score());
@@ -279,8 +299,15 @@ public final class Gossip {
     return run == self.run ? self : view.peer(run);
   }
 
-  /** Proves the invariants of the state. */
+  /**
+   * Checks all invariants. This takes time quadratic in the number of members, so only tests call
+   * it.
+   */
   void check() {
+    Checks.that(!self.state.accuses(), "a member always considers itself alive");
+    Checks.that(view.peer(self.run) == null, "a member is not its own peer");
     view.check();
+    prober.check();
+    rumors.check(run -> member(run) != null);
   }
 }

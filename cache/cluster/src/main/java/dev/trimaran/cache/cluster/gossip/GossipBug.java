@@ -1,8 +1,8 @@
 package dev.trimaran.cache.cluster.gossip;
 
-/** Known bugs of SWIM systems. Tests switch one on to prove that they find it. */
+/** Known bugs of SWIM implementations. Tests enable one to prove that they detect it. */
 enum GossipBug {
   NONE,
-  /** Any rumour that a member is alive ends its death, whatever the incarnation. */
+  /** Any rumor that a member is alive revives it, regardless of the incarnation number. */
   STALE_ALIVE_REVIVES
 }

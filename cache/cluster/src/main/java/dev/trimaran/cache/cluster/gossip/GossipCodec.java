@@ -6,10 +6,10 @@ import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.cache.cluster.gossip.Gossip.Health;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Ack;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Body;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.Facts;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Known;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.Metadata;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Nack;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumours;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumors;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Ping;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.PingRequest;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Push;
@@ -17,24 +17,26 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Messages as bytes: format, incarnation, kind, body, rumours. */
+/**
+ * Encodes messages. The fields are: format, the sender's incarnation number, kind, body and rumors.
+ */
 final class GossipCodec {
 
   /**
-   * The room for rumours, or for the members of a push. The rest holds the longest header, a ping
-   * with its facts, and the rumour about the receiver.
+   * The space for rumors, or for the members in a push. The other 128 bytes hold the longest
+   * header, a ping with its metadata, and the rumor about the recipient.
    */
-  static final int PAYLOAD_BYTES = Gossip.MOST_MESSAGE_BYTES - 128;
+  static final int PAYLOAD_BYTES = Gossip.MAX_MESSAGE_BYTES - 128;
 
   private static final int FORMAT = 1;
   private static final int PING = 1;
   private static final int ACK = 2;
   private static final int PING_REQUEST = 3;
   private static final int NACK = 4;
-  private static final int ONLY_RUMOURS = 5;
+  private static final int ONLY_RUMORS = 5;
   private static final int PUSH = 6;
   private static final int PUSH_AND_PULL = 7;
-  private static final int SHORTEST_RUMOUR_BYTES = 3;
+  private static final int MIN_RUMOR_BYTES = 3;
   private static final List<Health> HEALTHS = List.of(Health.values());
 
   private GossipCodec() {}
@@ -43,22 +45,22 @@ final class GossipCodec {
     Encoder out = new Encoder(128).u8(FORMAT);
     out.varint(message.incarnation());
     switch (message.body()) {
-      case Ping(long number, Facts facts) -> facts(out.u8(PING).varint(number), facts);
-      case Ack(long number, Facts facts) -> facts(out.u8(ACK).varint(number), facts);
+      case Ping(long number, Metadata metadata) -> metadata(out.u8(PING).varint(number), metadata);
+      case Ack(long number, Metadata metadata) -> metadata(out.u8(ACK).varint(number), metadata);
       case PingRequest(long number, int target) ->
           out.u8(PING_REQUEST).varint(number).varint(target);
       case Nack(long number) -> out.u8(NACK).varint(number);
-      case OnlyRumours _ -> out.u8(ONLY_RUMOURS);
+      case OnlyRumors _ -> out.u8(ONLY_RUMORS);
       case Push(boolean pulls, List<Known> members) -> {
         out.u8(pulls ? PUSH_AND_PULL : PUSH).varint(members.size());
         for (Known known : members) {
-          rumour(out, known.state());
-          facts(out, known.facts());
+          rumor(out, known.state());
+          metadata(out, known.metadata());
         }
       }
     }
-    out.varint(message.rumours().size());
-    message.rumours().forEach(rumour -> rumour(out, rumour));
+    out.varint(message.rumors().size());
+    message.rumors().forEach(rumor -> rumor(out, rumor));
     return array(out.toBuffer());
   }
 
@@ -69,7 +71,7 @@ final class GossipCodec {
       throw new DecodeException(
           "unsupported gossip format " + format + "; this release supports format " + FORMAT);
     }
-    GossipMessage message = new GossipMessage(number(in), body(in), rumours(in));
+    GossipMessage message = new GossipMessage(number(in), body(in), rumors(in));
     in.end();
     return message;
   }
@@ -77,15 +79,15 @@ final class GossipCodec {
   private static Body body(Decoder in) throws DecodeException {
     int kind = in.u8();
     return switch (kind) {
-      case PING -> new Ping(number(in), facts(in));
-      case ACK -> new Ack(number(in), facts(in));
+      case PING -> new Ping(number(in), metadata(in));
+      case ACK -> new Ack(number(in), metadata(in));
       case PING_REQUEST -> new PingRequest(number(in), run(in));
       case NACK -> new Nack(number(in));
-      case ONLY_RUMOURS -> new OnlyRumours();
+      case ONLY_RUMORS -> new OnlyRumors();
       case PUSH, PUSH_AND_PULL -> {
         List<Known> members = new ArrayList<>();
-        for (int left = in.count(SHORTEST_RUMOUR_BYTES); left > 0; left--) {
-          members.add(new Known(rumour(in), facts(in)));
+        for (int left = in.count(MIN_RUMOR_BYTES); left > 0; left--) {
+          members.add(new Known(rumor(in), metadata(in)));
         }
         yield new Push(kind == PUSH_AND_PULL, members);
       }
@@ -93,22 +95,22 @@ final class GossipCodec {
     };
   }
 
-  private static List<Rumour> rumours(Decoder in) throws DecodeException {
-    List<Rumour> rumours = new ArrayList<>();
-    for (int left = in.count(SHORTEST_RUMOUR_BYTES); left > 0; left--) {
-      rumours.add(rumour(in));
+  private static List<Rumor> rumors(Decoder in) throws DecodeException {
+    List<Rumor> rumors = new ArrayList<>();
+    for (int left = in.count(MIN_RUMOR_BYTES); left > 0; left--) {
+      rumors.add(rumor(in));
     }
-    return rumours;
+    return rumors;
   }
 
-  private static void rumour(Encoder out, Rumour rumour) {
-    out.varint(rumour.run()).varint(rumour.incarnation()).u8(rumour.health().ordinal());
-    if (rumour.health() == Health.SUSPECT) {
-      out.varint(rumour.accuser());
+  private static void rumor(Encoder out, Rumor rumor) {
+    out.varint(rumor.run()).varint(rumor.incarnation()).u8(rumor.health().ordinal());
+    if (rumor.health() == Health.SUSPECT) {
+      out.varint(rumor.accuser());
     }
   }
 
-  private static Rumour rumour(Decoder in) throws DecodeException {
+  private static Rumor rumor(Decoder in) throws DecodeException {
     int run = run(in);
     long incarnation = number(in);
     int code = in.u8();
@@ -116,25 +118,26 @@ final class GossipCodec {
       throw new DecodeException("unknown member health code " + code);
     }
     Health health = HEALTHS.get(code);
-    return new Rumour(run, incarnation, health, health == Health.SUSPECT ? run(in) : 0);
+    return new Rumor(run, incarnation, health, health == Health.SUSPECT ? run(in) : 0);
   }
 
-  private static void facts(Encoder out, Facts facts) {
-    out.varint(facts.number()).bytes(ByteBuffer.wrap(facts.bytes()));
+  private static void metadata(Encoder out, Metadata metadata) {
+    out.varint(metadata.number()).bytes(ByteBuffer.wrap(metadata.bytes()));
   }
 
-  private static Facts facts(Decoder in) throws DecodeException {
-    Facts facts = new Facts(number(in), array(in.bytes()));
-    if (facts.bytes().length > Gossip.MOST_FACTS_BYTES) {
-      throw new DecodeException("gossip metadata is too long: " + facts.bytes().length + " bytes");
+  private static Metadata metadata(Decoder in) throws DecodeException {
+    Metadata metadata = new Metadata(number(in), array(in.bytes()));
+    if (metadata.bytes().length > Gossip.MAX_METADATA_BYTES) {
+      throw new DecodeException(
+          "gossip metadata is too long: " + metadata.bytes().length + " bytes");
     }
-    return facts;
+    return metadata;
   }
 
   private static int run(Decoder in) throws DecodeException {
     long run = number(in);
     if (run > Integer.MAX_VALUE) {
-      throw new DecodeException("incarnation ID exceeds 31 bits");
+      throw new DecodeException("run ID exceeds 31 bits");
     }
     return (int) run;
   }
@@ -153,16 +156,16 @@ final class GossipCodec {
     return bytes;
   }
 
-  /** How many bytes a rumour takes in a message. */
-  static int size(Rumour rumour) {
-    int accuser = rumour.health() == Health.SUSPECT ? size(rumour.accuser()) : 0;
-    return size(rumour.run()) + size(rumour.incarnation()) + 1 + accuser;
+  /** Returns the encoded size of a rumor. */
+  static int size(Rumor rumor) {
+    int accuser = rumor.health() == Health.SUSPECT ? size(rumor.accuser()) : 0;
+    return size(rumor.run()) + size(rumor.incarnation()) + 1 + accuser;
   }
 
-  /** How many bytes a member takes in a push. */
+  /** Returns the encoded size of a member in a push. */
   static int size(Known known) {
-    int facts = size(known.facts().number()) + 1 + known.facts().bytes().length;
-    return size(known.state()) + facts;
+    int metadata = size(known.metadata().number()) + 1 + known.metadata().bytes().length;
+    return size(known.state()) + metadata;
   }
 
   private static int size(long varint) {

@@ -3,46 +3,46 @@ package dev.trimaran.cache.cluster.gossip;
 import java.util.List;
 
 /**
- * What one member sends to another. Each message also says that its sender is alive.
+ * A message from one member to another. Every message also implies that its sender is alive.
  *
- * @param incarnation of the sender
+ * @param incarnation the sender's incarnation number
  */
-record GossipMessage(long incarnation, Body body, List<Rumour> rumours) {
+record GossipMessage(long incarnation, Body body, List<Rumor> rumors) {
 
   /** The purpose of a message. */
   sealed interface Body {}
 
-  /** Asks for an ack with the same number. */
-  record Ping(long number, Facts facts) implements Body {}
+  /** Asks for an ack with the same sequence number. */
+  record Ping(long number, Metadata metadata) implements Body {}
 
-  /** Answers a ping, or a ping request whose target has answered. The facts are the sender's. */
-  record Ack(long number, Facts facts) implements Body {}
+  /** Answers a ping, or a ping request whose target has answered. The metadata is the sender's. */
+  record Ack(long number, Metadata metadata) implements Body {}
 
   /** Asks a relay to ping the target. */
   record PingRequest(long number, int target) implements Body {}
 
-  /** The relay is there, but the target has not answered it. */
+  /** Reports that the relay is reachable but the target has not answered it. */
   record Nack(long number) implements Body {}
 
-  /** The message is sent for its rumours alone. */
-  record OnlyRumours() implements Body {}
+  /** The body of a message that only carries rumors. */
+  record OnlyRumors() implements Body {}
 
   /**
-   * A part of all that the sender knows.
+   * A part of the sender's full state.
    *
-   * @param pulls whether the receiver should answer with all that it knows
+   * @param pulls whether the recipient should answer with its own full state
    */
   record Push(boolean pulls, List<Known> members) implements Body {}
 
-  /** All that is known of one member. */
-  record Known(Rumour state, Facts facts) {}
+  /** Everything that is known about one member. */
+  record Known(Rumor state, Metadata metadata) {}
 
   /**
-   * What a member says of itself.
+   * The metadata that a member publishes about itself.
    *
-   * @param number grows with each change
+   * @param number the version, which increases with each change
    */
-  record Facts(long number, byte[] bytes) {
-    static final Facts NONE = new Facts(0, new byte[0]);
+  record Metadata(long number, byte[] bytes) {
+    static final Metadata NONE = new Metadata(0, new byte[0]);
   }
 }

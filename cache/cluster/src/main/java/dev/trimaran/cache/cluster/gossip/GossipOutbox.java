@@ -2,63 +2,66 @@ package dev.trimaran.cache.cluster.gossip;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Body;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.Facts;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Known;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumours;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.Metadata;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumors;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Push;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sends messages, and adds what this member says of itself and the rumours that are due. */
+/** Sends messages, adding this member's incarnation number and the pending rumors to each. */
 final class GossipOutbox {
 
   private final Gossip.Sender sender;
   private final GossipView view;
-  private final RumourQueue rumours;
+  private final RumorQueue rumors;
 
-  /** This member, in the form in which others know it. Its state is always alive. */
+  /** This member, as other members see it. Its health is always alive. */
   final GossipPeer self;
 
   long messagesSent;
   long bytesSent;
 
-  GossipOutbox(int self, Gossip.Sender sender, GossipView view, RumourQueue rumours) {
+  GossipOutbox(int self, Gossip.Sender sender, GossipView view, RumorQueue rumors) {
     this.self = new GossipPeer(self);
     this.sender = sender;
     this.view = view;
-    this.rumours = rumours;
+    this.rumors = rumors;
   }
 
-  Facts facts() {
-    return self.facts;
+  Metadata metadata() {
+    return self.metadata;
   }
 
-  /** A message to a dead or unknown member will probably be lost, so it uses up no rumours. */
+  /**
+   * Sends a message. A message to a dead or unknown member will probably be lost, so it does not
+   * use up any transmissions of pending rumors.
+   */
   void send(int run, Body body) {
     GossipPeer peer = view.peer(run);
-    transmit(run, body, peer == null || peer.isDead() ? List.of() : rumours.take(view.size()));
+    transmit(run, body, peer == null || peer.isDead() ? List.of() : rumors.take(view.size()));
   }
 
-  /** Sends certain rumours, as many as one message holds. */
-  void sendRumours(int run, List<Rumour> chosen) {
+  /** Sends as many of the given rumors as fit into one message. */
+  void sendRumors(int run, List<Rumor> chosen) {
     int room = GossipCodec.PAYLOAD_BYTES;
-    List<Rumour> fitting = new ArrayList<>();
-    for (Rumour rumour : chosen) {
-      room -= GossipCodec.size(rumour);
+    List<Rumor> fitting = new ArrayList<>();
+    for (Rumor rumor : chosen) {
+      room -= GossipCodec.size(rumor);
       if (room >= 0) {
-        fitting.add(rumour);
+        fitting.add(rumor);
       }
     }
-    transmit(run, new OnlyRumours(), fitting);
+    transmit(run, new OnlyRumors(), fitting);
   }
 
-  /** Sends all that this member knows, in as many messages as that takes. */
+  /** Sends this member's full state, in as many messages as necessary. */
   void push(int run, boolean pulls, long nowMs) {
     List<Known> part = new ArrayList<>();
-    part.add(new Known(self.state, self.facts));
+    part.add(new Known(self.state, self.metadata));
     int bytes = GossipCodec.size(part.getFirst());
     for (GossipPeer peer : view.peers()) {
-      Known known = new Known(view.published(peer, nowMs), peer.facts);
+      Known known = new Known(view.published(peer, nowMs), peer.metadata);
       if (bytes + GossipCodec.size(known) > GossipCodec.PAYLOAD_BYTES) {
         transmit(run, new Push(false, part), List.of());
         part = new ArrayList<>();
@@ -70,8 +73,8 @@ final class GossipOutbox {
     transmit(run, new Push(pulls, part), List.of());
   }
 
-  private void transmit(int run, Body body, List<Rumour> carried) {
-    List<Rumour> all = new ArrayList<>(carried.size() + 1);
+  private void transmit(int run, Body body, List<Rumor> carried) {
+    List<Rumor> all = new ArrayList<>(carried.size() + 1);
     GossipPeer peer = view.peer(run);
     if (peer != null && peer.state.accuses()) {
       all.add(peer.state); // The buddy system: only the receiver can refute this.
@@ -79,7 +82,7 @@ final class GossipOutbox {
     all.addAll(carried);
     byte[] bytes = GossipCodec.encode(new GossipMessage(self.state.incarnation(), body, all));
     Checks.that(
-        bytes.length <= Gossip.MOST_MESSAGE_BYTES, "a gossip message exceeds the size limit");
+        bytes.length <= Gossip.MAX_MESSAGE_BYTES, "a gossip message exceeds the size limit");
     messagesSent++;
     bytesSent += bytes.length;
     sender.send(run, bytes);

@@ -1,40 +1,40 @@
 package dev.trimaran.cache.cluster.gossip;
 
 import dev.trimaran.cache.cluster.gossip.Gossip.Health;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.Facts;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.Metadata;
 
-/** What this member knows of another. */
+/** What this member knows about another member. */
 final class GossipPeer {
 
   final int run;
 
-  /** Only a rumour that overrides it replaces it. */
-  Rumour state;
+  /** The peer's current state. Only a rumor that {@link Rumor#overrides} it can replace it. */
+  Rumor state;
 
-  /** Whether a probe of this member has failed in the peer's present incarnation. */
+  /** Whether one of this member's probes has failed in the peer's current incarnation. */
   boolean missedProbe;
 
-  /** Until then this member repeats the accusation in {@link #state} to the peer alone. */
+  /** Until this time, the accusation in {@link #state} is sent only to the peer itself. */
   long doubtedUntilMs;
 
-  /** Before then a refused connection starts no further probe. */
+  /** Before this time, a refused connection does not start another probe. */
   long nextUrgentProbeMs;
 
-  /** Their number never falls. */
-  Facts facts = Facts.NONE;
+  /** The peer's metadata. Its version never decreases. */
+  Metadata metadata = Metadata.NONE;
 
   GossipPeer(int run) {
     this.run = run;
-    state = Rumour.alive(run, 0);
+    state = Rumor.alive(run, 0);
   }
 
   boolean isDead() {
     return state.health() == Health.DEAD;
   }
 
-  void learnFacts(Facts heard) {
-    if (heard.number() > facts.number()) {
-      facts = heard;
+  void updateMetadata(Metadata heard) {
+    if (heard.number() > metadata.number()) {
+      metadata = heard;
     }
   }
 }

@@ -1,11 +1,11 @@
 package dev.trimaran.cache.cluster.gossip;
 
 /**
- * What one member has done since its start.
+ * The statistics of one member since it started.
  *
- * @param suspicions how often a probe of its own made a member suspect
- * @param refutations how often it raised its incarnation against an accusation
- * @param localHealth now: 0 is sound, and at 7 its probes take eight times as long
+ * @param suspicions how often one of its own probes made another member a suspect
+ * @param refutations how often it increased its incarnation number to refute an accusation
+ * @param localHealth the current score, from 0 (healthy) to 7 (probes take eight times as long)
  */
 public record GossipStats(
     long messagesSent, long bytesSent, long suspicions, long refutations, int localHealth) {}

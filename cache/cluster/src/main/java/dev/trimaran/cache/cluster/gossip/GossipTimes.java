@@ -3,13 +3,17 @@ package dev.trimaran.cache.cluster.gossip;
 import dev.trimaran.base.Checks;
 
 /**
- * The pace of the protocol.
+ * The timing parameters of the protocol. Shorter times detect failures sooner, but send more
+ * messages and suspect slow members more often.
  *
- * @param probeIntervalMs a member begins a probe this often, and each probe lasts this long
- * @param probeTimeoutMs how long it waits for an ack before it asks relays
- * @param gossipIntervalMs how often it sends rumours that no probe has carried
- * @param pushPullIntervalMs how often it exchanges all it knows, in a cluster of up to 32
- * @param suspicionProbes the shortest suspicion in probe intervals, in a cluster of up to 10
+ * @param probeIntervalMs the time between the starts of two probes, which is also how long a probe
+ *     lasts
+ * @param probeTimeoutMs how long a prober waits for a direct ack before it asks relays
+ * @param gossipIntervalMs the time between two rounds of messages that only carry rumors
+ * @param pushPullIntervalMs the time between two full state exchanges, in a cluster of up to 32
+ *     members
+ * @param suspicionProbes the minimum suspicion timeout in probe intervals, in a cluster of up to 10
+ *     members
  */
 public record GossipTimes(
     long probeIntervalMs,
@@ -30,22 +34,36 @@ public record GossipTimes(
         "the gossip intervals and the suspicion period must be positive");
   }
 
-  /** A longer time between two calls means that this member did not run. */
-  long longestStepMs() {
+  /**
+   * Returns the longest gap between two calls that does not count as a pause. At half the probe
+   * timeout, a single undetected pause cannot make a probe time out.
+   */
+  long maxStepMs() {
     return probeTimeoutMs / 2;
   }
 
-  /** A relay gives up early enough for its nack to arrive before the probe ends. */
+  /**
+   * Returns when a relay sends a nack: after 80% of the indirect phase of a probe, as in Lifeguard.
+   * The remaining 20% lets the nack reach the prober before the probe ends.
+   */
   long nackAfterMs() {
     return (probeIntervalMs - probeTimeoutMs) * 4 / 5;
   }
 
-  /** It grows like the time that a refutation needs to reach all members. */
-  long shortestSuspicionMs(int members) {
+  /**
+   * Returns the minimum suspicion timeout: {@code suspicionProbes * probeInterval * max(1,
+   * log10(members))}. It grows logarithmically, like the time that a refutation needs to reach all
+   * members. With {@link #LAN}, it is 4 s for up to 10 members and 8 s for 100.
+   */
+  long minSuspicionMs(int members) {
     return (long) (suspicionProbes * probeIntervalMs * Math.max(1, StrictMath.log10(members)));
   }
 
-  /** A larger cluster has more to exchange, so each doubling beyond 32 adds one interval. */
+  /**
+   * Returns the time between two push-pulls: {@code pushPullInterval * (1 + ceil(log2(members /
+   * 32)))} above 32 members. The state to exchange grows with the cluster, so larger clusters trade
+   * slower repair for less bandwidth.
+   */
   long pushPullAfterMs(int members) {
     int doublings = Integer.SIZE - Integer.numberOfLeadingZeros((members - 1) / 32);
     return pushPullIntervalMs * (1 + doublings);

@@ -14,46 +14,49 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The health of all other members as this one sees it, and the rules by which rumours change it.
+ * This member's view of the health of all other members, and the rules by which rumors change it.
  */
 final class GossipView {
 
-  /** For so many probe intervals a member that was cut off keeps its accusations to itself. */
+  /**
+   * For how many probe intervals a member that was isolated withholds its accusations. It rechecks
+   * 8 accused members per interval, so this is enough for up to about 80 wrong accusations. A
+   * higher value delays only its own reports of real failures.
+   */
   private static final int DOUBT_PROBES = 10;
 
   private final GossipTimes times;
   private final Randomness randomness;
-  private final RumourQueue rumours;
+  private final RumorQueue rumors;
   private final GossipBug bug;
 
   private final Map<Integer, GossipPeer> byRun = new HashMap<>();
 
-  /** The values of {@link #byRun}, in an order that a seed replays. */
+  /** The values of {@link #byRun}, in a deterministic order so that simulations are repeatable. */
   private final List<GossipPeer> peers = new ArrayList<>();
 
   /** Exactly the peers that are not dead. */
   private final List<GossipPeer> living = new ArrayList<>();
 
-  /** Exactly the peers that are suspect, by run. */
+  /** The timers of exactly those peers that are suspects, by run ID. */
   private final SortedMap<Integer, Suspicion> suspicions = new TreeMap<>();
 
-  GossipView(GossipTimes times, Randomness randomness, RumourQueue rumours, GossipBug bug) {
+  GossipView(GossipTimes times, Randomness randomness, RumorQueue rumors, GossipBug bug) {
     this.times = times;
     this.randomness = randomness;
-    this.rumours = rumours;
+    this.rumors = rumors;
     this.bug = bug;
   }
 
-  /** Takes the members from the table, and returns the new ones. */
+  /** Replaces the set of members, and returns the members that are new. */
   List<GossipPeer> setMembers(Set<Integer> runs, int self) {
     TreeSet<Integer> sorted = new TreeSet<>(runs);
-    Checks.argument(
-        sorted.isEmpty() || sorted.first() >= 0, "incarnation IDs must not be negative");
+    Checks.argument(sorted.isEmpty() || sorted.first() >= 0, "run IDs must not be negative");
     for (GossipPeer peer : peers) {
       if (!runs.contains(peer.run)) {
         byRun.remove(peer.run);
         suspicions.remove(peer.run);
-        rumours.remove(peer.run);
+        rumors.remove(peer.run);
       }
     }
     peers.removeIf(peer -> !runs.contains(peer.run));
@@ -82,12 +85,12 @@ final class GossipView {
     return living;
   }
 
-  /** How many members there are, this one included. */
+  /** Returns the number of members, including this member. */
   int size() {
     return peers.size() + 1;
   }
 
-  /** Up to {@code count} different ones of some peers. It changes the order of the list. */
+  /** Returns up to {@code count} distinct random peers from a list, and reorders that list. */
   List<GossipPeer> draw(List<GossipPeer> among, int count) {
     int drawn = Math.min(count, among.size());
     for (int i = 0; i < drawn; i++) {
@@ -97,21 +100,21 @@ final class GossipView {
     return new ArrayList<>(among.subList(0, drawn));
   }
 
-  /** Takes in a rumour about a peer, and passes it on if it is news. */
-  void hear(GossipPeer peer, Rumour rumour, long nowMs) {
-    boolean revives = bug == GossipBug.STALE_ALIVE_REVIVES && peer.isDead() && !rumour.accuses();
-    if (rumour.overrides(peer.state) || revives) {
-      set(peer, rumour, nowMs);
-      passOn(peer, rumour, nowMs);
-    } else if (rumour.health() == Health.SUSPECT && !peer.state.overrides(rumour)) {
+  /** Applies a rumor about a peer, and spreads it further if it is new. */
+  void hear(GossipPeer peer, Rumor rumor, long nowMs) {
+    boolean revives = bug == GossipBug.STALE_ALIVE_REVIVES && peer.isDead() && !rumor.accuses();
+    if (rumor.overrides(peer.state) || revives) {
+      set(peer, rumor, nowMs);
+      spread(peer, rumor, nowMs);
+    } else if (rumor.health() == Health.SUSPECT && !peer.state.overrides(rumor)) {
       Suspicion suspicion = suspicions.get(peer.run);
-      if (suspicion != null && suspicion.confirm(rumour.accuser())) {
-        passOn(peer, rumour, nowMs);
+      if (suspicion != null && suspicion.confirm(rumor.accuser())) {
+        spread(peer, rumor, nowMs);
       }
     }
   }
 
-  private void set(GossipPeer peer, Rumour next, long nowMs) {
+  private void set(GossipPeer peer, Rumor next, long nowMs) {
     if (next.incarnation() != peer.state.incarnation()) {
       peer.missedProbe = false;
       peer.doubtedUntilMs = 0;
@@ -124,28 +127,29 @@ final class GossipView {
       living.remove(peer);
     }
     if (next.health() == Health.SUSPECT) {
-      long shortestMs = times.shortestSuspicionMs(size());
-      suspicions.put(peer.run, new Suspicion(next.accuser(), nowMs, shortestMs, living.size() + 1));
+      long minTimeoutMs = times.minSuspicionMs(size());
+      suspicions.put(
+          peer.run, new Suspicion(next.accuser(), nowMs, minTimeoutMs, living.size() + 1));
     } else {
       suspicions.remove(peer.run);
     }
   }
 
-  private void passOn(GossipPeer peer, Rumour rumour, long nowMs) {
+  private void spread(GossipPeer peer, Rumor rumor, long nowMs) {
     if (nowMs >= peer.doubtedUntilMs) {
-      rumours.add(rumour);
+      rumors.add(rumor);
     }
   }
 
-  /** What this member says of a peer to third ones. */
-  Rumour published(GossipPeer peer, long nowMs) {
+  /** Returns the state of a peer as this member reports it to other members. */
+  Rumor published(GossipPeer peer, long nowMs) {
     return nowMs < peer.doubtedUntilMs
-        ? Rumour.alive(peer.run, peer.state.incarnation())
+        ? Rumor.alive(peer.run, peer.state.incarnation())
         : peer.state;
   }
 
-  /** Declares the suspects dead whose time is over. */
-  void endSuspicions(long nowMs) {
+  /** Declares each suspect dead whose timeout has expired. */
+  void expireSuspicions(long nowMs) {
     List<GossipPeer> over = new ArrayList<>();
     suspicions.forEach((run, suspicion) -> {
       GossipPeer peer = suspicion.isOver(nowMs) ? byRun.get(run) : null;
@@ -153,20 +157,20 @@ final class GossipView {
         over.add(peer);
       }
     });
-    over.forEach(peer -> hear(peer, Rumour.dead(peer.run, peer.state.incarnation()), nowMs));
+    over.forEach(peer -> hear(peer, Rumor.dead(peer.run, peer.state.incarnation()), nowMs));
   }
 
-  /** Holds back all present accusations, because this member may be the one that was cut off. */
+  /** Withholds all current accusations, because this member may be the one that was isolated. */
   void doubtAccusations(long nowMs) {
     for (GossipPeer peer : peers) {
       if (peer.state.accuses()) {
         peer.doubtedUntilMs = nowMs + DOUBT_PROBES * times.probeIntervalMs();
-        rumours.remove(peer.run);
+        rumors.remove(peer.run);
       }
     }
   }
 
-  /** Proves the invariants of the fields. It visits all peers, so only tests call it. */
+  /** Checks the invariants of the fields. It visits all peers, so only tests call it. */
   void check() {
     Checks.that(byRun.size() == peers.size(), "each peer must be listed once");
     int notDead = 0;

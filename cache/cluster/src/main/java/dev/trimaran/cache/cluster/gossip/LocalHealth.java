@@ -1,21 +1,25 @@
 package dev.trimaran.cache.cluster.gossip;
 
 /**
- * Counts signs that this member itself is slow or cut off, and stretches its probes by them:
- * Lifeguard's local health multiplier.
+ * Lifeguard's local health multiplier. It counts signs that this member is itself slow or isolated,
+ * and multiplies the probe interval and timeout by {@code score + 1}.
  */
 final class LocalHealth {
 
-  private static final int WORST = 7;
+  /**
+   * Probes slow down at most eightfold. A higher limit means fewer false accusations by an
+   * overloaded member, but a longer recovery, because each successful probe subtracts only 1.
+   */
+  private static final int MAX_SCORE = 7;
 
-  /** 0 <= score <= WORST */
+  /** 0 <= score <= MAX_SCORE */
   private int score;
 
-  void worsen(int signs) {
-    score = Math.min(WORST, score + signs);
+  void increase(int signs) {
+    score = Math.min(MAX_SCORE, score + signs);
   }
 
-  void improve() {
+  void decrease() {
     score = Math.max(0, score - 1);
   }
 
@@ -23,7 +27,7 @@ final class LocalHealth {
     return score;
   }
 
-  long stretch(long ms) {
+  long scale(long ms) {
     return ms * (score + 1);
   }
 }

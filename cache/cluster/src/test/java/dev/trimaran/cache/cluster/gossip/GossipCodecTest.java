@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.Facts;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.Metadata;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -18,33 +18,33 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GossipCodecTest {
 
-  private static final Facts FACTS = new Facts(2, new byte[] {-1});
+  private static final Metadata METADATA = new Metadata(2, new byte[] {-1});
   private static final List<GossipMessage.Body> BODIES =
       List.of(
-          new GossipMessage.Ping(9, FACTS),
-          new GossipMessage.Ack(9, FACTS),
+          new GossipMessage.Ping(9, METADATA),
+          new GossipMessage.Ack(9, METADATA),
           new GossipMessage.PingRequest(9, 2),
           new GossipMessage.Nack(9),
-          new GossipMessage.OnlyRumours(),
+          new GossipMessage.OnlyRumors(),
           new GossipMessage.Push(false, List.of()),
           new GossipMessage.Push(
-              true, List.of(new GossipMessage.Known(Rumour.alive(2, 1), FACTS))));
+              true, List.of(new GossipMessage.Known(Rumor.alive(2, 1), METADATA))));
 
-  /** Nodes of two releases talk to each other during an upgrade. */
+  /** These bytes must not change, because two releases gossip with each other during an upgrade. */
   private static final List<String> BODIES_IN_FORMAT_1 =
       List.of("01090201ff", "02090201ff", "030902", "0409", "05", "0600", "07010201000201ff");
 
   private static byte[] encode(GossipMessage.Body body) {
-    List<Rumour> rumours = List.of(Rumour.alive(1, 2), Rumour.suspect(2, 3, 1), Rumour.dead(0, 4));
-    return GossipCodec.encode(new GossipMessage(7, body, rumours));
+    List<Rumor> rumors = List.of(Rumor.alive(1, 2), Rumor.suspect(2, 3, 1), Rumor.dead(0, 4));
+    return GossipCodec.encode(new GossipMessage(7, body, rumors));
   }
 
-  private static void assertRefused(byte[] bytes) {
+  private static void assertRejected(byte[] bytes) {
     assertThatExceptionOfType(DecodeException.class).isThrownBy(() -> GossipCodec.decode(bytes));
   }
 
   @Test
-  void format1StaysAsItIs() throws DecodeException {
+  void format1DoesNotChange() throws DecodeException {
     for (int i = 0; i < BODIES.size(); i++) {
       String hex = "0107" + BODIES_IN_FORMAT_1.get(i) + "03" + "010200" + "02030101" + "000402";
       byte[] bytes = HexFormat.of().parseHex(hex);
@@ -62,24 +62,24 @@ class GossipCodecTest {
         "01000301808080800800", // run id
         "01ffffffffffffffffff010500" // incarnation
       })
-  void valuesOutsideTheFormatAreRefused(String hex) {
-    assertRefused(HexFormat.of().parseHex(hex));
+  void valuesOutsideTheFormatAreRejected(String hex) {
+    assertRejected(HexFormat.of().parseHex(hex));
   }
 
   @Test
-  void wrongLengthsAreRefused() {
-    assertRefused(encode(new GossipMessage.Ping(1, new Facts(1, new byte[65]))));
+  void wrongLengthsAreRejected() {
+    assertRejected(encode(new GossipMessage.Ping(1, new Metadata(1, new byte[65]))));
     for (GossipMessage.Body body : BODIES) {
       byte[] bytes = encode(body);
       for (int length = 0; length < bytes.length; length++) {
-        assertRefused(Arrays.copyOf(bytes, length));
+        assertRejected(Arrays.copyOf(bytes, length));
       }
-      assertRefused(Arrays.copyOf(bytes, bytes.length + 1));
+      assertRejected(Arrays.copyOf(bytes, bytes.length + 1));
     }
   }
 
   @Test
-  void aChangedBitCausesNoOtherErrorThanARefusal() {
+  void aFlippedBitCausesAtMostADecodeException() {
     SimulatedGossip cluster = new SimulatedGossip(3, 1);
     int refusals = 0;
     for (GossipMessage.Body body : BODIES) {
@@ -106,17 +106,17 @@ class GossipCodecTest {
     Gossip gossip =
         new Gossip(0, GossipTimes.LAN, new SeededRandomness(1), (_, bytes) -> sent.add(bytes));
     Set<Integer> runs = new TreeSet<>();
-    List<Rumour> rumours = new ArrayList<>(List.of(Rumour.suspect(0, large, last)));
+    List<Rumor> rumors = new ArrayList<>(List.of(Rumor.suspect(0, large, last)));
     for (int i = 0; i < 500; i++) {
       runs.add(last - i);
-      rumours.add(Rumour.suspect(last - i, large, last));
+      rumors.add(Rumor.suspect(last - i, large, last));
     }
     gossip.members(runs, 0);
-    gossip.facts(new byte[Gossip.MOST_FACTS_BYTES]);
+    gossip.facts(new byte[Gossip.MAX_METADATA_BYTES]);
     for (GossipMessage.Body body :
-        List.of(new GossipMessage.Ping(large, FACTS), new GossipMessage.Push(true, List.of()))) {
-      gossip.received(last, GossipCodec.encode(new GossipMessage(0, body, rumours)), 0);
+        List.of(new GossipMessage.Ping(large, METADATA), new GossipMessage.Push(true, List.of()))) {
+      gossip.received(last, GossipCodec.encode(new GossipMessage(0, body, rumors)), 0);
     }
-    assertThat(sent).hasSizeGreaterThan(5).allMatch(b -> b.length <= Gossip.MOST_MESSAGE_BYTES);
+    assertThat(sent).hasSizeGreaterThan(5).allMatch(b -> b.length <= Gossip.MAX_MESSAGE_BYTES);
   }
 }

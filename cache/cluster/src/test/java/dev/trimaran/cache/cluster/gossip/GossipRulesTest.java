@@ -11,10 +11,10 @@ import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.cluster.gossip.Gossip.Health;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Ack;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Body;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.Facts;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Known;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.Metadata;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Nack;
-import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumours;
+import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumors;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Ping;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.PingRequest;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Push;
@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One member with the run id 0, whose peers 1 to 8 the test plays: one scenario for each rule. */
+/**
+ * One scenario for each rule. The member under test has run ID 0, and the test plays its peers 1 to
+ * 8.
+ */
 class GossipRulesTest {
 
   private record Sent(int to, GossipMessage message) {}
@@ -71,8 +74,8 @@ class GossipRulesTest {
     receive(from, new GossipMessage(0, body, List.of()));
   }
 
-  private void hear(int from, Rumour... rumours) {
-    receive(from, new GossipMessage(0, new OnlyRumours(), List.of(rumours)));
+  private void hear(int from, Rumor... rumors) {
+    receive(from, new GossipMessage(0, new OnlyRumors(), List.of(rumors)));
   }
 
   private void pass(long ms) {
@@ -82,7 +85,7 @@ class GossipRulesTest {
       gossip.tick(nowMs);
       for (Sent one : List.copyOf(sent.subList(seen, sent.size()))) {
         if (one.message().body() instanceof Ping ping && answering.contains(one.to())) {
-          receive(one.to(), new Ack(ping.number(), Facts.NONE));
+          receive(one.to(), new Ack(ping.number(), Metadata.NONE));
         }
       }
       gossip.check();
@@ -93,11 +96,11 @@ class GossipRulesTest {
     return sent.stream().filter(one -> kind.isInstance(one.message().body())).toList();
   }
 
-  private List<Rumour> rumoursSent() {
-    return sent.stream().flatMap(one -> one.message().rumours().stream()).toList();
+  private List<Rumor> rumorsSent() {
+    return sent.stream().flatMap(one -> one.message().rumors().stream()).toList();
   }
 
-  /** Lets time pass until the next probe has begun, and returns its target. */
+  /** Advances the time until the next probe has started, and returns its target. */
   private int nextProbe() {
     sent.clear();
     while (sent(Ping.class).isEmpty()) {
@@ -119,7 +122,7 @@ class GossipRulesTest {
         .containsExactlyInAnyOrder(1, 2, 3, 4, 5, 6, 7, 8)
         .isNotEqualTo(targets.subList(0, 8));
     assertThat(sent(PingRequest.class)).isEmpty();
-    assertThat(sent(OnlyRumours.class)).isEmpty();
+    assertThat(sent(OnlyRumors.class)).isEmpty();
   }
 
   @Test
@@ -133,14 +136,14 @@ class GossipRulesTest {
         .hasSize(3)
         .doesNotHaveDuplicates()
         .doesNotContain(target);
-    receive(sent(PingRequest.class).getFirst().to(), new Ack(numberOfProbe(), Facts.NONE));
+    receive(sent(PingRequest.class).getFirst().to(), new Ack(numberOfProbe(), Metadata.NONE));
     pass(600);
     assertThat(gossip.health(target)).isEqualTo(ALIVE);
   }
 
   @ParameterizedTest
   @CsvSource({"3, 0", "2, 1", "0, 3"})
-  void aFailedProbeAccusesTheTargetAndEachMissingNackTheProber(int nacks, int localHealth) {
+  void aFailedProbeSuspectsTheTargetAndMissingNacksWorsenLocalHealth(int nacks, int localHealth) {
     answering.clear();
     int target = nextProbe();
     pass(500);
@@ -160,7 +163,7 @@ class GossipRulesTest {
   void theAckOfAThirdMemberDoesNotCount() {
     answering.clear();
     int target = nextProbe();
-    receive(target % 8 + 1, new Ack(numberOfProbe(), Facts.NONE));
+    receive(target % 8 + 1, new Ack(numberOfProbe(), Metadata.NONE));
     pass(1_000);
     assertThat(gossip.health(target)).isEqualTo(SUSPECT);
   }
@@ -176,13 +179,13 @@ class GossipRulesTest {
     assertThat(sent(Nack.class))
         .extracting(one -> one.message().body())
         .containsExactly(new Nack(77));
-    receive(2, new Ack(number, Facts.NONE));
+    receive(2, new Ack(number, Metadata.NONE));
     assertThat(sent.getLast().to()).isEqualTo(1);
     assertThat(((Ack) sent.getLast().message().body()).number()).isEqualTo(77);
   }
 
   @Test
-  void aRelayRefusesUnknownTargetsAndTooManyRequests() {
+  void aRelayRejectsUnknownTargetsAndTooManyRequests() {
     receive(1, new PingRequest(0, 99));
     assertThat(sent(Nack.class)).hasSize(1);
     IntStream.range(0, 300).forEach(number -> receive(1, new PingRequest(number, 2)));
@@ -192,7 +195,7 @@ class GossipRulesTest {
 
   @Test
   void badLocalHealthSlowsProbesUntilTheySucceed() {
-    IntStream.range(0, 20).forEach(i -> hear(1, Rumour.suspect(0, i, 1)));
+    IntStream.range(0, 20).forEach(i -> hear(1, Rumor.suspect(0, i, 1)));
     assertThat(gossip.stats().localHealth()).isEqualTo(7);
     nextProbe();
     long firstMs = nowMs;
@@ -216,7 +219,7 @@ class GossipRulesTest {
     gossip = start(members, GossipBug.NONE);
     answering.addAll(runs(members));
     for (String accuser : List.of(accusers.split(" ", -1))) {
-      hear(2, Rumour.suspect(1, 0, Integer.parseInt(accuser)));
+      hear(2, Rumor.suspect(1, 0, Integer.parseInt(accuser)));
     }
     pass(lastsMs - 20);
     assertThat(gossip.health(1)).isEqualTo(SUSPECT);
@@ -226,7 +229,7 @@ class GossipRulesTest {
 
   @Test
   void accusersOfAnEarlierIncarnationConfirmNothing() {
-    hear(2, Rumour.suspect(1, 1, 2), Rumour.suspect(1, 0, 3), Rumour.suspect(1, 0, 4));
+    hear(2, Rumor.suspect(1, 1, 2), Rumor.suspect(1, 0, 3), Rumor.suspect(1, 0, 4));
     pass(23_000);
     assertThat(gossip.health(1)).isEqualTo(SUSPECT);
   }
@@ -246,7 +249,7 @@ class GossipRulesTest {
   })
   void theHigherIncarnationWinsAndThenTheWorseHealth(
       Health atFive, long incarnation, Health heard, Health result) {
-    hear(2, new Rumour(1, 5, atFive, 2), new Rumour(1, incarnation, heard, 2));
+    hear(2, new Rumor(1, 5, atFive, 2), new Rumor(1, incarnation, heard, 2));
     assertThat(gossip.health(1)).isEqualTo(result);
   }
 
@@ -254,19 +257,19 @@ class GossipRulesTest {
   @CsvSource({"NONE, DEAD", "STALE_ALIVE_REVIVES, ALIVE"})
   void onlyThePlantedBugLetsAStaleAliveReviveTheDead(GossipBug bug, Health result) {
     gossip = start(9, bug);
-    hear(2, Rumour.alive(1, 3));
-    hear(2, Rumour.dead(1, 3));
-    hear(4, Rumour.alive(1, 3));
+    hear(2, Rumor.alive(1, 3));
+    hear(2, Rumor.dead(1, 3));
+    hear(4, Rumor.alive(1, 3));
     assertThat(gossip.health(1)).isEqualTo(result);
   }
 
   @Test
   void aMemberRefutesEachAccusationOnce() {
-    hear(1, Rumour.suspect(0, 0, 1), Rumour.suspect(0, 0, 2), Rumour.alive(0, 1));
+    hear(1, Rumor.suspect(0, 0, 1), Rumor.suspect(0, 0, 2), Rumor.alive(0, 1));
     pass(200);
     assertThat(gossip.stats().refutations()).isEqualTo(1);
     assertThat(gossip.health(0)).isEqualTo(ALIVE);
-    assertThat(rumoursSent()).containsOnly(Rumour.alive(0, 1));
+    assertThat(rumorsSent()).containsOnly(Rumor.alive(0, 1));
     assertThat(sent.getLast().message().incarnation()).isEqualTo(1);
   }
 
@@ -274,65 +277,65 @@ class GossipRulesTest {
   void aRefutationDuringAProbeOutweighsItsFailure() {
     answering.clear();
     int target = nextProbe();
-    hear(target % 8 + 1, Rumour.alive(target, 1));
+    hear(target % 8 + 1, Rumor.alive(target, 1));
     pass(1_000);
     assertThat(gossip.health(target)).isEqualTo(ALIVE);
   }
 
   @ParameterizedTest
   @CsvSource({"9, 4", "10, 8", "100, 12"})
-  void aRumourIsSentALimitedNumberOfTimes(int members, int sends) {
+  void aRumorIsSentALimitedNumberOfTimes(int members, int sends) {
     gossip = start(members, GossipBug.NONE);
     answering.addAll(runs(members));
-    hear(2, Rumour.alive(1, 1));
+    hear(2, Rumor.alive(1, 1));
     pass(1_000);
-    hear(3, Rumour.alive(1, 1));
+    hear(3, Rumor.alive(1, 1));
     pass(5_000);
-    assertThat(rumoursSent()).hasSize(sends);
+    assertThat(rumorsSent()).hasSize(sends);
   }
 
   @Test
-  void freshRumoursGoFirstWhenAMessageIsFull() {
+  void freshRumorsGoFirstWhenAMessageIsFull() {
     gossip = start(1_000, GossipBug.NONE);
-    IntStream.range(1, 600).forEach(run -> hear(1, Rumour.alive(run, 1)));
-    receive(1, new Ping(1, Facts.NONE));
-    assertThat(rumoursSent()).hasSizeBetween(300, 400);
-    receive(1, new Ping(2, Facts.NONE));
-    assertThat(rumoursSent().stream().distinct()).hasSize(599);
+    IntStream.range(1, 600).forEach(run -> hear(1, Rumor.alive(run, 1)));
+    receive(1, new Ping(1, Metadata.NONE));
+    assertThat(rumorsSent()).hasSizeBetween(300, 400);
+    receive(1, new Ping(2, Metadata.NONE));
+    assertThat(rumorsSent().stream().distinct()).hasSize(599);
   }
 
   @Test
   void eachMessageToASuspectNamesTheSuspicion() {
-    hear(2, Rumour.suspect(1, 0, 2));
+    hear(2, Rumor.suspect(1, 0, 2));
     pass(3_000);
     sent.clear();
-    receive(1, new Ping(1, Facts.NONE));
-    receive(3, new Ping(1, Facts.NONE));
-    assertThat(sent.get(0).message().rumours()).containsExactly(Rumour.suspect(1, 0, 2));
-    assertThat(sent.get(1).message().rumours()).isEmpty();
+    receive(1, new Ping(1, Metadata.NONE));
+    receive(3, new Ping(1, Metadata.NONE));
+    assertThat(sent.get(0).message().rumors()).containsExactly(Rumor.suspect(1, 0, 2));
+    assertThat(sent.get(1).message().rumors()).isEmpty();
   }
 
   @Test
   void theSenderOfARefutedDeathGetsTheRefutation() {
-    hear(2, Rumour.alive(1, 1));
-    hear(3, Rumour.dead(1, 0));
+    hear(2, Rumor.alive(1, 1));
+    hear(3, Rumor.dead(1, 0));
     assertThat(sent).extracting(Sent::to).containsExactly(3);
-    assertThat(rumoursSent()).containsExactly(Rumour.alive(1, 1));
+    assertThat(rumorsSent()).containsExactly(Rumor.alive(1, 1));
   }
 
   @Test
   void nobodyBelievesTheAccusationsOfADeadMember() {
-    hear(2, Rumour.dead(1, 0));
-    hear(1, Rumour.dead(3, 0));
+    hear(2, Rumor.dead(1, 0));
+    hear(1, Rumor.dead(3, 0));
     assertThat(gossip.health(3)).isEqualTo(ALIVE);
   }
 
   @Test
   void aMemberThatHearsOfItsDeathRepeatsItsAccusationsOnlyToTheAccused() {
-    hear(2, Rumour.dead(1, 0));
-    hear(3, Rumour.dead(0, 0));
+    hear(2, Rumor.dead(1, 0));
+    hear(3, Rumor.dead(0, 0));
     pass(1_000);
-    assertThat(sent.stream().filter(one -> one.message().rumours().contains(Rumour.dead(1, 0))))
+    assertThat(sent.stream().filter(one -> one.message().rumors().contains(Rumor.dead(1, 0))))
         .extracting(Sent::to)
         .containsOnly(1);
     Push push = (Push) sent(Push.class).getFirst().message().body();
@@ -343,12 +346,12 @@ class GossipRulesTest {
 
   @ParameterizedTest
   @CsvSource({"9, 80, 80", "81, 3, 20"})
-  void theDeadStillGetPingsAndFewerFromEachMemberOfALargeCluster(int members, int least, int most) {
+  void deadMembersArePingedLessOftenInALargerCluster(int members, int min, int max) {
     gossip = start(members, GossipBug.NONE);
     answering.addAll(runs(members));
-    hear(2, Rumour.dead(1, 0));
+    hear(2, Rumor.dead(1, 0));
     pass(80_000);
-    assertThat(sent(Ping.class).stream().filter(one -> one.to() == 1)).hasSizeBetween(least, most);
+    assertThat(sent(Ping.class).stream().filter(one -> one.to() == 1)).hasSizeBetween(min, max);
   }
 
   @Test
@@ -367,7 +370,7 @@ class GossipRulesTest {
     answering.clear();
     int target = nextProbe();
     int suspect = target % 8 + 1;
-    hear(target, Rumour.suspect(suspect, 0, target));
+    hear(target, Rumor.suspect(suspect, 0, target));
     pass(900);
     answering.addAll(runs(9));
     nowMs += 60_000;
@@ -379,8 +382,8 @@ class GossipRulesTest {
   }
 
   @Test
-  void aPushBringsHealthAndFactsAndAPullGetsThemBack() {
-    Known known = new Known(Rumour.dead(1, 2), new Facts(3, new byte[] {42}));
+  void pushPullExchangesHealthAndMetadata() {
+    Known known = new Known(Rumor.dead(1, 2), new Metadata(3, new byte[] {42}));
     receive(2, new Push(false, List.of(known)));
     assertThat(gossip.health(1)).isEqualTo(DEAD);
     assertThat(gossip.facts(1)).containsExactly(42);
@@ -389,7 +392,7 @@ class GossipRulesTest {
     receive(3, new Push(true, List.of()));
     Push answer = (Push) sent.getFirst().message().body();
     assertThat(answer.pulls()).isFalse();
-    assertThat(answer.members()).hasSize(9).extracting(Known::state).contains(Rumour.dead(1, 2));
+    assertThat(answer.members()).hasSize(9).extracting(Known::state).contains(Rumor.dead(1, 2));
   }
 
   @ParameterizedTest
@@ -402,7 +405,7 @@ class GossipRulesTest {
       gossip.tick(nowMs);
       for (Sent one : List.copyOf(sent.subList(seen, sent.size()))) {
         if (one.message().body() instanceof Ping ping) {
-          receive(one.to(), new Ack(ping.number(), Facts.NONE));
+          receive(one.to(), new Ack(ping.number(), Metadata.NONE));
         }
       }
     }
@@ -411,21 +414,21 @@ class GossipRulesTest {
   }
 
   @Test
-  void theNewestFactsWin() {
-    receive(1, new GossipMessage(0, new Ping(1, new Facts(2, new byte[] {2})), List.of()));
-    receive(1, new GossipMessage(0, new Ack(1, new Facts(1, new byte[] {1})), List.of()));
+  void theNewestMetadataWins() {
+    receive(1, new GossipMessage(0, new Ping(1, new Metadata(2, new byte[] {2})), List.of()));
+    receive(1, new GossipMessage(0, new Ack(1, new Metadata(1, new byte[] {1})), List.of()));
     assertThat(gossip.facts(1)).containsExactly(2);
     assertThat(gossip.facts(2)).isEmpty();
   }
 
   @Test
-  void ownFactsRideOnMessagesAndCauseNone() {
+  void metadataIsPiggybackedAndCausesNoMessages() {
     byte[] mine = {7};
     gossip.facts(mine);
     mine[0] = 8;
     assertThat(sent).isEmpty();
-    receive(1, new Ping(1, Facts.NONE));
-    assertThat(((Ack) sent.getFirst().message().body()).facts().bytes()).containsExactly(7);
+    receive(1, new Ping(1, Metadata.NONE));
+    assertThat(((Ack) sent.getFirst().message().body()).metadata().bytes()).containsExactly(7);
     assertThat(gossip.facts(0)).containsExactly(7);
     assertThat(gossip.stats().messagesSent()).isEqualTo(1);
     assertThat(gossip.stats().bytesSent())
@@ -434,9 +437,9 @@ class GossipRulesTest {
   }
 
   @Test
-  void anUnknownRunGetsItsAckAndChangesNothing() {
-    hear(1, Rumour.alive(99, 1));
-    receive(99, new GossipMessage(0, new Ping(1, Facts.NONE), List.of(Rumour.dead(1, 0))));
+  void anUnknownMemberGetsAnAckAndChangesNothing() {
+    hear(1, Rumor.alive(99, 1));
+    receive(99, new GossipMessage(0, new Ping(1, Metadata.NONE), List.of(Rumor.dead(1, 0))));
     assertThat(sent(Ack.class)).extracting(Sent::to).containsExactly(99);
     assertThat(gossip.health(99)).isEqualTo(DEAD);
     assertThat(gossip.facts(99)).isEmpty();
@@ -445,7 +448,7 @@ class GossipRulesTest {
 
   @Test
   void theTableAddsAndRemovesMembers() {
-    hear(2, Rumour.suspect(1, 0, 2), Rumour.dead(3, 0));
+    hear(2, Rumor.suspect(1, 0, 2), Rumor.dead(3, 0));
     gossip.unreachable(1, nowMs);
     gossip.members(Set.of(2, 3, 20), nowMs);
     answering.add(20);
@@ -454,6 +457,6 @@ class GossipRulesTest {
     assertThat(List.of(gossip.health(1), gossip.health(3), gossip.health(20)))
         .containsExactly(DEAD, DEAD, ALIVE);
     assertThat(sent).extracting(Sent::to).containsOnly(2, 3, 20);
-    assertThat(rumoursSent()).noneMatch(rumour -> rumour.run() == 1);
+    assertThat(rumorsSent()).noneMatch(rumor -> rumor.run() == 1);
   }
 }

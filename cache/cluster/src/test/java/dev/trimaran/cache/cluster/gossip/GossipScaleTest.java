@@ -13,11 +13,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the protocol costs and how fast it finds a death, in virtual time. {@code
- * -Dgossip.members=1000} measures a larger cluster for longer, and prints a row for each loss.
+ * Measures the cost of the protocol and how fast it detects a crash, in virtual time. {@code
+ * -Dgossip.members=1000} measures a larger cluster for longer, and prints a row for each loss rate.
  *
- * <p>Each member has 64 bytes of facts that change every second. Bytes are those of the messages,
- * without the transport's. Members die silently, one after the other; no connection is refused.
+ * <p>Each member has 64 bytes of metadata that change every second. Byte counts exclude the
+ * overhead of the transport. Members crash silently, one after another, and no connection is
+ * refused.
  */
 class GossipScaleTest {
 
@@ -30,12 +31,12 @@ class GossipScaleTest {
 
   private final SimulatedGossip cluster = new SimulatedGossip(MEMBERS, 1);
 
-  /** The running members that somebody held to be dead at the end of a second. */
+  /** The running members that some member considered dead at the end of any second. */
   private final BitSet falselyDead = new BitSet();
 
   @ParameterizedTest
   @ValueSource(ints = {0, 5, 30})
-  void aDeathIsFoundAndLossKillsNobody(int lossPercent) {
+  void aCrashIsDetectedAndPacketLossCausesNoFalseDeaths(int lossPercent) {
     cluster.loss = lossPercent / 100.0;
     runSeconds(30);
     long bytes = -total(GossipStats::bytesSent);
@@ -80,7 +81,10 @@ class GossipScaleTest {
     }
   }
 
-  /** The times from a death to the first suspicion, the first verdict, and the last. */
+  /**
+   * The times from a crash to the first suspicion, and until the first and the last member declare
+   * it dead.
+   */
   private long[] kill(int victim) {
     cluster.stopped.add(victim);
     long first =
@@ -92,7 +96,7 @@ class GossipScaleTest {
 
   private void runSeconds(long seconds) {
     for (long second = 0; second < seconds; second++) {
-      byte[] facts = ByteBuffer.allocate(Gossip.MOST_FACTS_BYTES).putLong(cluster.nowMs).array();
+      byte[] facts = ByteBuffer.allocate(Gossip.MAX_METADATA_BYTES).putLong(cluster.nowMs).array();
       cluster.running().forEach(run -> cluster.member(run).facts(facts));
       cluster.run(1_000);
       for (int observer = 0; observer < MEMBERS; observer++) {

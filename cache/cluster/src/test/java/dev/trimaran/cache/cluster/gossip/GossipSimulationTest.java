@@ -13,7 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole clusters. {@code -Dseed=N} replays one run with random faults, {@code -Dseeds=N} more. */
+/**
+ * Simulates entire clusters. {@code -Dseed=N} replays one run with random faults, and {@code
+ * -Dseeds=N} sets the number of runs.
+ */
 class GossipSimulationTest {
 
   private static long suspicions(SimulatedGossip cluster) {
@@ -21,7 +24,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  void aCutBetweenTwoMembersAccusesNeither() {
+  void aPartitionBetweenTwoMembersAccusesNeither() {
     SimulatedGossip cluster = new SimulatedGossip(3, 1);
     cluster.isCut = (from, to) -> from + to == 1;
     cluster.run(60_000);
@@ -44,7 +47,7 @@ class GossipSimulationTest {
 
   @ParameterizedTest
   @CsvSource({"2, 1", "3, 1", "5, 2", "20, 1", "20, 10"})
-  void aHealedCutRevivesBothSidesAndKillsNobodyWithinOne(int members, int side) {
+  void aHealedPartitionRevivesBothSidesWithoutFalseDeaths(int members, int side) {
     for (long cutMs : List.of(30_000L, 300_000L)) {
       SimulatedGossip cluster = new SimulatedGossip(members, 1);
       cluster.isCut = (from, to) -> (from < side) != (to < side);
@@ -64,7 +67,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  void aNewMemberLearnsOfEarlierDeathsAndOfAllFacts() {
+  void aNewMemberLearnsOfEarlierCrashesAndAllMetadata() {
     SimulatedGossip cluster = new SimulatedGossip(30, 1);
     cluster.member(1).facts(new byte[] {1});
     cluster.stopped.add(0);
@@ -104,7 +107,10 @@ class GossipSimulationTest {
         .hasMessageContaining("a killed member stays dead");
   }
 
-  /** Member 0 is killed first, so it never refutes. Then faults come and go, and all heals. */
+  /**
+   * Kills member 0, which therefore never refutes. Then injects random faults, and finally heals
+   * them all.
+   */
   private static List<GossipStats> runWithFaults(long seed, GossipBug bug) {
     Randomness random = new SeededRandomness(~seed);
     SimulatedGossip cluster = new SimulatedGossip(3 + random.nextInt(10), seed, bug);

@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** Members with the run ids 0, 1, 2 and so on, in virtual time, on a network with faults. */
+/** Simulates members with the run IDs 0, 1, 2 and so on, in virtual time, on a faulty network. */
 final class SimulatedGossip {
 
   static final int TICK_MS = 20;
@@ -58,14 +58,14 @@ final class SimulatedGossip {
     running().forEach(run -> member(run).members(table, nowMs));
   }
 
-  /** Ends a process, and takes it out of the table. */
+  /** Stops a member and removes it from the table. */
   void remove(int run) {
     stopped.add(run);
     table.remove(run);
     join(0);
   }
 
-  /** Lets all stopped members of the table go on. */
+  /** Resumes all stopped members that are still in the table. */
   void resume() {
     stopped.removeAll(table);
     join(0);
@@ -79,7 +79,7 @@ final class SimulatedGossip {
     return IntStream.range(0, members.size()).filter(run -> !stopped.contains(run));
   }
 
-  /** How many running members see a member in some health. */
+  /** Returns how many running members see the given member in the given health. */
   long seeing(int run, Health health) {
     return running().filter(other -> member(other).health(run) == health).count();
   }
@@ -101,7 +101,7 @@ final class SimulatedGossip {
     }
   }
 
-  /** Delivers the packets of the next 20 ms, then all running members tick. */
+  /** Delivers the packets of the next 20 ms, and then ticks all running members. */
   void step() {
     long endMs = nowMs + TICK_MS;
     while (!packets.isEmpty() && packets.element().dueMs() <= endMs) {
@@ -129,15 +129,15 @@ final class SimulatedGossip {
     }
   }
 
-  /** Runs until something holds, and returns how long that took. */
+  /** Runs until the condition holds, and returns how long that took. */
   long runUntil(String what, long limitMs, BooleanSupplier holds) {
-    long beganMs = nowMs;
+    long startedMs = nowMs;
     while (!holds.getAsBoolean()) {
-      if (nowMs - beganMs >= limitMs) {
+      if (nowMs - startedMs >= limitMs) {
         throw new AssertionError("not within " + limitMs + " ms of virtual time: " + what);
       }
       step();
     }
-    return nowMs - beganMs;
+    return nowMs - startedMs;
   }
 }

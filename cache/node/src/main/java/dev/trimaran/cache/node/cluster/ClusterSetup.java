@@ -7,13 +7,13 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a cache a node of a cluster.
+ * The settings that make a cache a member of a cluster.
  *
- * @param clusterListen where clients of Redis Cluster connect; its port is not 0
- * @param busListen where other nodes connect
- * @param secret that all nodes share; may be empty on loopback
- * @param group null for a node that is no voter
- * @param faults knows other nodes by the addresses of their buses
+ * @param clusterListen the address for Redis Cluster clients; its port must not be 0
+ * @param busListen the address that other nodes connect to
+ * @param secret the secret that all nodes share; it may be empty only on a loopback address
+ * @param group the Raft group that stores the ownership table, or null if the node is not a voter
+ * @param faults the injected network faults, which identify other nodes by their bus addresses
  */
 public record ClusterSetup(
     NodeSettings node,

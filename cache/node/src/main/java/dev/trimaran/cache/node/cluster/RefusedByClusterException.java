@@ -2,7 +2,9 @@ package dev.trimaran.cache.node.cluster;
 
 import java.io.IOException;
 
-/** A node cannot be part of its cluster, and has stopped; the message has the remedy. */
+/**
+ * Signals that a node has stopped because it cannot join its cluster. The message says what to do.
+ */
 public final class RefusedByClusterException extends IOException {
 
   private static final long serialVersionUID = 1;

@@ -2,22 +2,22 @@ package dev.trimaran.cache.node.cluster;
 
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 
-/** The port to the Raft group that keeps the ownership table; only voters have one. */
+/** The Raft group that stores the ownership table. Only voters have access to it. */
 public interface TableGroup {
 
-  /** Called on any thread; it must not wait. */
+  /** Receives the events of the group. It may be called on any thread, and must not block. */
   interface Listener {
 
-    /** The table after the commands that are committed; a call may stand for several. */
+    /** Called with the latest committed table. Intermediate tables may be skipped. */
     void changed(OwnershipTable table);
 
-    /** This node has become the group's leader, or has ceased to be. */
-    void leads(boolean is);
+    /** Called when this node becomes, or stops being, the group's leader. */
+    void leads(boolean isLeader);
   }
 
-  /** Sets the listener, and tells it the present state at once. */
+  /** Sets the listener, and immediately calls it with the current state. */
   void listen(Listener listener);
 
-  /** Proposes the bytes of a {@code TableCommand}; never waits. The command may be lost. */
+  /** Proposes an encoded {@code TableCommand} without blocking. The proposal may be lost. */
   void propose(byte[] command);
 }

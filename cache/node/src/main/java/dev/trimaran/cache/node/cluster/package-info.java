@@ -1,4 +1,4 @@
-/** What a program gives a cache to make it a node of a cluster, and what it gets back. */
+/** The types with which a program runs a cache as a cluster member and reads its status. */
 @NullMarked
 package dev.trimaran.cache.node.cluster;
 

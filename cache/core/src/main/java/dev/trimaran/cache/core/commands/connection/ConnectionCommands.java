@@ -81,7 +81,7 @@ public final class ConnectionCommands {
               .arity(1)
               .flags(LOADING, STALE, FAST)
               .group(Group.CLUSTER, "3.0.0")
-              .docs("Has no effect. Accepted only on the cluster port.", "")
+              .docs("Enables or disables reads at a replica. Only on the cluster port.", "")
               .build(ConnectionCommands::clusterNoOp));
     }
     table.add(

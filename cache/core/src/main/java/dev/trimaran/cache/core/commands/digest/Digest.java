@@ -15,45 +15,48 @@ import dev.trimaran.cache.core.store.packed.View;
 import java.util.HexFormat;
 
 /**
- * A digest of values, the same as Redis's of the same values. Two steps make it: what has no order
- * is <em>added</em>, so that any order gives the same; what has one is <em>mixed</em> in. Deadlines
- * count by being there, not by their time.
+ * A digest of values that equals the result of Redis's {@code DEBUG DIGEST} for the same values.
+ *
+ * <p>It is built from two operations. <em>Adding</em> combines a SHA-1 hash by XOR, so the order
+ * does not matter; it is used for the elements of sets and hashes, and for keys. <em>Mixing</em>
+ * adds and then hashes the result again, so the order matters; it is used for lists and streams.
+ * The digest covers whether a key has a TTL, but not its expiry time.
  */
 public final class Digest {
 
-  private static final int VISITED_AT_ONCE = 1024;
+  private static final int SCAN_BATCH = 1024;
   private static final byte[] EXPIRES = "!!expire!!".getBytes(US_ASCII);
   private static final byte[] FIELD_EXPIRES = "!!hexpire!!".getBytes(US_ASCII);
 
   private final Sha1 sha1 = new Sha1();
   private final byte[] sum = new byte[Sha1.BYTES];
 
-  /** Of no value: zeros. */
+  /** Creates an empty digest, which consists of zeros. */
   public Digest() {}
 
-  /** Of all databases; in a cluster, of all that the node holds. */
+  /** Returns the digest of all databases. On a cluster node, it includes the replicas. */
   public static Digest of(Databases databases) {
-    Digest whole = new Digest();
+    Digest total = new Digest();
     for (int number = 0; number < databases.count(); number++) {
       Keyspace keys = databases.database(number);
 
-      boolean[] any = {false};
+      boolean[] hasKeys = {false};
       long cursor = 0;
       do {
         cursor =
             keys.scanAll(
                 cursor,
-                VISITED_AT_ONCE,
+                SCAN_BATCH,
                 place -> {
-                  if (!any[0]) {
-                    any[0] = true;
-                    whole.mix(keys.number());
+                  if (!hasKeys[0]) {
+                    hasKeys[0] = true;
+                    total.mix(keys.number());
                   }
-                  whole.add(entry(keys, place));
+                  total.add(entry(keys, place));
                 });
       } while (cursor != 0);
     }
-    return whole;
+    return total;
   }
 
   private static Digest entry(Keyspace keys, long place) {
@@ -62,10 +65,10 @@ public final class Digest {
     return entry.value(keys, place);
   }
 
-  /** Goes on with a value. */
+  /** Includes the value of an entry in this digest, and returns this digest. */
   public Digest value(Keyspace keys, long place) {
     ValueType type = keys.type(place);
-    mix(number(type));
+    mix(typeCode(type));
     switch (type) {
       case STRING -> mix(keys.array(place), keys.offset(place), keys.length(place));
       case LIST -> ((ListValue) keys.collection(place)).forEach(this::mix);
@@ -82,8 +85,8 @@ public final class Digest {
     return this;
   }
 
-  /** By which Redis knows a type. */
-  private static int number(ValueType type) {
+  /** Returns Redis's code for a type. */
+  private static int typeCode(ValueType type) {
     return switch (type) {
       case STRING -> 0;
       case LIST -> 1;
@@ -117,7 +120,7 @@ public final class Digest {
     });
   }
 
-  /** Only the entries count, as in Redis: neither the last id nor the groups. */
+  /** As in Redis, only a stream's entries are included, not its last ID or its consumer groups. */
   private void stream(StreamValue stream) {
     View text = new View();
     stream.forEach(
@@ -151,7 +154,7 @@ public final class Digest {
     System.arraycopy(sha1.digest(sum, 0, sum.length), 0, sum, 0, sum.length);
   }
 
-  /** 40 lower-case hexadecimal digits. */
+  /** Returns the digest as 40 lower-case hexadecimal digits. */
   @Override
   public String toString() {
     return HexFormat.of().formatHex(sum);

@@ -4,42 +4,43 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * SHA-1 (FIPS 180-4), written out since the core uses no provider of the platform. For comparing
- * data sets and naming scripts, not for secrets.
+ * SHA-1 (FIPS 180-4). It is implemented here because the core does not use the platform's security
+ * providers. It serves to compare data sets and to name scripts, and must not be used for security.
+ * An instance is not thread-safe.
  */
 public final class Sha1 {
 
   static final int BYTES = 20;
-  private static final int BLOCK = 64;
+  private static final int BLOCK_BYTES = 64;
 
   private final int[] words = new int[80];
   private final int[] hash = new int[BYTES / Integer.BYTES];
 
-  /** The digest of some bytes, as 40 hexadecimal digits. */
+  /** Returns the digest as 40 hexadecimal digits. */
   public String hex(byte[] array, int offset, int length) {
     return HexFormat.of().formatHex(digest(array, offset, length));
   }
 
-  /** The digest of some bytes. */
+  /** Returns the digest as 20 bytes. */
   byte[] digest(byte[] array, int offset, int length) {
     hash[0] = 0x67452301;
     hash[1] = 0xEFCDAB89;
     hash[2] = 0x98BADCFE;
     hash[3] = 0x10325476;
     hash[4] = 0xC3D2E1F0;
-    int whole = length - length % BLOCK;
-    for (int at = 0; at < whole; at += BLOCK) {
+    int fullBlockBytes = length - length % BLOCK_BYTES;
+    for (int at = 0; at < fullBlockBytes; at += BLOCK_BYTES) {
       compress(array, offset + at);
     }
-    int rest = length - whole;
-    byte[] tail = new byte[rest + 9 > BLOCK ? 2 * BLOCK : BLOCK];
-    System.arraycopy(array, offset + whole, tail, 0, rest);
+    int rest = length - fullBlockBytes;
+    byte[] tail = new byte[rest + 9 > BLOCK_BYTES ? 2 * BLOCK_BYTES : BLOCK_BYTES];
+    System.arraycopy(array, offset + fullBlockBytes, tail, 0, rest);
     tail[rest] = (byte) 0x80;
     long bits = 8L * length;
     for (int i = 0; i < Long.BYTES; i++) {
       tail[tail.length - 1 - i] = (byte) (bits >>> (8 * i));
     }
-    for (int at = 0; at < tail.length; at += BLOCK) {
+    for (int at = 0; at < tail.length; at += BLOCK_BYTES) {
       compress(tail, at);
     }
     byte[] digest = new byte[BYTES];
@@ -51,7 +52,7 @@ public final class Sha1 {
 
   private void compress(byte[] array, int from) {
     Arrays.fill(words, 0);
-    for (int i = 0; i < BLOCK; i++) {
+    for (int i = 0; i < BLOCK_BYTES; i++) {
       words[i / 4] |= (array[from + i] & 0xFF) << (24 - 8 * (i % 4));
     }
     for (int i = 16; i < words.length; i++) {
@@ -77,7 +78,7 @@ public final class Sha1 {
     hash[4] += e;
   }
 
-  /** The function of a round and its constant. */
+  /** Returns the sum of the logical function and the constant of round {@code i}. */
   private static int round(int i, int b, int c, int d) {
     if (i < 20) {
       return (b & c | ~b & d) + 0x5A827999;

@@ -1,4 +1,4 @@
-/** Digests of values and of whole data sets, by which two servers can be compared. */
+/** Digests of values and of entire data sets, which are used to compare two servers or replicas. */
 @NullMarked
 package dev.trimaran.cache.core.commands.digest;
 
