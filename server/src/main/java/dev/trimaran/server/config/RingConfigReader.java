@@ -67,22 +67,26 @@ final class RingConfigReader {
     RingAddresses addresses = new RingAddresses(settings, parser, name, voters);
     NodeSettings node =
         new NodeSettings(
-            new NodeFacts(
-                name,
-                addresses.plain().toString(),
-                addresses.cluster().toString(),
-                addresses.bus().toString(),
-                settings.text(Setting.CACHE_ZONE),
-                (int) parser.number(Setting.CACHE_WEIGHT, 1, NodeFacts.MOST_WEIGHT),
-                !voters.isEmpty(),
-                NodeFacts.RELEASE),
-            new RingShape(new Slots(vnodes), copies, Math.max(1, voters.size())),
-            addresses.seeds().stream().map(HostPort::toString).toList(),
-            rules(copies),
-            new Consistency(
-                level(Setting.CACHE_WRITE_CONSISTENCY, Set.of("one", "quorum", "all")),
-                level(Setting.CACHE_READ_CONSISTENCY, Set.of("one", "quorum"))),
-            parser.oneOf(Setting.CACHE_DISCARD_DATA, Set.of("true", "false")).equals("true"));
+                new NodeFacts(
+                    name,
+                    addresses.plain().toString(),
+                    addresses.cluster().toString(),
+                    addresses.bus().toString(),
+                    settings.text(Setting.CACHE_ZONE),
+                    (int) parser.number(Setting.CACHE_WEIGHT, 1, NodeFacts.MOST_WEIGHT),
+                    !voters.isEmpty(),
+                    NodeFacts.RELEASE),
+                new RingShape(new Slots(vnodes), copies, Math.max(1, voters.size())),
+                addresses.seeds().stream().map(HostPort::toString).toList(),
+                rules(copies),
+                new Consistency(
+                    level(Setting.CACHE_WRITE_CONSISTENCY, Set.of("one", "quorum", "all")),
+                    level(Setting.CACHE_READ_CONSISTENCY, Set.of("one", "quorum"))),
+                parser.oneOf(Setting.CACHE_DISCARD_DATA, Set.of("true", "false")).equals("true"))
+            .withPartialRestore(
+                parser
+                    .oneOf(Setting.CACHE_RESTORE_PARTIAL, Set.of("true", "false"))
+                    .equals("true"));
     return Optional.of(
         new ServerConfig.Ring(
             node, addresses.clusterListen(), addresses.busListen(), secret(addresses.busListen())));

@@ -325,6 +325,12 @@ public enum Setting {
       "one",
       "Consistency level for reads, unless a client selects another level. It determines how many"
           + " replicas must confirm a read: one or quorum."),
+  CACHE_RESTORE_PARTIAL(
+      "cache.restore-partial",
+      "cache-restore-partial",
+      "false",
+      "Restores a cluster's backup even if its snapshots lack some virtual nodes, which then start"
+          + " empty. Without this flag, the restore waits for the missing snapshots."),
   CACHE_DISCARD_DATA(
       "cache.discard-data",
       "cache-discard-data",
@@ -510,6 +516,7 @@ public enum Setting {
   boolean isSwitch() {
     return this == SECURITY_INSECURE_BIND
         || this == CHAOS
+        || this == CACHE_RESTORE_PARTIAL
         || this == CACHE_APPEND_ONLY
         || this == CACHE_DISCARD_DATA;
   }
