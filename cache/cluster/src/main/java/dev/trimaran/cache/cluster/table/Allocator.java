@@ -7,37 +7,37 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Decides which nodes should hold each virtual node. The virtual nodes are equal and are assigned,
- * not drawn: strategy 3 of Dynamo (DeCandia and others, SOSP 2007, section 6.2).
+ * Decides which nodes should store each virtual node. Virtual nodes have equal size and are
+ * assigned explicitly, as in strategy 3 of Dynamo (DeCandia et al., SOSP 2007, section 6.2).
  *
- * <p>A plan grows out of the one before, so that little data moves:
+ * <p>Each plan is derived from the previous plan, so that little data moves:
  *
  * <ol>
- *   <li>Holders that are still there keep their places, as far as the zones allow.
- *   <li>The emptiest nodes fill the open places.
- *   <li>Each new node takes copies from the fullest ones, until no move makes the shares more even.
- *   <li>Holders swap the primary's role until the primaries are even too, which moves no data.
+ *   <li>Remaining nodes keep their replicas, as far as the zones allow.
+ *   <li>The least loaded nodes receive the unassigned replicas.
+ *   <li>New nodes take replicas from the most loaded nodes, until no move improves the balance.
+ *   <li>Replicas swap the primary role until primaries are balanced too, which moves no data.
  * </ol>
  *
- * <p>Zones come before shares: where two zones hold two copies, a node that is alone in its zone
- * holds everything. A node without a zone counts as a zone of its own.
+ * <p>Zones take precedence over balance. With two zones and two replicas, a node that is alone in
+ * its zone stores everything. A node without a zone counts as a zone of its own.
  */
 public final class Allocator {
 
   private Allocator() {}
 
   /**
-   * The next plan. It depends on the arguments alone, not on the order of {@code nodes}, and
-   * planning again changes nothing.
+   * Returns the next plan. The result is deterministic, does not depend on the order of {@code
+   * nodes}, and does not change if it is planned again.
    *
-   * <p>A single virtual node has no shares to even out, so its holders stay wherever they are. Open
-   * places go to nodes in the order of their names, first to those in zones without a copy.
+   * <p>An unsharded cluster has nothing to balance, so its replicas stay where they are. Unassigned
+   * replicas go to nodes in the order of their names, preferring zones without a replica.
    *
-   * @param before the holders of each virtual node, the primary first; a list may be empty, or name
-   *     nodes that are gone
-   * @param nodes all that should have a share, each name once
-   * @param copies how many nodes should hold a virtual node, its primary included
-   * @return for each virtual node {@code min(copies, nodes)} names, the preferred primary first
+   * @param before the previous plan; a list may be empty, or name nodes that have left
+   * @param nodes the nodes that should store data, with unique names
+   * @param copies the replication factor, which includes the primary
+   * @return for each virtual node, {@code min(copies, nodes)} names with the preferred primary
+   *     first
    */
   public static List<List<String>> plan(
       List<List<String>> before, Collection<NodeFacts> nodes, int copies) {
@@ -48,8 +48,8 @@ public final class Allocator {
     List<NodeFacts> byName = nodes.stream().sorted(Comparator.comparing(NodeFacts::name)).toList();
     List<List<String>> start = before;
     if (before.size() > 1 && before.stream().allMatch(List::isEmpty)) {
-      // A new ring grows node by node. Runs of a full share each would pair the nodes off, and the
-      // death of one would double the load of its partner.
+      // Add the nodes of a new cluster one by one. Contiguous shares would pair the nodes, and the
+      // failure of one node would double the load of its partner.
       for (int count = 1; count < byName.size(); count++) {
         start = next(start, byName.subList(0, count), copies);
       }
@@ -64,69 +64,72 @@ public final class Allocator {
       draft.fillByName();
     } else {
       draft.fillByShare();
-      Levelling.amongLoaded(draft, new FreeCopies(draft));
-      Levelling.amongAll(draft, new Copies(draft));
+      Levelling.amongLoaded(draft, new FreeReplicas(draft));
+      Levelling.amongAll(draft, new Replicas(draft));
       Levelling.amongAll(draft, new Primaries(draft));
     }
     return draft.names();
   }
 
-  /** A holder gives its copy to a node that has none. */
-  private static class Copies implements Levelling.Load {
+  /** Moves a replica to a node that does not store that virtual node. */
+  private static class Replicas implements Levelling.Load {
 
     final DraftPlan draft;
 
-    Copies(DraftPlan draft) {
+    Replicas(DraftPlan draft) {
       this.draft = draft;
     }
 
     @Override
     public int of(int node) {
-      return draft.copiesOf(node);
+      return draft.replicasOf(node);
     }
 
     @Override
-    public boolean mayPass(int vnode, int place, int taker) {
-      return draft.fits(vnode, place, taker);
+    public boolean mayPass(int vnode, int place, int receiver) {
+      return draft.fits(vnode, place, receiver);
     }
 
-    /** Each term outweighs all that follow it. */
+    /** The factors are chosen so that each term outweighs all terms after it. */
     @Override
-    public int appeal(int vnode, int place, int taker) {
-      int giver = draft.holder(vnode, place);
-      return 54 * savedTransfers(vnode, place, taker)
+    public int score(int vnode, int place, int receiver) {
+      int donor = draft.nodeAt(vnode, place);
+      return 54 * savedTransfers(vnode, place, receiver)
           + (place > 0 ? 27 : 0)
-          + 9 * draft.neighboursAlike(vnode, place, taker)
-          + 3 * draft.neighboursHeld(vnode, taker)
-          - draft.neighboursHeld(vnode, giver);
+          + 9 * draft.neighborsAlike(vnode, place, receiver)
+          + 3 * draft.neighborsHeld(vnode, receiver)
+          - draft.neighborsHeld(vnode, donor);
     }
 
-    /** 1 if the move spares a transfer of data, -1 if it causes one, else 0. */
-    int savedTransfers(int vnode, int place, int taker) {
-      return (draft.hasData(vnode, taker) ? 1 : 0)
-          - (draft.hasData(vnode, draft.holder(vnode, place)) ? 1 : 0);
+    /** Returns 1 if the move saves a data transfer, -1 if it causes one, and otherwise 0. */
+    int savedTransfers(int vnode, int place, int receiver) {
+      return (draft.hasData(vnode, receiver) ? 1 : 0)
+          - (draft.hasData(vnode, draft.nodeAt(vnode, place)) ? 1 : 0);
     }
 
     @Override
-    public void pass(int vnode, int place, int taker) {
-      draft.put(vnode, place, taker);
+    public void pass(int vnode, int place, int receiver) {
+      draft.put(vnode, place, receiver);
     }
   }
 
-  /** The moves of copies that cause no further transfer, such as those of a leaver's share. */
-  private static final class FreeCopies extends Copies {
+  /**
+   * Allows only moves that cause no additional transfer, such as those of a removed node's
+   * replicas.
+   */
+  private static final class FreeReplicas extends Replicas {
 
-    FreeCopies(DraftPlan draft) {
+    FreeReplicas(DraftPlan draft) {
       super(draft);
     }
 
     @Override
-    public boolean mayPass(int vnode, int place, int taker) {
-      return savedTransfers(vnode, place, taker) >= 0 && super.mayPass(vnode, place, taker);
+    public boolean mayPass(int vnode, int place, int receiver) {
+      return savedTransfers(vnode, place, receiver) >= 0 && super.mayPass(vnode, place, receiver);
     }
   }
 
-  /** A primary gives its role to another holder. */
+  /** Moves the primary role to another replica. */
   private record Primaries(DraftPlan draft) implements Levelling.Load {
 
     @Override
@@ -135,24 +138,24 @@ public final class Allocator {
     }
 
     @Override
-    public boolean mayPass(int vnode, int place, int taker) {
-      return place == 0 && draft.placeOf(vnode, taker) > 0;
+    public boolean mayPass(int vnode, int place, int receiver) {
+      return place == 0 && draft.placeOf(vnode, receiver) > 0;
     }
 
-    /** Few handovers count most, then few ranges in CLUSTER SLOTS. */
+    /** Minimizes the number of handovers first, and then the number of ranges in CLUSTER SLOTS. */
     @Override
-    public int appeal(int vnode, int place, int taker) {
-      int giver = draft.holder(vnode, 0);
+    public int score(int vnode, int place, int receiver) {
+      int donor = draft.nodeAt(vnode, 0);
       int savedHandovers =
-          (draft.wasPrimary(vnode, taker) ? 1 : 0) - (draft.wasPrimary(vnode, giver) ? 1 : 0);
+          (draft.wasPrimary(vnode, receiver) ? 1 : 0) - (draft.wasPrimary(vnode, donor) ? 1 : 0);
       return 5 * savedHandovers
-          + draft.neighboursLed(vnode, taker)
-          - draft.neighboursLed(vnode, giver);
+          + draft.neighborsLed(vnode, receiver)
+          - draft.neighborsLed(vnode, donor);
     }
 
     @Override
-    public void pass(int vnode, int place, int taker) {
-      draft.makePrimary(vnode, taker);
+    public void pass(int vnode, int place, int receiver) {
+      draft.makePrimary(vnode, receiver);
     }
   }
 }

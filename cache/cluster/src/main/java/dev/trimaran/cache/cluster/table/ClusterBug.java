@@ -1,6 +1,6 @@
 package dev.trimaran.cache.cluster.table;
 
-/** Mistakes that a test can switch on, to prove that the simulation finds them. */
+/** Bugs that a test can enable, to prove that the simulation finds them. */
 public enum ClusterBug {
   /** The ID that {@code $} stands for counts before a quorum has the stream's last entry. */
   POSITION_BEFORE_QUORUM,
@@ -28,9 +28,9 @@ public enum ClusterBug {
   EFFECT_WITHOUT_ITS_ENTRY,
   /** The reply to a write that has changed nothing does not wait. */
   NO_CHANGE_DOES_NOT_WAIT,
-  /** A primary counts its two seconds from when it has read an answer. */
+  /** A primary's lease starts when it reads the answer to a probe, not when it sent the probe. */
   LEASE_FROM_THE_ANSWER,
-  /** A virtual node is opened anew while a member of its set is only silent. */
+  /** A virtual node reopens while an unreachable in-sync replica may still be serving. */
   OPENED_WHILE_SILENT,
   /** A starting node serves clients before it has the users and the password of its cluster. */
   SERVES_BEFORE_USERS_ARE_KNOWN,
@@ -38,7 +38,7 @@ public enum ClusterBug {
   ONLY_COPY_GIVEN_UP,
   /** A returning node lets a resync overwrite data that the cluster has given up. */
   ABANDONED_DATA_ERASED,
-  /** A copy removes entries by its own clock, and evicts. */
+  /** A replica expires keys by its own clock, and evicts keys. */
   COPY_REMOVES,
   /** A restore keeps outdated replicas along with the newest ones. */
   RESTORE_KEEPS_OUTDATED,
@@ -46,6 +46,6 @@ public enum ClusterBug {
   RESTORE_DOES_NOT_WAIT,
   /** A member acknowledges although it was fenced. */
   FENCED_ACKNOWLEDGES,
-  /** The first member that answers takes over, not the most advanced. */
+  /** A failover chooses any fenced replica instead of the most advanced one. */
   ANY_MEMBER_TAKES_OVER
 }

@@ -8,37 +8,39 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A plan while the {@link Allocator} works on it. Nodes are numbers, in the order of their names.
- * Each virtual node has one place for each copy, and place 0 is the primary's.
+ * A mutable plan on which the {@link Allocator} works. Nodes are numbered in the order of their
+ * names. Each virtual node has one <em>place</em> for each replica, and place 0 is the primary.
  */
 final class DraftPlan {
 
-  /** Stands for no node. */
+  /** Marks an unassigned place, or the absence of a node. */
   static final int NONE = -1;
 
   private final List<NodeFacts> nodes;
 
-  /** By node: the first node of its zone. */
+  /** For each node, the number of the first node in its zone. */
   private final int[] zones;
 
-  /** How many holders of a virtual node may repeat a zone: 0 where there are enough zones. */
+  /**
+   * How many replicas of a virtual node may share a zone with another; 0 if there are enough zones.
+   */
   private final int allowedRepeats;
 
   private final int totalWeight;
 
-  /** By virtual node: those holders of the plan before that are still there. */
+  /** For each virtual node, the remaining nodes that stored it in the previous plan. */
   private final int[][] earlier;
 
-  /** By virtual node and place. No node has two places of one virtual node. */
-  private final int[][] holders;
+  /** The node at each place of each virtual node. No node has two places of one virtual node. */
+  private final int[][] assigned;
 
-  /** By node: how many places it has in {@link #holders}. */
-  private final int[] copies;
+  /** For each node, the number of replicas that it has in {@link #assigned}. */
+  private final int[] replicas;
 
-  /** By node: how many places 0 it has in {@link #holders}. */
+  /** For each node, the number of primaries that it has in {@link #assigned}. */
   private final int[] primaries;
 
-  /** A draft in which all places are open. */
+  /** Creates a draft in which all places are unassigned. */
   DraftPlan(List<List<String>> before, List<NodeFacts> nodes, int places) {
     this.nodes = nodes;
     Map<String, Integer> numbers = new HashMap<>();
@@ -54,12 +56,12 @@ final class DraftPlan {
     allowedRepeats = Math.max(0, places - (int) Arrays.stream(zones).distinct().count());
     totalWeight = nodes.stream().mapToInt(NodeFacts::weight).sum();
     earlier = new int[before.size()][];
-    holders = new int[before.size()][places];
-    for (int vnode = 0; vnode < holders.length; vnode++) {
+    assigned = new int[before.size()][places];
+    for (int vnode = 0; vnode < assigned.length; vnode++) {
       earlier[vnode] = numbered(before.get(vnode), numbers);
-      Arrays.fill(holders[vnode], NONE);
+      Arrays.fill(assigned[vnode], NONE);
     }
-    copies = new int[zones.length];
+    replicas = new int[zones.length];
     primaries = new int[zones.length];
   }
 
@@ -70,14 +72,15 @@ final class DraftPlan {
         .toArray();
   }
 
-  /** Fills the only virtual node: with its holders, then from other zones, then with anybody. */
+  /** Assigns the only virtual node to its previous nodes, then to other zones, then to any node. */
   void fillByName() {
     for (int node : earlier[0]) {
       append(0, node);
     }
     for (int node = 0; node < nodes(); node++) {
       int zone = zones[node];
-      if (Arrays.stream(holders[0]).noneMatch(holder -> holder != NONE && zones[holder] == zone)) {
+      if (Arrays.stream(assigned[0])
+          .noneMatch(current -> current != NONE && zones[current] == zone)) {
         append(0, node);
       }
     }
@@ -86,7 +89,9 @@ final class DraftPlan {
     }
   }
 
-  /** Fills all places: with the holders that the zones allow to stay, then with emptier nodes. */
+  /**
+   * Assigns all places, first to previous nodes as the zones allow, then to the least loaded nodes.
+   */
   void fillByShare() {
     for (int vnode = 0; vnode < vnodes(); vnode++) {
       for (int node : earlier[vnode]) {
@@ -98,22 +103,25 @@ final class DraftPlan {
     }
     for (int vnode = 0; vnode < vnodes(); vnode++) {
       for (int place = 0; place < places(); place++) {
-        if (holders[vnode][place] == NONE) {
-          put(vnode, place, filler(vnode, place));
+        if (assigned[vnode][place] == NONE) {
+          put(vnode, place, bestNodeFor(vnode, place));
         }
       }
     }
   }
 
-  /** The emptiest node that fits; a neighbour comes first while it has less than its share. */
-  private int filler(int vnode, int place) {
+  /**
+   * Returns the least loaded eligible node, preferring one with an adjacent range and spare
+   * capacity.
+   */
+  private int bestNodeFor(int vnode, int place) {
     int best = NONE;
     boolean bestExtends = false;
     for (int node = 0; node < nodes(); node++) {
       if (fits(vnode, place, node)) {
         boolean hasRoom =
-            (copies[node] + 1L) * totalWeight <= (long) vnodes() * places() * weight(node);
-        boolean extendsRun = hasRoom && neighboursHeld(vnode, node) > 0;
+            (replicas[node] + 1L) * totalWeight <= (long) vnodes() * places() * weight(node);
+        boolean extendsRun = hasRoom && neighborsHeld(vnode, node) > 0;
         if (best == NONE || (extendsRun == bestExtends ? isEmptier(node, best) : extendsRun)) {
           best = node;
           bestExtends = extendsRun;
@@ -124,7 +132,7 @@ final class DraftPlan {
   }
 
   private boolean isEmptier(int node, int other) {
-    return (2 * copies[node] + 1) * weight(other) < (2 * copies[other] + 1) * weight(node);
+    return (2 * replicas[node] + 1) * weight(other) < (2 * replicas[other] + 1) * weight(node);
   }
 
   private void append(int vnode, int node) {
@@ -134,18 +142,20 @@ final class DraftPlan {
     }
   }
 
-  /** Whether a node may take a place: it has none there yet, and the zones stay spread. */
+  /**
+   * Returns whether a node may take a place without duplicating a node or, if avoidable, a zone.
+   */
   boolean fits(int vnode, int place, int node) {
-    int[] row = holders[vnode];
+    int[] row = assigned[vnode];
     int repeats = 0;
     for (int i = 0; i < row.length; i++) {
       if (row[i] == node) {
         return false;
       }
-      int holder = i == place ? node : row[i];
-      for (int j = 0; j < i && holder != NONE; j++) {
+      int current = i == place ? node : row[i];
+      for (int j = 0; j < i && current != NONE; j++) {
         int other = j == place ? node : row[j];
-        if (other != NONE && zones[other] == zones[holder]) {
+        if (other != NONE && zones[other] == zones[current]) {
           repeats++;
           break;
         }
@@ -154,22 +164,22 @@ final class DraftPlan {
     return repeats <= allowedRepeats;
   }
 
-  /** Gives a place to a node, and takes it from its holder. */
+  /** Assigns a place to a node, replacing the current node if there is one. */
   void put(int vnode, int place, int node) {
     int led = place == 0 ? 1 : 0;
-    int holder = holders[vnode][place];
-    if (holder != NONE) {
-      copies[holder]--;
-      primaries[holder] -= led;
+    int current = assigned[vnode][place];
+    if (current != NONE) {
+      replicas[current]--;
+      primaries[current] -= led;
     }
-    holders[vnode][place] = node;
-    copies[node]++;
+    assigned[vnode][place] = node;
+    replicas[node]++;
     primaries[node] += led;
   }
 
-  /** A holder swaps places with the primary. */
+  /** Swaps the places of a replica and the primary. */
   void makePrimary(int vnode, int node) {
-    put(vnode, placeOf(vnode, node), holders[vnode][0]);
+    put(vnode, placeOf(vnode, node), assigned[vnode][0]);
     put(vnode, 0, node);
   }
 
@@ -178,67 +188,69 @@ final class DraftPlan {
   }
 
   int vnodes() {
-    return holders.length;
+    return assigned.length;
   }
 
   int places() {
-    return holders[0].length;
+    return assigned[0].length;
   }
 
   int weight(int node) {
     return nodes.get(node).weight();
   }
 
-  int copiesOf(int node) {
-    return copies[node];
+  int replicasOf(int node) {
+    return replicas[node];
   }
 
   int primariesOf(int node) {
     return primaries[node];
   }
 
-  int holder(int vnode, int place) {
-    return holders[vnode][place];
+  int nodeAt(int vnode, int place) {
+    return assigned[vnode][place];
   }
 
-  /** The place of a node, or {@link #NONE}. */
+  /** Returns the place of a node, or {@link #NONE}. */
   int placeOf(int vnode, int node) {
-    return indexOf(holders[vnode], node);
+    return indexOf(assigned[vnode], node);
   }
 
-  /** Whether the plan before gave this virtual node to the node. */
+  /** Returns whether the previous plan assigned this virtual node to the node. */
   boolean hasData(int vnode, int node) {
     return indexOf(earlier[vnode], node) != NONE;
   }
 
-  /** Whether the node was primary in the plan before, or takes over from one that is gone. */
+  /**
+   * Returns whether the node was the primary in the previous plan, or succeeds one that has left.
+   */
   boolean wasPrimary(int vnode, int node) {
     return indexOf(earlier[vnode], node) == 0;
   }
 
-  /** How many of the two virtual nodes beside this one a node holds. */
-  int neighboursHeld(int vnode, int node) {
+  /** Returns how many of the two adjacent virtual nodes a node stores. */
+  int neighborsHeld(int vnode, int node) {
     return (vnode > 0 && placeOf(vnode - 1, node) != NONE ? 1 : 0)
         + (vnode + 1 < vnodes() && placeOf(vnode + 1, node) != NONE ? 1 : 0);
   }
 
-  /** How many of the two beside a virtual node have the holders that it gets by a move. */
-  int neighboursAlike(int vnode, int place, int taker) {
+  /** Returns how many of the two adjacent virtual nodes would have the same nodes after a move. */
+  int neighborsAlike(int vnode, int place, int receiver) {
     int alike = 0;
-    for (int beside = vnode - 1; beside <= vnode + 1; beside += 2) {
-      boolean same = beside >= 0 && beside < vnodes();
+    for (int adjacent = vnode - 1; adjacent <= vnode + 1; adjacent += 2) {
+      boolean same = adjacent >= 0 && adjacent < vnodes();
       for (int i = 0; same && i < places(); i++) {
-        same = placeOf(beside, i == place ? taker : holders[vnode][i]) != NONE;
+        same = placeOf(adjacent, i == place ? receiver : assigned[vnode][i]) != NONE;
       }
       alike += same ? 1 : 0;
     }
     return alike;
   }
 
-  /** How many of the two virtual nodes beside this one have a node as their primary. */
-  int neighboursLed(int vnode, int node) {
-    return (vnode > 0 && holders[vnode - 1][0] == node ? 1 : 0)
-        + (vnode + 1 < vnodes() && holders[vnode + 1][0] == node ? 1 : 0);
+  /** Returns how many of the two adjacent virtual nodes have this node as their primary. */
+  int neighborsLed(int vnode, int node) {
+    return (vnode > 0 && assigned[vnode - 1][0] == node ? 1 : 0)
+        + (vnode + 1 < vnodes() && assigned[vnode + 1][0] == node ? 1 : 0);
   }
 
   private static int indexOf(int[] row, int node) {
@@ -252,7 +264,7 @@ final class DraftPlan {
 
   List<List<String>> names() {
     List<List<String>> plan = new ArrayList<>();
-    for (int[] row : holders) {
+    for (int[] row : assigned) {
       plan.add(Arrays.stream(row).mapToObj(node -> nodes.get(node).name()).toList());
     }
     return List.copyOf(plan);

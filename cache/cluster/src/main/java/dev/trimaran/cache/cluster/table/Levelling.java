@@ -8,34 +8,34 @@ import java.util.Arrays;
 import java.util.Queue;
 
 /**
- * Moves load from full nodes to empty ones, one virtual node at a time.
+ * Moves load from the most loaded nodes to the least loaded nodes, one virtual node at a time.
  *
- * <p>Each step lowers the sum of {@code load * load / weight} over all nodes. So the steps end, and
- * they end at shares in proportion to the weights, rounded as Sainte-Laguë rounds seats. Where no
- * full node can give to the emptiest directly, load travels along a chain of nodes, of which only
- * the ends change their count: an augmenting path, as in a matching.
+ * <p>Each step lowers the sum of {@code load * load / weight} over all nodes. The algorithm
+ * therefore terminates, with shares proportional to the weights and rounded by the Sainte-Laguë
+ * method. If no direct move is possible, load moves along a chain of nodes in which only the two
+ * ends change their load. This is an augmenting path, as in bipartite matching.
  */
 final class Levelling {
 
-  /** What is evened out: copies or primaries. */
+  /** The quantity to balance: replicas or primaries. */
   interface Load {
 
-    /** How much of it a node has. */
+    /** Returns a node's current load. */
     int of(int node);
 
-    /** Whether the holder of a place may give one unit to the taker. */
-    boolean mayPass(int vnode, int place, int taker);
+    /** Returns whether the node at a place may pass one unit of load to the receiver. */
+    boolean mayPass(int vnode, int place, int receiver);
 
-    /** Among moves that even out as much, the one with the greatest appeal is made. */
-    int appeal(int vnode, int place, int taker);
+    /** Scores a move. Among moves that improve the balance equally, the highest score wins. */
+    int score(int vnode, int place, int receiver);
 
-    void pass(int vnode, int place, int taker);
+    void pass(int vnode, int place, int receiver);
   }
 
   private final DraftPlan draft;
   private final Load load;
 
-  /** By node: whether it takes part, and may still give or take. */
+  /** For each node, whether its load may still change. */
   private final boolean[] open;
 
   private Levelling(DraftPlan draft, Load load, boolean[] open) {
@@ -44,14 +44,14 @@ final class Levelling {
     this.open = open;
   }
 
-  /** Evens out a load among the nodes that have some of it. */
+  /** Balances a load among the nodes that already have some load. */
   static void amongLoaded(DraftPlan draft, Load load) {
     run(draft, load, loaded(draft, load));
   }
 
   /**
-   * Evens out a load among all nodes. Those without any come one by one: together they would take
-   * turns, and cut up each other's runs.
+   * Balances a load among all nodes. Nodes without load are added one by one, because together they
+   * would take turns and fragment the slot ranges.
    */
   static void amongAll(DraftPlan draft, Load load) {
     boolean[] takesPart = loaded(draft, load);
@@ -74,15 +74,17 @@ final class Levelling {
 
   private static void run(DraftPlan draft, Load load, boolean[] takesPart) {
     Levelling levelling = new Levelling(draft, load, takesPart.clone());
-    for (int taker = levelling.nextTaker(); taker != NONE; taker = levelling.nextTaker()) {
-      if (!levelling.passOne(NONE, taker)) {
-        levelling.passAlongChain(taker);
+    for (int receiver = levelling.nextReceiver();
+        receiver != NONE;
+        receiver = levelling.nextReceiver()) {
+      if (!levelling.passOne(NONE, receiver)) {
+        levelling.passAlongChain(receiver);
       }
     }
   }
 
-  /** The emptiest node, as long as another one is so full that it should give. */
-  private int nextTaker() {
+  /** Returns the least loaded node if a move to it improves the balance, or else {@code NONE}. */
+  private int nextReceiver() {
     int emptiest = NONE;
     int fullest = NONE;
     for (int node = 0; node < open.length; node++) {
@@ -94,8 +96,8 @@ final class Levelling {
     return emptiest != NONE && shouldGive(fullest, emptiest) ? emptiest : NONE;
   }
 
-  private boolean shouldGive(int giver, int taker) {
-    return compare(giver, -1, taker, 1) > 0;
+  private boolean shouldGive(int donor, int receiver) {
+    return compare(donor, -1, receiver, 1) > 0;
   }
 
   /** Compares how much the sum changes by the next unit (+1) or the last unit (-1) of two nodes. */
@@ -106,72 +108,72 @@ final class Levelling {
   }
 
   /**
-   * Makes the best direct move to a taker, and returns whether there was one.
+   * Makes the best direct move to a receiver, and returns whether there was one.
    *
-   * @param from the giver; {@code NONE} for the fullest of those that should give
+   * @param from the donor, or {@code NONE} for the most loaded node that has load to spare
    */
-  private boolean passOne(int from, int taker) {
+  private boolean passOne(int from, int receiver) {
     int bestVnode = NONE;
     int bestPlace = NONE;
-    int bestGiver = NONE;
-    int bestAppeal = 0;
+    int bestDonor = NONE;
+    int bestScore = 0;
     for (int vnode = 0; vnode < draft.vnodes(); vnode++) {
       for (int place = 0; place < draft.places(); place++) {
-        int giver = draft.holder(vnode, place);
-        int fuller = bestGiver == NONE ? 1 : compare(giver, -1, bestGiver, -1);
-        boolean gives = fuller >= 0 && (from == NONE ? shouldGive(giver, taker) : giver == from);
-        if (gives && open[giver] && load.mayPass(vnode, place, taker)) {
-          int appeal = load.appeal(vnode, place, taker);
-          if (fuller > 0 || appeal > bestAppeal) {
+        int donor = draft.nodeAt(vnode, place);
+        int fuller = bestDonor == NONE ? 1 : compare(donor, -1, bestDonor, -1);
+        boolean gives = fuller >= 0 && (from == NONE ? shouldGive(donor, receiver) : donor == from);
+        if (gives && open[donor] && load.mayPass(vnode, place, receiver)) {
+          int score = load.score(vnode, place, receiver);
+          if (fuller > 0 || score > bestScore) {
             bestVnode = vnode;
             bestPlace = place;
-            bestGiver = giver;
-            bestAppeal = appeal;
+            bestDonor = donor;
+            bestScore = score;
           }
         }
       }
     }
-    if (bestGiver != NONE) {
-      load.pass(bestVnode, bestPlace, taker);
+    if (bestDonor != NONE) {
+      load.pass(bestVnode, bestPlace, receiver);
     }
-    return bestGiver != NONE;
+    return bestDonor != NONE;
   }
 
   /**
-   * Searches breadth first for a node that should give and can reach the taker through others. The
-   * chain is a shortest one, so none of its moves spoils a later one. Where there is no chain, all
-   * nodes that the search has reached have their final count.
+   * Searches breadth first for a donor that can reach the receiver through other nodes. The chain
+   * is as short as possible, so none of its moves invalidates a later move. If there is no chain,
+   * the load of every node that the search has reached is final.
    */
-  private void passAlongChain(int taker) {
+  private void passAlongChain(int receiver) {
     int[] givesTo = new int[open.length];
     Arrays.fill(givesTo, NONE);
-    givesTo[taker] = taker;
+    givesTo[receiver] = receiver;
     Queue<Integer> reached = new ArrayDeque<>();
-    reached.add(taker);
+    reached.add(receiver);
     while (!reached.isEmpty()) {
-      int giver = reached.remove();
-      if (shouldGive(giver, taker)) {
-        for (int node = giver; node != taker; node = givesTo[node]) {
+      int donor = reached.remove();
+      if (shouldGive(donor, receiver)) {
+        for (int node = donor; node != receiver; node = givesTo[node]) {
           Checks.that(
               passOne(node, givesTo[node]),
               "each step of a shortest chain must be able to transfer a virtual node");
         }
         return;
       }
-      reachGiversOf(giver, givesTo, reached);
+      reachDonorsOf(donor, givesTo, reached);
     }
     for (int node = 0; node < open.length; node++) {
       open[node] &= givesTo[node] == NONE;
     }
   }
 
-  private void reachGiversOf(int taker, int[] givesTo, Queue<Integer> reached) {
+  private void reachDonorsOf(int receiver, int[] givesTo, Queue<Integer> reached) {
     for (int vnode = 0; vnode < draft.vnodes(); vnode++) {
       for (int place = 0; place < draft.places(); place++) {
-        int giver = draft.holder(vnode, place);
-        if (open[giver] && givesTo[giver] == NONE && load.mayPass(vnode, place, taker)) {
-          givesTo[giver] = taker;
-          reached.add(giver);
+        int donor = draft.nodeAt(vnode, place);
+        if (open[donor] && givesTo[donor] == NONE && load.mayPass(vnode, place, receiver)) {
+          givesTo[donor] = receiver;
+          reached.add(donor);
         }
       }
     }

@@ -1,10 +1,10 @@
 package dev.trimaran.cache.cluster.table;
 
 /**
- * One run of a node. A process that starts again has lost its memory, so it is another member.
+ * One incarnation of a node. A restarted process has lost its memory, so it is a different member.
  *
  * @param node the name of the node
- * @param run the number that the table gave to this start; no two starts have the same
+ * @param run the incarnation number, which the table assigns and never reuses
  */
 public record Member(String node, int run) {
 

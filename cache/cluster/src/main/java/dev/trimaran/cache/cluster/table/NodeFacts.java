@@ -3,16 +3,16 @@ package dev.trimaran.cache.cluster.table;
 import dev.trimaran.base.Checks;
 
 /**
- * What a node says of itself when it joins. Addresses are {@code host:port}, as others reach it.
+ * The properties that a node advertises when it joins. Addresses have the form {@code host:port}.
  *
- * @param name stays the same when the node starts again
- * @param plain of the port for all clients
- * @param cluster of the port for clients of Redis Cluster
- * @param bus of the port for other nodes
- * @param zone copies of a virtual node lie in different ones; empty for none
- * @param weight scales its share of the ring
- * @param voter whether it is a member of the table's Raft group
- * @param release the version of the protocol between nodes that it speaks
+ * @param name identifies the node across restarts
+ * @param plain the address for clients in single-server mode
+ * @param cluster the address for Redis Cluster clients
+ * @param bus the address for other nodes
+ * @param zone the failure domain, or empty for none; replicas are placed in different zones
+ * @param weight the node's relative share of the data
+ * @param voter whether the node is a member of the table's Raft group
+ * @param release the version of the protocol between nodes that the node speaks
  */
 public record NodeFacts(
     String name,

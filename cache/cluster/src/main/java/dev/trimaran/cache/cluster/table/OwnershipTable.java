@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is in the cluster, and who owns what. It never changes: a command gives a new table.
+ * The nodes of a cluster and the assignment of virtual nodes to them. A table is immutable.
  *
- * @param version grows with each command that changes anything
- * @param id drawn by the first node; 0 before it has joined
- * @param lastRun the highest run id that was given
- * @param rows by virtual node
- * @param plan by virtual node: the nodes that should hold it, the one that should be primary first
- * @param definitions what each node must know beside keys: users and functions, by kind and name
+ * @param version increases with each command that changes anything
+ * @param id a random number that identifies the cluster; 0 until the first node has joined
+ * @param lastRun the highest incarnation number assigned so far
+ * @param rows the row of each virtual node
+ * @param plan for each virtual node, the nodes that should store it, with the primary first
+ * @param definitions cluster-wide state other than keys, such as users and function libraries
  */
 public record OwnershipTable(
     long version,
@@ -28,10 +28,10 @@ public record OwnershipTable(
     Numbered<List<List<String>>> plan,
     Numbered<SortedMap<String, String>> definitions) {
 
-  /** A value, and how often it was set. */
+  /** A value with the number of times that it has been set, for compare-and-set. */
   public record Numbered<T>(long number, T value) {}
 
-  /** The table before the first node. */
+  /** The table before the first node has joined. */
   public static final OwnershipTable EMPTY = first(0, 0, new RingShape(new Slots(1), 1, 1));
 
   private static OwnershipTable first(long version, long id, RingShape shape) {
@@ -50,12 +50,12 @@ public record OwnershipTable(
     return rows.get(vnode);
   }
 
-  /** The nodes that should hold a virtual node, the one that should be primary first. */
+  /** Returns the nodes that should store a virtual node, with the preferred primary first. */
   public List<String> planned(int vnode) {
     return plan.value().get(vnode);
   }
 
-  /** The node of a member; null where that run has ended, or was given up. */
+  /** Returns a member's node, or null if the node has restarted or was declared lost. */
   public @Nullable RingNode running(Member member) {
     RingNode node = nodes.get(member.node());
     return node != null && node.run() == member.run() && node.state() != RingNode.State.LOST
@@ -63,12 +63,12 @@ public record OwnershipTable(
         : null;
   }
 
-  /** Whether a member is in the set of any virtual node. */
+  /** Returns whether a member is in the in-sync set of any virtual node. */
   public boolean isInAnySet(Member member) {
     return rows.stream().anyMatch(row -> row.inSync().contains(member));
   }
 
-  /** The table after a command; this one where the command changes nothing. */
+  /** Returns the table after a command, which is this table if the command changes nothing. */
   public OwnershipTable apply(TableCommand command) {
     return switch (command) {
       case TableCommand.Join join ->
@@ -107,8 +107,8 @@ public record OwnershipTable(
   }
 
   /**
-   * What a node must name to join. A new one that is no voter names the last run of all, so a late
-   * copy of its command cannot bring it back after it was forgotten.
+   * Returns the incarnation number that a node must send to join. A new non-voter sends the highest
+   * number of any node, so that a late duplicate of its command cannot undo its removal.
    */
   public int previousRun(NodeFacts joining) {
     RingNode before = nodes.get(joining.name());

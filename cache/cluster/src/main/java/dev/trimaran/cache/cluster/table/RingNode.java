@@ -1,21 +1,21 @@
 package dev.trimaran.cache.cluster.table;
 
 /**
- * A node in the table.
+ * A node's entry in the table.
  *
- * @param run of its latest start
- * @param nonce a random number of that start, by which it recognizes its run
+ * @param run the number of the node's latest incarnation
+ * @param nonce a random number by which that process recognizes its entry
  */
 public record RingNode(NodeFacts facts, int run, long nonce, State state) {
 
-  /** Whether a node should hold data. */
+  /** Determines whether a node should store data. */
   public enum State {
     ACTIVE,
-    /** Its process is about to end, and will be back: it keeps its place in the plan. */
+    /** The node is in a planned stop and is expected back, so it keeps its place in the plan. */
     STOPPING,
-    /** It gives its data away for good. A voter stays in the table like this. */
+    /** The node is being removed permanently. A voter stays in the table in this state. */
     LEAVING,
-    /** An operator has given it up, with all that only it holds. */
+    /** An operator has given up the node, including any data that no other node has. */
     LOST
   }
 
@@ -27,7 +27,7 @@ public record RingNode(NodeFacts facts, int run, long nonce, State state) {
     return new Member(facts.name(), run);
   }
 
-  /** Whether the plan gives it a share of the ring. */
+  /** Returns whether the plan should assign virtual nodes to this node. */
   public boolean hasShare() {
     return state == State.ACTIVE || state == State.STOPPING;
   }

@@ -4,10 +4,11 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.model.Slots;
 
 /**
- * What a cluster is made with. Its first node decides; later ones must have the same slots.
+ * The permanent settings of a cluster. The first node sets them, and all other nodes must use the
+ * same number of virtual nodes.
  *
- * @param copies how many nodes hold a virtual node, its primary included
- * @param founders how many nodes the cluster begins with: the voters of its table
+ * @param copies the replication factor, which includes the primary
+ * @param founders the number of nodes that form the cluster, which are the voters of its table
  */
 public record RingShape(Slots slots, int copies, int founders) {
 

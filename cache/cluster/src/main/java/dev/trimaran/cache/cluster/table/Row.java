@@ -4,11 +4,11 @@ import dev.trimaran.base.Checks;
 import java.util.List;
 
 /**
- * The owners of one virtual node.
+ * The primary and the in-sync set of one virtual node.
  *
- * @param version grows with each change of this row
- * @param epoch grows with each new primary; 0 before the first
- * @param inSync the primary and the copies that count for acknowledgements
+ * @param version increases with each change of this row
+ * @param epoch increases whenever a primary is appointed; 0 before the first primary
+ * @param inSync the primary and the replicas whose acknowledgments count
  */
 public record Row(long version, int epoch, Member primary, List<Member> inSync) {
 
@@ -21,22 +21,22 @@ public record Row(long version, int epoch, Member primary, List<Member> inSync) 
         epoch == 0 || inSync.contains(primary), "the primary must be one of the in-sync replicas");
   }
 
-  /** How many members of a set must have a write before QUORUM acknowledges it. */
+  /** Returns how many members of a set must store a write before QUORUM acknowledges it. */
   public static int quorum(List<Member> set) {
     return set.size() / 2 + 1;
   }
 
-  /** How many members must be fenced: so many that every quorum has one of them. */
+  /** Returns how many members must be fenced so that every quorum contains a fenced member. */
   public int toFence() {
     return inSync.size() - quorum(inSync) + 1;
   }
 
-  /** The next row, with another set in the same epoch. */
+  /** Returns the next row, with another in-sync set in the same epoch. */
   public Row withSet(List<Member> set) {
     return new Row(version + 1, epoch, primary, set);
   }
 
-  /** The next row, with the same set in the next epoch. */
+  /** Returns the next row, with the same in-sync set in the next epoch. */
   public Row withPrimary(Member next) {
     return new Row(version + 1, epoch + 1, next, inSync);
   }

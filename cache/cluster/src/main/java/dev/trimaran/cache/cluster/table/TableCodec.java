@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * The table and its commands as bytes: in the Raft group's log and snapshots, and between nodes.
- * Both begin with the version of this format.
+ * Encodes the table and its commands, for the Raft group's log and snapshots and for frames between
+ * nodes. Each encoding begins with the format version.
  */
 public final class TableCodec {
 

@@ -3,38 +3,39 @@ package dev.trimaran.cache.cluster.table;
 import java.util.List;
 import java.util.SortedMap;
 
-/** A change of the ownership table. Each is harmless when it comes twice, or late. */
+/** A change of the ownership table. A duplicate or late command has no effect. */
 public sealed interface TableCommand {
 
   /**
-   * A process has started, and gets a run id. The first of all gives the cluster its shape and id.
+   * Assigns an incarnation number to a new process. The first join also sets the cluster's shape
+   * and ID.
    *
-   * @param previousRun {@link OwnershipTable#previousRun}; else nothing happens
+   * @param previousRun must equal {@link OwnershipTable#previousRun}, or the command is ignored
    */
   record Join(NodeFacts facts, long nonce, int previousRun, RingShape shape)
       implements TableCommand {}
 
-  /** New rows by virtual node. Each is set if it is the next version of its row, or else not. */
+  /** Replaces rows by virtual node. Each row is accepted only if it has the next row version. */
   record SetRows(SortedMap<Integer, Row> rows) implements TableCommand {}
 
-  /** Sets the state of a node, unless it has started again since. */
+  /** Sets the state of a node, unless the node has restarted since. */
   record SetState(Member member, RingNode.State state) implements TableCommand {}
 
-  /** Removes a node that is in no set and has no share. */
+  /** Removes a node that is in no in-sync set and has no share of the data. */
   record Forget(Member member) implements TableCommand {}
 
   /**
-   * Sets which nodes should hold each virtual node.
+   * Sets the nodes that should store each virtual node.
    *
-   * @param previous the number of the plan that this one replaces; else nothing happens
+   * @param previous must equal the number of the current plan, or the command is ignored
    */
   record SetPlan(long previous, List<List<String>> holders) implements TableCommand {}
 
   /**
    * Sets and removes definitions.
    *
-   * @param previous the number of the definitions that these change; else nothing happens
-   * @param changes an empty text removes
+   * @param previous must equal the number of the current definitions, or the command is ignored
+   * @param changes the new values by name; an empty value removes the definition
    */
   record Define(long previous, SortedMap<String, String> changes) implements TableCommand {}
 }

@@ -1,15 +1,15 @@
 package dev.trimaran.cache.cluster.table;
 
 /**
- * The version of an effect, and of the entries that it has changed, in a {@code long}: 23 bits of
- * epoch before 40 bits of position. So the later of two versions is the greater number. Positions
- * count on from one epoch to the next, and begin again only before they run out.
+ * Packs the version of a write into a {@code long}, with 23 bits of epoch above 40 bits of
+ * position, so that a later version is a greater number. Positions continue from one epoch to the
+ * next, and restart only when they are about to overflow.
  */
 public final class Version {
 
   private static final int POSITION_BITS = 40;
 
-  /** A primary asks for a new epoch from this position on. */
+  /** A primary that reaches this position requests a new epoch, to prevent an overflow. */
   public static final long LATE_POSITION = 1L << (POSITION_BITS - 1);
 
   private Version() {}
@@ -26,7 +26,7 @@ public final class Version {
     return version & ((1L << POSITION_BITS) - 1);
   }
 
-  /** As people read it: {@code 3.1200}. */
+  /** Formats a version as epoch and position, such as {@code 3.1200}. */
   public static String text(long version) {
     return epoch(version) + "." + position(version);
   }

@@ -1,16 +1,20 @@
 /**
- * Who owns what: slots, virtual nodes, and the ownership table with its commands.
+ * The ownership table, which assigns virtual nodes to nodes, and the algorithm that plans it.
  *
  * <pre>{@code
  * key --CRC16--> slot 0..16383 --> virtual node --> Row: epoch, primary, in-sync set
- *                                               \-> plan: the nodes that should hold it
+ *                                               \-> plan: the nodes that should store it
  * }</pre>
  *
- * <p>The table is the state of a small Raft group. No key passes through it, and no request waits
- * for it. Its commands only compare and set: whoever proposes one has decided already, so the rules
- * of deciding may change between releases while old logs give the same table.
+ * <p>A row says where a virtual node is, and the plan says where it should be. Each primary moves
+ * its virtual node towards the plan, one change of its row at a time.
  *
- * <p>More in docs/internals/cache-cluster.md.
+ * <p>The table is the state of a small Raft group. Cached data never passes through it, and
+ * requests for keys never wait for it. Every command is a compare-and-set whose proposer has
+ * already made the decision. A later release can therefore decide differently, and still get the
+ * same table when it replays an old log.
+ *
+ * <p>See docs/internals/cache-cluster.md.
  */
 @NullMarked
 package dev.trimaran.cache.cluster.table;

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The size of a model, and how often each event may happen in one story.
+ * The size of a model, and how often each event may happen in one trace.
  *
  * @param members how many of the nodes are in the set at the start
  */
 record ModelBounds(int nodes, int members, Counts max) {
 
-  /** What a story must not repeat without end. */
+  /** What a trace must not repeat without end. */
   enum Event {
     WRITES,
     READS,
-    TAKEOVERS,
+    FAILOVERS,
     HANDOVERS,
     RENEWALS,
     CHANGES,

@@ -13,15 +13,15 @@ enum ModelBug {
   FENCED_MEMBER_ACKNOWLEDGES,
   /** Only the old set counts for acknowledgements while a change is open. */
   WRITES_COUNT_THE_OLD_SET,
-  /** A copy takes the frames of a resync that is over. */
+  /** A replica takes the frames of a resync that is over. */
   LATE_RESYNC_IS_TAKEN,
-  /** The primary counts acknowledgements by node, not by run id. */
+  /** The primary counts acknowledgements by node, not by incarnation number. */
   COUNTED_BY_NODE,
   /** A new primary acknowledges before its barrier is on a quorum. */
   NO_WAIT_FOR_THE_BARRIER,
   /** Only the old set counts for READ QUORUM while a change is open. */
   READS_COUNT_THE_OLD_SET,
-  /** A primary that has asked for a handover goes on after a time limit. */
+  /** A primary that has asked for a handover goes on after a timeout. */
   HANDOVER_TIMES_OUT,
   /** The primary resyncs a member without dropping it first. */
   RESYNC_IN_PLACE

@@ -3,7 +3,10 @@ package dev.trimaran.cache.cluster.proof;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.Version;
 
-/** What travels between a primary and a copy. It names the run ids of both ends, and the epoch. */
+/**
+ * What travels between a primary and a replica. It names the incarnation numbers of both ends, and
+ * the epoch.
+ */
 record ModelFrame(Member from, Member to, int epoch, Body body) {
 
   sealed interface Body {}
@@ -11,7 +14,7 @@ record ModelFrame(Member from, Member to, int epoch, Body body) {
   /** The effect that follows a version. */
   record Next(long after, ModelLog.Effect effect) implements Body {}
 
-  /** The copy has all up to a version, and has seen this resync last. */
+  /** The replica has all up to a version, and has seen this resync last. */
   record Ack(long version, int resync) implements Body {}
 
   record ResyncBegins(int number) implements Body {}

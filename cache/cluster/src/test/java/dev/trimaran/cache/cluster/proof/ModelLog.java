@@ -4,10 +4,10 @@ import dev.trimaran.cache.cluster.table.Version;
 import java.util.List;
 
 /**
- * The contents of a copy, as the effects that made them. The first effect has position 1.
+ * The contents of a replica, as the effects that made them. The first effect has position 1.
  *
  * <p>A real node keeps values and a backlog of the latest effects. The model keeps all effects, so
- * that an invariant can ask which writes a copy contains.
+ * that an invariant can ask which writes a replica contains.
  */
 record ModelLog(List<Effect> effects) {
 
@@ -49,7 +49,7 @@ record ModelLog(List<Effect> effects) {
     return versionAt(position());
   }
 
-  /** Whether this log has passed through a version, so that a copy can go on from there. */
+  /** Whether this log has passed through a version, so that a replica can go on from there. */
   boolean knows(long version) {
     int position = (int) Version.position(version);
     return position <= position() && versionAt(position) == version;

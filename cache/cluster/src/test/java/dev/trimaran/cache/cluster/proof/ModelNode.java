@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The memory of one process.
  *
- * @param isWhole false from the beginning of a resync to its end
+ * @param isComplete false from the beginning of a resync to its end
  * @param promised it takes nothing of an earlier epoch; never falls
  * @param resync the latest resync that it has begun in the promised epoch, or 0
  * @param primary what it keeps while it believes itself primary of the promised epoch
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 record ModelNode(
     Member member,
     ModelLog log,
-    boolean isWhole,
+    boolean isComplete,
     int promised,
     int resync,
     @Nullable ModelPrimary primary) {
@@ -34,19 +34,19 @@ record ModelNode(
 
   /** A later epoch ends its own time as primary, and the numbers of resyncs begin anew. */
   ModelNode promise(int epoch) {
-    return epoch <= promised ? this : new ModelNode(member, log, isWhole, epoch, 0, null);
+    return epoch <= promised ? this : new ModelNode(member, log, isComplete, epoch, 0, null);
   }
 
   ModelNode with(ModelLog next) {
-    return new ModelNode(member, next, isWhole, promised, resync, primary);
+    return new ModelNode(member, next, isComplete, promised, resync, primary);
   }
 
   ModelNode with(ModelPrimary next) {
-    return new ModelNode(member, log, isWhole, promised, resync, next);
+    return new ModelNode(member, log, isComplete, promised, resync, next);
   }
 
   ModelNode deposed() {
-    return new ModelNode(member, log, isWhole, promised, resync, null);
+    return new ModelNode(member, log, isComplete, promised, resync, null);
   }
 
   ModelNode resyncBegun(int number) {
@@ -59,7 +59,7 @@ record ModelNode(
 
   @Override
   public int hashCode() {
-    return ModelValues.hash(member, log, isWhole, promised, resync, primary);
+    return ModelValues.hash(member, log, isComplete, promised, resync, primary);
   }
 
   @Override

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param handsOver whether it has asked the table to name another member
  * @param barrier the position of its barrier
  * @param acknowledged the position up to which it has answered clients; never falls
- * @param copies by node
+ * @param replicas by node
  * @param read the READ QUORUM that waits for its round
  */
 record ModelPrimary(
@@ -23,18 +23,18 @@ record ModelPrimary(
     boolean handsOver,
     int barrier,
     int acknowledged,
-    List<Copy> copies,
+    List<Replica> replicas,
     @Nullable Read read) {
 
   /**
    * What the primary knows of another node.
    *
-   * @param run the latest run that it knows of that node
-   * @param position how far that run has acknowledged since the resync
+   * @param run the latest incarnation that it knows of that node
+   * @param position how far that incarnation has acknowledged since the resync
    * @param resync the number of the latest resync that the primary has begun there, or 0
    */
-  record Copy(int run, int position, int resync) {
-    static final Copy UNKNOWN = new Copy(0, 0, 0);
+  record Replica(int run, int position, int resync) {
+    static final Replica UNKNOWN = new Replica(0, 0, 0);
 
     @Override
     public int hashCode() {
@@ -51,8 +51,8 @@ record ModelPrimary(
   record Read(int position, List<Member> answered, boolean isStale) {}
 
   static ModelPrimary begin(Row row, int barrier, int nodes) {
-    List<Copy> copies = Collections.nCopies(nodes, Copy.UNKNOWN);
-    return new ModelPrimary(row, row.inSync(), false, barrier, 0, copies, null);
+    List<Replica> replicas = Collections.nCopies(nodes, Replica.UNKNOWN);
+    return new ModelPrimary(row, row.inSync(), false, barrier, 0, replicas, null);
   }
 
   int epoch() {
@@ -68,40 +68,43 @@ record ModelPrimary(
     return row.inSync().contains(member) || asked.contains(member);
   }
 
-  /** What it knows of a run. A later run of a node has nothing of what an earlier one had. */
-  Copy copy(Member member) {
-    Copy copy = copies.get(ModelNode.index(member));
-    return copy.run() < member.run() ? new Copy(member.run(), 0, 0) : copy;
+  /**
+   * What it knows of an incarnation. A later incarnation of a node has nothing of what an earlier
+   * one had.
+   */
+  Replica replica(Member member) {
+    Replica replica = replicas.get(ModelNode.index(member));
+    return replica.run() < member.run() ? new Replica(member.run(), 0, 0) : replica;
   }
 
-  ModelPrimary with(Member member, Copy copy) {
-    List<Copy> next = ModelValues.with(copies, ModelNode.index(member), copy);
+  ModelPrimary with(Member member, Replica replica) {
+    List<Replica> next = ModelValues.with(replicas, ModelNode.index(member), replica);
     return new ModelPrimary(row, asked, handsOver, barrier, acknowledged, next, read);
   }
 
   ModelPrimary withRead(@Nullable Read next) {
-    return new ModelPrimary(row, asked, handsOver, barrier, acknowledged, copies, next);
+    return new ModelPrimary(row, asked, handsOver, barrier, acknowledged, replicas, next);
   }
 
   ModelPrimary acknowledgedUpTo(int position) {
-    return new ModelPrimary(row, asked, handsOver, barrier, position, copies, read);
+    return new ModelPrimary(row, asked, handsOver, barrier, position, replicas, read);
   }
 
   ModelPrimary askingFor(List<Member> set) {
-    return new ModelPrimary(row, set, handsOver, barrier, acknowledged, copies, read);
+    return new ModelPrimary(row, set, handsOver, barrier, acknowledged, replicas, read);
   }
 
   ModelPrimary handingOver(boolean does) {
-    return new ModelPrimary(row, asked, does, barrier, acknowledged, copies, read);
+    return new ModelPrimary(row, asked, does, barrier, acknowledged, replicas, read);
   }
 
   /** A later row of its epoch closes the open change. */
   ModelPrimary learn(Row next) {
-    return new ModelPrimary(next, next.inSync(), false, barrier, acknowledged, copies, read);
+    return new ModelPrimary(next, next.inSync(), false, barrier, acknowledged, replicas, read);
   }
 
   @Override
   public int hashCode() {
-    return ModelValues.hash(row, asked, handsOver, barrier, acknowledged, copies, read);
+    return ModelValues.hash(row, asked, handsOver, barrier, acknowledged, replicas, read);
   }
 }

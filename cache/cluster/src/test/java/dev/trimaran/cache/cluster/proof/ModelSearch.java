@@ -15,20 +15,20 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Looks for a story that ends in a violation: in every order of steps, or at random. */
+/** Looks for a trace that ends in a violation: in every order of steps, or at random. */
 final class ModelSearch {
 
   /**
    * @param states how many the search has seen
-   * @param story the steps that lead to the violation, if there is one
+   * @param trace the steps that lead to the violation, if there is one
    */
-  record Outcome(int states, Optional<Violation> violation, List<String> story) {
+  record Outcome(int states, Optional<Violation> violation, List<String> trace) {
 
     @Override
     public String toString() {
       StringBuilder text = new StringBuilder(violation.map(Enum::name).orElse("no violation"));
-      for (int i = 0; i < story.size(); i++) {
-        text.append("\n  ").append(i + 1).append(". ").append(story.get(i));
+      for (int i = 0; i < trace.size(); i++) {
+        text.append("\n  ").append(i + 1).append(". ").append(trace.get(i));
       }
       return text.toString();
     }
@@ -36,7 +36,7 @@ final class ModelSearch {
 
   private ModelSearch() {}
 
-  /** Visits all states breadth first, so the first violation has the shortest story. */
+  /** Visits all states breadth first, so the first violation has the shortest trace. */
   static Outcome exhaustive(VNodeModel model, List<String> opening) {
     ModelState start = model.after(opening);
     Map<ModelState, ModelState> cameFrom = new HashMap<>();
@@ -49,9 +49,9 @@ final class ModelSearch {
         if (cameFrom.putIfAbsent(step.next(), state) == null) {
           Optional<Violation> violation = ModelInvariants.violation(step.next());
           if (violation.isPresent()) {
-            List<String> story = new ArrayList<>(opening);
-            story.addAll(storyOf(model, step.next(), cameFrom));
-            return new Outcome(cameFrom.size(), violation, story);
+            List<String> trace = new ArrayList<>(opening);
+            trace.addAll(storyOf(model, step.next(), cameFrom));
+            return new Outcome(cameFrom.size(), violation, trace);
           }
           open.add(step.next());
         }
@@ -79,7 +79,7 @@ final class ModelSearch {
   }
 
   /**
-   * One story that a seed decides. Each seed favours some rules and starves others, because many
+   * One trace that a seed decides. Each seed favours some rules and starves others, because many
    * bugs need one kind of step to stay away for long.
    *
    * @param taken hears the rule of each step
@@ -90,28 +90,28 @@ final class ModelSearch {
     for (Rule rule : VNodeModel.RULES) {
       lots.addAll(Collections.nCopies(rule.weight << (2 * random.nextInt(3)), rule));
     }
-    List<Step> story = new ArrayList<>();
+    List<Step> trace = new ArrayList<>();
     ModelState state = model.first();
     for (int i = 0; i < tries; i++) {
       Rule rule = lots.get(random.nextInt(lots.size()));
       List<Step> possible = model.steps(state, List.of(rule));
       if (!possible.isEmpty()) {
-        story.add(possible.get(random.nextInt(possible.size())));
+        trace.add(possible.get(random.nextInt(possible.size())));
         taken.accept(rule);
-        state = story.getLast().next();
+        state = trace.getLast().next();
         Optional<Violation> violation = ModelInvariants.violation(state);
         if (violation.isPresent()) {
-          List<String> sentences = story.stream().map(step -> step.sentence().get()).toList();
-          return new Outcome(story.size(), violation, shortened(model, sentences));
+          List<String> sentences = trace.stream().map(step -> step.sentence().get()).toList();
+          return new Outcome(trace.size(), violation, shortened(model, sentences));
         }
       }
     }
-    return new Outcome(story.size(), Optional.empty(), List.of());
+    return new Outcome(trace.size(), Optional.empty(), List.of());
   }
 
   /** Leaves out steps, as long as the rest is possible and still ends in a violation. */
-  private static List<String> shortened(VNodeModel model, List<String> story) {
-    List<String> best = story;
+  private static List<String> shortened(VNodeModel model, List<String> trace) {
+    List<String> best = trace;
     for (int i = best.size() - 1; i >= 0; i--) {
       List<String> shorter = new ArrayList<>(best);
       shorter.remove(i);

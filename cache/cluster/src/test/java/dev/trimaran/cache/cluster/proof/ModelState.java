@@ -42,7 +42,7 @@ record ModelState(
     return table.row();
   }
 
-  /** The process that runs now on the node of a member; it may be a later run. */
+  /** The process that runs now on the node of a member; it may be a later incarnation. */
   ModelNode node(Member member) {
     return nodes.get(ModelNode.index(member));
   }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** Collects the steps that are possible in one state. Rules read the state here, and add steps. */
 final class ModelSteps {
 
-  /** The sentence is made only for a story that somebody reads. */
+  /** The sentence is made only for a trace that somebody reads. */
   record Step(Supplier<String> sentence, ModelState next) {}
 
   final ModelState state;
@@ -53,10 +53,10 @@ final class ModelSteps {
       return node.log().position();
     }
     if (has(ModelBug.COUNTED_BY_NODE)) {
-      return primary.copies().get(ModelNode.index(member)).position();
+      return primary.replicas().get(ModelNode.index(member)).position();
     }
-    ModelPrimary.Copy copy = primary.copy(member);
-    return copy.run() == member.run() ? copy.position() : 0;
+    ModelPrimary.Replica replica = primary.replica(member);
+    return replica.run() == member.run() ? replica.position() : 0;
   }
 
   /** The highest position that a primary knows a quorum of a set to have. */

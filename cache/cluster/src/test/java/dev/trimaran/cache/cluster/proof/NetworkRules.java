@@ -36,7 +36,9 @@ final class NetworkRules {
     }
   }
 
-  /** The receiver after a frame. It ignores one for an earlier run, or of an earlier epoch. */
+  /**
+   * The receiver after a frame. It ignores one for an earlier incarnation, or of an earlier epoch.
+   */
   private static ModelNode receive(ModelSteps steps, ModelState state, ModelFrame frame) {
     ModelNode node = state.node(frame.to());
     if (!state.isRunning(frame.to()) || frame.epoch() < node.promised()) {
@@ -52,8 +54,8 @@ final class NetworkRules {
   }
 
   /**
-   * A process loses its memory, its promises included, and starts with a new run id. Its member
-   * stays in the set, and is silent for ever. Enough members remain to be fenced.
+   * A process loses its memory, its promises included, and starts with a new incarnation number.
+   * Its member stays in the set, and is silent for ever. Enough members remain to be fenced.
    */
   static void aProcessRestarts(ModelSteps steps) {
     ModelState state = steps.state;

@@ -32,15 +32,15 @@ final class ReadingRules {
   static void aMemberAnswersTheRound(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {
       Read read = primary.read();
-      for (ModelNode copy : steps.state.nodes()) {
+      for (ModelNode replica : steps.state.nodes()) {
         if (read != null
-            && primary.isInEitherSet(copy.member())
-            && copy.promised() <= primary.epoch()
-            && !read.answered().contains(copy.member())) {
-          List<Member> answered = SetRules.sortedWith(read.answered(), copy.member());
+            && primary.isInEitherSet(replica.member())
+            && replica.promised() <= primary.epoch()
+            && !read.answered().contains(replica.member())) {
+          List<Member> answered = SetRules.sortedWith(read.answered(), replica.member());
           Read next = new Read(read.position(), answered, read.isStale());
           steps.add(
-              () -> copy + " answers the round of " + node,
+              () -> replica + " answers the round of " + node,
               steps.state.with(node.with(primary.withRead(next))));
         }
       }

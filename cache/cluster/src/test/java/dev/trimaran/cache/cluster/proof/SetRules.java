@@ -25,7 +25,7 @@ final class SetRules {
     });
   }
 
-  /** A node that has acknowledged the barrier is whole, and follows this epoch. */
+  /** A node that has acknowledged the barrier is complete, and follows this epoch. */
   static void thePrimaryAsksToAdd(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {
       List<Member> set = primary.row().inSync();
@@ -45,7 +45,7 @@ final class SetRules {
   }
 
   /**
-   * The next takeover may fence the new set, so a quorum of it must have all that was acknowledged.
+   * The next failover may fence the new set, so a quorum of it must have all that was acknowledged.
    * The barrier stands for what earlier primaries have acknowledged.
    */
   private static void ask(
@@ -78,7 +78,7 @@ final class SetRules {
     }
   }
 
-  /** Any time may pass before a primary reads the table. Copies need not read it at all. */
+  /** Any time may pass before a primary reads the table. Replicas need not read it at all. */
   static void thePrimaryReadsTheTable(ModelSteps steps) {
     Row row = steps.state.row();
     steps.forEachPrimary((node, primary) -> {

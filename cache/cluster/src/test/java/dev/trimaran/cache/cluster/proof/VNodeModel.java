@@ -16,13 +16,13 @@ record VNodeModel(ModelBounds bounds, ModelBug bug) {
   enum Rule {
     EXECUTE(8, WritingRules::thePrimaryExecutesAWrite),
     SEND_EFFECT(60, WritingRules::thePrimarySendsAnEffect),
-    SEND_ACK(60, WritingRules::aCopySendsAnAck),
+    SEND_ACK(60, WritingRules::aReplicaSendsAnAck),
     ACKNOWLEDGE(40, WritingRules::thePrimaryAcknowledges),
-    FENCE(3, TakeoverRules::theControllerFencesAMember),
-    NAME(8, TakeoverRules::theControllerNamesAPrimary),
-    BEGIN_EPOCH(12, TakeoverRules::theNamedMemberBegins),
-    HAND_OVER(2, TakeoverRules::thePrimaryAsksToHandOver),
-    RENEW(1, TakeoverRules::thePrimaryAsksToRenew),
+    FENCE(3, FailoverRules::theControllerFencesAMember),
+    NAME(8, FailoverRules::theControllerNamesAPrimary),
+    BEGIN_EPOCH(12, FailoverRules::theNamedMemberBegins),
+    HAND_OVER(2, FailoverRules::thePrimaryAsksToHandOver),
+    RENEW(1, FailoverRules::thePrimaryAsksToRenew),
     DROP(4, SetRules::thePrimaryAsksToDrop),
     ADD(20, SetRules::thePrimaryAsksToAdd),
     ACCEPT(10, SetRules::theTableAccepts),
@@ -55,8 +55,8 @@ record VNodeModel(ModelBounds bounds, ModelBug bug) {
     Row row = new Row(1, 1, set.getFirst(), set);
     ModelLog log = ModelLog.EMPTY.plus(ModelLog.Effect.barrier(1));
     ModelPrimary primary = ModelPrimary.begin(row, 1, bounds.nodes()).acknowledgedUpTo(1);
-    for (Member copy : set.subList(1, set.size())) {
-      primary = primary.with(copy, new ModelPrimary.Copy(1, 1, 0));
+    for (Member replica : set.subList(1, set.size())) {
+      primary = primary.with(replica, new ModelPrimary.Replica(1, 1, 0));
     }
     List<ModelNode> nodes = new ArrayList<>();
     for (int i = 0; i < bounds.nodes(); i++) {
@@ -77,15 +77,15 @@ record VNodeModel(ModelBounds bounds, ModelBug bug) {
     return steps.found;
   }
 
-  /** The state after a story, whose sentences must each name a possible step. */
-  ModelState after(List<String> story) {
-    return tryAfter(story).orElseThrow(() -> new AssertionError("an impossible story: " + story));
+  /** The state after a trace, whose sentences must each name a possible step. */
+  ModelState after(List<String> trace) {
+    return tryAfter(trace).orElseThrow(() -> new AssertionError("an impossible trace: " + trace));
   }
 
-  /** The state after a story; empty if one of its steps is not possible. */
-  Optional<ModelState> tryAfter(List<String> story) {
+  /** The state after a trace; empty if one of its steps is not possible. */
+  Optional<ModelState> tryAfter(List<String> trace) {
     Optional<ModelState> state = Optional.of(first());
-    for (String sentence : story) {
+    for (String sentence : trace) {
       state =
           state.stream()
               .flatMap(before -> steps(before, RULES).stream())

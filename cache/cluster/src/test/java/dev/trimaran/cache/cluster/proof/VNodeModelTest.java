@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The sound rules give no violation, and each planted bug gives one.
  *
  * <ul>
- *   <li>{@code -Dproof.print=true} prints the figures, and the story of each bug.
- *   <li>{@code -Dproof.bounds="nodes=3 members=2 writes=2 takeovers=2 changes=1"} searches the
+ *   <li>{@code -Dproof.print=true} prints statistics, and the trace of each bug.
+ *   <li>{@code -Dproof.bounds="nodes=3 members=2 writes=2 failovers=2 changes=1"} searches the
  *       sound rules within these bounds; {@link ModelBounds.Event} has the names. A state takes
  *       about 500 bytes of heap.
  *   <li>{@code -Dproof.runs=N} makes N random runs, and up to N for each bug. {@code -Dseed=N}
@@ -36,7 +36,7 @@ class VNodeModelTest {
   private static final int TRIES = 1_500;
 
   /** It leaves write 1 on A alone, and the barrier of epoch 2 on B alone. */
-  private static final List<String> TWO_TAKEOVERS =
+  private static final List<String> TWO_FAILOVERS =
       List.of(
           "A#1 executes write 1",
           "B#1 is fenced at 1.1",
@@ -62,17 +62,17 @@ class VNodeModelTest {
     return switch (bug) {
       case NONE -> throw new IllegalArgumentException("no bug");
       case CHANGE_ASKED_TOO_EARLY, WRITES_COUNT_THE_OLD_SET ->
-          new Hunt("nodes=2 members=1 writes=1 takeovers=1 changes=1");
+          new Hunt("nodes=2 members=1 writes=1 failovers=1 changes=1");
       case TOO_FEW_FENCED, ANY_MEMBER_TAKES_OVER, FENCED_MEMBER_ACKNOWLEDGES ->
-          new Hunt("nodes=3 writes=1 takeovers=1");
+          new Hunt("nodes=3 writes=1 failovers=1");
       case LATE_RESYNC_IS_TAKEN ->
-          new Hunt("nodes=2 members=1 writes=1 takeovers=1 changes=1 resyncs=1 delays=1");
-      case COUNTED_BY_NODE -> new Hunt("nodes=3 writes=1 takeovers=1 restarts=1");
-      case NO_WAIT_FOR_THE_BARRIER -> new Hunt("nodes=3 writes=1 takeovers=3", TWO_TAKEOVERS);
+          new Hunt("nodes=2 members=1 writes=1 failovers=1 changes=1 resyncs=1 delays=1");
+      case COUNTED_BY_NODE -> new Hunt("nodes=3 writes=1 failovers=1 restarts=1");
+      case NO_WAIT_FOR_THE_BARRIER -> new Hunt("nodes=3 writes=1 failovers=3", TWO_FAILOVERS);
       case READS_COUNT_THE_OLD_SET ->
-          new Hunt("nodes=2 members=1 writes=1 reads=1 takeovers=1 changes=2");
+          new Hunt("nodes=2 members=1 writes=1 reads=1 failovers=1 changes=2");
       case HANDOVER_TIMES_OUT -> new Hunt("nodes=3 writes=1 handovers=1");
-      case RESYNC_IN_PLACE -> new Hunt("nodes=3 writes=1 takeovers=1 resyncs=1");
+      case RESYNC_IN_PLACE -> new Hunt("nodes=3 writes=1 failovers=1 resyncs=1");
     };
   }
 
@@ -81,10 +81,10 @@ class VNodeModelTest {
     return wanted != null
         ? List.of(wanted)
         : List.of(
-            "nodes=2 writes=2 takeovers=2 changes=1",
-            "nodes=2 members=1 writes=1 takeovers=1 changes=1 resyncs=1 restarts=1",
-            "nodes=2 writes=1 takeovers=1 handovers=1 renewals=1",
-            "nodes=3 writes=1 takeovers=1 changes=1");
+            "nodes=2 writes=2 failovers=2 changes=1",
+            "nodes=2 members=1 writes=1 failovers=1 changes=1 resyncs=1 restarts=1",
+            "nodes=2 writes=1 failovers=1 handovers=1 renewals=1",
+            "nodes=3 writes=1 failovers=1 changes=1");
   }
 
   private static void print(String line) {
@@ -118,7 +118,7 @@ class VNodeModelTest {
             "%s, %s: %d steps, %d states (sound: %d states), %s",
             bug,
             hunt.bounds(),
-            found.story().size(),
+            found.trace().size(),
             found.states(),
             sound.states(),
             found));
@@ -128,15 +128,15 @@ class VNodeModelTest {
             bug == ModelBug.READS_COUNT_THE_OLD_SET
                 ? Violation.STALE_READ_QUORUM
                 : Violation.ACKNOWLEDGED_WRITE_LOST);
-    ModelState end = new VNodeModel(ModelBounds.of(hunt.bounds()), bug).after(found.story());
-    assertThat(ModelInvariants.violation(end)).as("the story replays").isEqualTo(found.violation());
+    ModelState end = new VNodeModel(ModelBounds.of(hunt.bounds()), bug).after(found.trace());
+    assertThat(ModelInvariants.violation(end)).as("the trace replays").isEqualTo(found.violation());
   }
 
   private static Outcome randomRun(ModelBug bug, long seed, Consumer<Rule> taken) {
     String bounds =
         List.of("nodes=2", "nodes=3", "nodes=3 members=2", "nodes=4 members=3", "nodes=5")
                 .get(Math.floorMod(seed, 5))
-            + " writes=30 reads=60 takeovers=30 handovers=10 renewals=10 changes=60 resyncs=30"
+            + " writes=30 reads=60 failovers=30 handovers=10 renewals=10 changes=60 resyncs=30"
             + " restarts=5 delays=127";
     return ModelSearch.random(new VNodeModel(ModelBounds.of(bounds), bug), seed, TRIES, taken);
   }
@@ -173,8 +173,8 @@ class VNodeModelTest {
   }
 
   @Test
-  void aWriteSurvivesTheDeathOfItsPrimary() {
-    ModelBounds bounds = ModelBounds.of("nodes=2 writes=2 takeovers=1 changes=1 restarts=1");
+  void aWriteSurvivesTheFailureOfItsPrimary() {
+    ModelBounds bounds = ModelBounds.of("nodes=2 writes=2 failovers=1 changes=1 restarts=1");
     ModelState end =
         new VNodeModel(bounds, ModelBug.NONE)
             .after(
@@ -196,7 +196,7 @@ class VNodeModelTest {
     assertThat(ModelInvariants.violation(end)).isEmpty();
   }
 
-  /** Else the primary adds a copy that has lost what its ack reports. */
+  /** Else the primary adds a replica that has lost what its ack reports. */
   @Test
   void anAckFromBeforeAResyncDoesNotCount() {
     ModelBounds bounds = ModelBounds.of("nodes=2 members=1 changes=1 resyncs=1 delays=1");

@@ -2,13 +2,13 @@ package dev.trimaran.cache.cluster.proof;
 
 import dev.trimaran.cache.cluster.proof.ModelBounds.Event;
 import dev.trimaran.cache.cluster.proof.ModelLog.Effect;
-import dev.trimaran.cache.cluster.proof.ModelPrimary.Copy;
+import dev.trimaran.cache.cluster.proof.ModelPrimary.Replica;
 import dev.trimaran.cache.cluster.proof.ModelState.Reply;
 import dev.trimaran.cache.cluster.proof.ModelState.Seen;
 import dev.trimaran.cache.cluster.table.Version;
 import java.util.List;
 
-/** The way of a write: the primary executes it, copies apply its effect, the reply leaves. */
+/** The way of a write: the primary executes it, replicas apply its effect, the reply leaves. */
 final class WritingRules {
 
   private WritingRules() {}
@@ -28,32 +28,32 @@ final class WritingRules {
   /** Effects go one by one, and also to nodes outside the set, which catch up that way. */
   static void thePrimarySendsAnEffect(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {
-      for (ModelNode copy : steps.state.nodes()) {
-        int has = copy.log().position();
+      for (ModelNode replica : steps.state.nodes()) {
+        int has = replica.log().position();
         if (has < node.log().position()) {
           var next = new ModelFrame.Next(node.log().versionAt(has), node.log().at(has + 1));
-          ModelFrame frame = new ModelFrame(node.member(), copy.member(), primary.epoch(), next);
+          ModelFrame frame = new ModelFrame(node.member(), replica.member(), primary.epoch(), next);
           NetworkRules.send(steps, steps.state, frame);
         }
       }
     });
   }
 
-  /** A copy whose last effect is unknown to the primary cannot go on, and needs a resync. */
-  static ModelNode applyEffect(ModelNode copy, ModelFrame.Next next) {
-    return copy.isWhole() && copy.log().version() == next.after()
-        ? copy.with(copy.log().plus(next.effect()))
-        : copy;
+  /** A replica whose last effect is unknown to the primary cannot go on, and needs a resync. */
+  static ModelNode applyEffect(ModelNode replica, ModelFrame.Next next) {
+    return replica.isComplete() && replica.log().version() == next.after()
+        ? replica.with(replica.log().plus(next.effect()))
+        : replica;
   }
 
-  /** A copy acknowledges only in the epoch that it has promised. */
-  static void aCopySendsAnAck(ModelSteps steps) {
+  /** A replica acknowledges only in the epoch that it has promised. */
+  static void aReplicaSendsAnAck(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {
-      for (ModelNode copy : steps.state.nodes()) {
-        boolean follows = copy.promised() == primary.epoch() && copy.primary() == null;
-        if (follows && copy.isWhole()) {
-          var ack = new ModelFrame.Ack(copy.log().version(), copy.resync());
-          ModelFrame frame = new ModelFrame(copy.member(), node.member(), primary.epoch(), ack);
+      for (ModelNode replica : steps.state.nodes()) {
+        boolean follows = replica.promised() == primary.epoch() && replica.primary() == null;
+        if (follows && replica.isComplete()) {
+          var ack = new ModelFrame.Ack(replica.log().version(), replica.resync());
+          ModelFrame frame = new ModelFrame(replica.member(), node.member(), primary.epoch(), ack);
           NetworkRules.send(steps, steps.state, frame);
         }
       }
@@ -61,19 +61,19 @@ final class WritingRules {
   }
 
   /**
-   * An ack counts for the run that sent it. It must name the latest resync that the primary has
-   * begun there: otherwise that resync may still arrive, and take away what the ack reports.
+   * An ack counts for the incarnation that sent it. It must name the latest resync that the primary
+   * has begun there: otherwise that resync may still arrive, and take away what the ack reports.
    */
   static ModelNode countAck(ModelNode node, ModelFrame frame, ModelFrame.Ack ack) {
     ModelPrimary primary = node.primary();
     if (primary == null || primary.epoch() != frame.epoch() || !node.log().knows(ack.version())) {
       return node;
     }
-    Copy known = primary.copy(frame.from());
+    Replica known = primary.replica(frame.from());
     int position = (int) Version.position(ack.version());
     boolean isCurrent = known.run() == frame.from().run() && known.resync() == ack.resync();
     return isCurrent && position > known.position()
-        ? node.with(primary.with(frame.from(), new Copy(known.run(), position, known.resync())))
+        ? node.with(primary.with(frame.from(), new Replica(known.run(), position, known.resync())))
         : node;
   }
 

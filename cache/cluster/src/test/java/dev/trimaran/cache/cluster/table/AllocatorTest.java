@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * {@code -Dallocator.print=true} prints the figures of a growing ring. {@code -Dseed=N} replays one
- * random sequence, {@code -Dseeds=N} runs more.
+ * {@code -Dallocator.print=true} prints the statistics of a growing ring. {@code -Dseed=N} replays
+ * one random sequence, {@code -Dseeds=N} runs more.
  */
 class AllocatorTest {
 
@@ -62,7 +62,7 @@ class AllocatorTest {
     return Collections.max(counts) - Collections.min(counts);
   }
 
-  /** The receiver of each copy that must be transferred. */
+  /** The receiver of each replica that must be transferred. */
   private static List<String> transfers(List<List<String>> before, List<List<String>> after) {
     return IntStream.range(0, after.size())
         .boxed()
@@ -83,7 +83,7 @@ class AllocatorTest {
 
   @ParameterizedTest
   @CsvSource({"3, 170, 31", "10, 51, 109", "25, 20, 178", "100, 5, 219"})
-  void aJoinMovesOneShareAndLeavesTheRingEven(int count, int moved, int mostRanges) {
+  void aJoinMovesOneShareAndLeavesTheRingEven(int count, int moved, int maxRanges) {
     List<NodeFacts> nodes = equalNodes(count);
     List<List<String>> before = grown(nodes.subList(0, count - 1), 2);
     List<List<String>> plan = Allocator.plan(before, nodes, 2);
@@ -103,19 +103,19 @@ class AllocatorTest {
     }
     assertEven(plan, nodes);
     assertThat(transfers(before, plan)).hasSize(moved).containsOnly(name(count - 1));
-    assertThat(ranges(plan)).isLessThanOrEqualTo(mostRanges);
+    assertThat(ranges(plan)).isLessThanOrEqualTo(maxRanges);
   }
 
   @ParameterizedTest
   @CsvSource({"1, 1", "3, 8", "5, 25", "10, 109", "100, 219"})
-  void aRingThatBeginsWithManyNodesIsEvenAndHasFewRanges(int count, int mostRanges) {
+  void aRingThatBeginsWithManyNodesIsEvenAndHasFewRanges(int count, int maxRanges) {
     List<List<String>> plan = Allocator.plan(NEW_RING, equalNodes(count), 2);
     assertEven(plan, equalNodes(count));
-    assertThat(ranges(plan)).isLessThanOrEqualTo(mostRanges);
+    assertThat(ranges(plan)).isLessThanOrEqualTo(maxRanges);
   }
 
   @Test
-  void theCopiesOfANodeLieOnSeveralOthers() {
+  void theReplicasOfANodeLieOnSeveralOthers() {
     List<List<String>> plan = Allocator.plan(NEW_RING, equalNodes(10), 2);
     for (NodeFacts node : equalNodes(10)) {
       var sharing = plan.stream().filter(row -> row.contains(node.name())).flatMap(List::stream);
@@ -124,7 +124,7 @@ class AllocatorTest {
   }
 
   @Test
-  void aJoinerTakesCopiesRatherThanPrimaries() {
+  void aJoinerTakesReplicasRatherThanPrimaries() {
     List<List<String>> before = grown(equalNodes(2), 2);
     List<List<String>> plan = Allocator.plan(before, equalNodes(3), 2);
     assertThat(IntStream.range(0, 256).filter(i -> !plan.get(i).contains(before.get(i).getFirst())))
@@ -160,7 +160,7 @@ class AllocatorTest {
   }
 
   @Test
-  void primariesAreEvenedOutWithoutMovingData() {
+  void primariesAreBalancedWithoutMovingData() {
     List<List<String>> before =
         grown(equalNodes(10), 2).stream().map(row -> row.stream().sorted().toList()).toList();
     List<List<String>> plan = Allocator.plan(before, equalNodes(10), 2);
@@ -169,7 +169,7 @@ class AllocatorTest {
   }
 
   @Test
-  void fewerCopiesMoveNoData() {
+  void fewerReplicasMoveNoData() {
     List<List<String>> before = grown(equalNodes(7), 3);
     List<List<String>> plan = Allocator.plan(before, equalNodes(7), 2);
     assertEven(plan, equalNodes(7));
@@ -192,7 +192,7 @@ class AllocatorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4})
-  void copiesLieInAsManyZonesAsThereAre(int copies) {
+  void replicasLieInAsManyZonesAsThereAre(int copies) {
     List<NodeFacts> nodes =
         IntStream.range(0, 9).mapToObj(i -> node(name(i), "zone" + i / 3, 1)).toList();
     List<List<String>> plan = grown(nodes, copies);
@@ -209,7 +209,7 @@ class AllocatorTest {
   }
 
   @Test
-  void theHoldersOfAWholeClusterStay() {
+  void theReplicasOfAnUnshardedClusterStay() {
     List<NodeFacts> nodes =
         List.of(node("d", "east", 1), node("c", "east", 1), node("a", "west", 100));
     assertThat(Allocator.plan(List.of(List.of("d", "c")), nodes, 2))
@@ -220,7 +220,7 @@ class AllocatorTest {
   }
 
   @Test
-  void aWholeClusterTakesNodesByNameAndOtherZonesFirst() {
+  void anUnshardedClusterTakesNodesByNameAndOtherZonesFirst() {
     assertThat(Allocator.plan(List.of(List.of()), equalNodes(3).reversed(), 2))
         .containsExactly(List.of(name(0), name(1)));
     List<NodeFacts> zoned =
@@ -234,7 +234,7 @@ class AllocatorTest {
   }
 
   @Test
-  void twoNodesOfOneNameAndZeroCopiesAreRefused() {
+  void twoNodesOfOneNameAndZeroReplicasAreRejected() {
     List<NodeFacts> twins = List.of(node("a", "", 1), node("a", "", 2));
     assertThatIllegalArgumentException().isThrownBy(() -> Allocator.plan(NEW_RING, twins, 2));
     assertThatIllegalArgumentException()
@@ -283,7 +283,7 @@ class AllocatorTest {
     }
   }
 
-  /** Each virtual node has enough different holders, in as many zones as possible. */
+  /** Each virtual node has enough distinct nodes, in as many zones as possible. */
   private static void assertSound(List<List<String>> plan, List<NodeFacts> nodes, int copies) {
     Map<String, String> zones = new HashMap<>();
     nodes.forEach(

@@ -87,7 +87,7 @@ class OwnershipTableTest {
   }
 
   @Test
-  void eachStartGetsANewRunAndEndsTheOneBefore() {
+  void eachStartGetsANewIncarnationAndEndsTheOneBefore() {
     changesNothing(join("a", 0));
     changesNothing(join("c", 1));
     changes(join("a", 1));

@@ -77,7 +77,7 @@ class TableCodecTest {
   }
 
   @Test
-  void aSpreadTableComesBackAsItWas() throws DecodeException {
+  void aShardedTableComesBackAsItWas() throws DecodeException {
     RingShape shape = new RingShape(new Slots(Slots.SPREAD), 2, 3);
     OwnershipTable table = OwnershipTable.EMPTY;
     for (String name : List.of("a", "b", "c")) {
@@ -102,7 +102,7 @@ class TableCodecTest {
   }
 
   @Test
-  void aNewerFormatIsRefusedWithAdvice() {
+  void aNewerFormatIsRejectedWithAdvice() {
     byte[] bytes = TableCodec.encode(table());
     bytes[0]++;
     assertThatExceptionOfType(DecodeException.class)
@@ -111,21 +111,21 @@ class TableCodecTest {
   }
 
   @Test
-  void unknownKindsAndStatesAreRefused() {
-    assertRefused(TableCodec::decodeCommand, new byte[] {1, 7});
-    assertRefused(TableCodec::decodeCommand, new byte[] {1, 3, 4, 1, 'a', 1});
+  void unknownKindsAndStatesAreRejected() {
+    assertRejected(TableCodec::decodeCommand, new byte[] {1, 7});
+    assertRejected(TableCodec::decodeCommand, new byte[] {1, 3, 4, 1, 'a', 1});
   }
 
   @Test
-  void tooFewAndTooManyBytesAreRefused() {
-    assertOtherLengthsRefused(TableCodec::decodeTable, TableCodec.encode(table()));
+  void tooFewAndTooManyBytesAreRejected() {
+    assertOtherLengthsRejected(TableCodec::decodeTable, TableCodec.encode(table()));
     COMMANDS.forEach(
-        c -> assertOtherLengthsRefused(TableCodec::decodeCommand, TableCodec.encode(c)));
+        c -> assertOtherLengthsRejected(TableCodec::decodeCommand, TableCodec.encode(c)));
   }
 
   /** The format has no checksum, as its log and its frames have one; some changes decode. */
   @Test
-  void aChangedByteCausesNoOtherErrorThanARefusal() {
+  void aChangedByteCausesNoOtherErrorThanARejection() {
     OwnershipTable table = table();
     assertThat(refusals(TableCodec::decodeTable, TableCodec.encode(table))).isPositive();
     for (TableCommand command : COMMANDS) {
@@ -134,15 +134,15 @@ class TableCodecTest {
     }
   }
 
-  private static void assertRefused(Decoding decoding, byte[] bytes) {
+  private static void assertRejected(Decoding decoding, byte[] bytes) {
     assertThatExceptionOfType(DecodeException.class).isThrownBy(() -> decoding.of(bytes));
   }
 
-  private static void assertOtherLengthsRefused(Decoding decoding, byte[] bytes) {
+  private static void assertOtherLengthsRejected(Decoding decoding, byte[] bytes) {
     for (int length = 0; length < bytes.length; length++) {
-      assertRefused(decoding, Arrays.copyOf(bytes, length));
+      assertRejected(decoding, Arrays.copyOf(bytes, length));
     }
-    assertRefused(decoding, Arrays.copyOf(bytes, bytes.length + 1));
+    assertRejected(decoding, Arrays.copyOf(bytes, bytes.length + 1));
   }
 
   private static int refusals(Decoding decoding, byte[] bytes) {

@@ -7,17 +7,17 @@ import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.Version;
 import java.util.List;
 
-/** The three ways to a new epoch: a takeover, a handover, and a primary that renews its own. */
-final class TakeoverRules {
+/** The three ways to a new epoch: a failover, a handover, and a primary that renews its own. */
+final class FailoverRules {
 
-  private TakeoverRules() {}
+  private FailoverRules() {}
 
   /** A member promises to take nothing more of the old epoch, and reports its last version. */
   static void theControllerFencesAMember(ModelSteps steps) {
     ModelState state = steps.state;
     Row row = state.row();
     for (Member member : row.inSync()) {
-      if (steps.allows(Event.TAKEOVERS)
+      if (steps.allows(Event.FAILOVERS)
           && state.isRunning(member)
           && reported(state, member) == Table.SILENT) {
         ModelNode node = state.node(member);
@@ -52,11 +52,11 @@ final class TakeoverRules {
     for (Member member : fenced) {
       boolean isAdvanced =
           reported(state, member) == best || steps.has(ModelBug.ANY_MEMBER_TAKES_OVER);
-      boolean isWhole = reported(state, member) > 0;
-      if (isAdvanced && isWhole) {
+      boolean isComplete = reported(state, member) > 0;
+      if (isAdvanced && isComplete) {
         steps.add(
             () -> "the controller names " + member + " for epoch " + (row.epoch() + 1),
-            state.withRow(row.withPrimary(member)).counting(Event.TAKEOVERS));
+            state.withRow(row.withPrimary(member)).counting(Event.FAILOVERS));
       }
     }
   }
@@ -65,7 +65,7 @@ final class TakeoverRules {
     return state.table().fenced().get(ModelNode.index(member));
   }
 
-  /** A named member writes its barrier, unless the next takeover has fenced it already. */
+  /** A named member writes its barrier, unless the next failover has fenced it already. */
   static void theNamedMemberBegins(ModelSteps steps) {
     ModelState state = steps.state;
     Row row = state.row();
@@ -87,17 +87,17 @@ final class TakeoverRules {
    */
   static void thePrimaryAsksToHandOver(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {
-      for (Member heir : primary.row().inSync()) {
+      for (Member successor : primary.row().inSync()) {
         if (steps.allows(Event.HANDOVERS)
             && !primary.isAsking()
-            && !heir.equals(node.member())
-            && steps.position(node, primary, heir) == node.log().position()) {
+            && !successor.equals(node.member())
+            && steps.position(node, primary, successor) == node.log().position()) {
           steps.add(
-              () -> node + " asks to hand over to " + heir,
+              () -> node + " asks to hand over to " + successor,
               steps
                   .state
                   .with(node.with(primary.handingOver(true)))
-                  .proposing(primary.row().withPrimary(heir))
+                  .proposing(primary.row().withPrimary(successor))
                   .counting(Event.HANDOVERS));
         }
       }
