@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A node's own part in protecting the only copy of a virtual node.
@@ -85,7 +86,8 @@ final class DataSafeguard {
 
   private void setAsideAbandonedData() {
     List<Abandoned> inEffect =
-        FailoverRecords.abandoned(peers.table(), peers.self().node()).stream()
+        Stream.of(peers.self().node(), FailoverRecords.ANY_NODE)
+            .flatMap(node -> FailoverRecords.abandoned(peers.table(), node).stream())
             .filter(entry -> peers.table().row(entry.vnode()).epoch() >= entry.epoch())
             .toList();
     List<Integer> vnodes =

@@ -272,18 +272,20 @@ final class Failover {
       outcome = members >= row.toFence() ? Outcome.RESTORED : Outcome.OUTDATED;
     }
     Row next = new Row(row.version() + 1, row.epoch() + 1, best, List.of(best));
-    decide(new Decision(next, outcome, version(best), abandoned(complete.isEmpty())));
+    decide(new Decision(next, outcome, version(best), abandoned(outcome)));
   }
 
-  /** Returns the nodes that did not answer, and those whose partial replica is all that is left. */
-  private List<String> abandoned(boolean opensEmpty) {
+  /**
+   * If writes are known to be missing, any node may turn up with them. Even a node that has
+   * answered may have been started with the wrong directory.
+   */
+  private List<String> abandoned(Outcome outcome) {
+    if (outcome == Outcome.OUTDATED || outcome == Outcome.EMPTY) {
+      return List.of(FailoverRecords.ANY_NODE);
+    }
     SortedSet<String> names = new TreeSet<>(peers.table().nodes().keySet());
     row.inSync().forEach(member -> names.add(member.node()));
-    for (Member member : answered()) {
-      if (!opensEmpty || requireNonNull(answers.get(member)).last() == 0) {
-        names.remove(member.node());
-      }
-    }
+    answered().forEach(member -> names.remove(member.node()));
     return List.copyOf(names);
   }
 

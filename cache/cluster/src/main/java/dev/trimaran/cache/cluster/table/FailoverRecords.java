@@ -25,6 +25,9 @@ public final class FailoverRecords {
   /** The definition that names the node whose data the cluster started with. */
   public static final String ORIGIN = "origin";
 
+  /** Stands for the node name of entries that apply to all nodes and stay in the table. */
+  public static final String ANY_NODE = "";
+
   private static final String DISKLESS = "user failover diskless";
   private static final String ABANDONED = "user failover abandoned ";
   private static final String COMMENT = "#";
@@ -38,6 +41,10 @@ public final class FailoverRecords {
     /** Returns whether a replica with this last version has writes that the cluster gave up. */
     public boolean covers(long last) {
       return last > version && Version.epoch(last) < epoch;
+    }
+
+    private boolean includes(Abandoned other) {
+      return vnode == other.vnode && epoch >= other.epoch && version <= other.version;
     }
 
     private Abandoned merge(Abandoned other) {
@@ -67,7 +74,7 @@ public final class FailoverRecords {
     return define(table, Map.of(DISKLESS, incarnations));
   }
 
-  /** Returns the entries that the node has not processed yet. */
+  /** Returns the entries that a node has not processed yet, or those for {@link #ANY_NODE}. */
   public static List<Abandoned> abandoned(OwnershipTable table, String node) {
     List<Abandoned> entries = new ArrayList<>();
     for (String word : words(table, ABANDONED + node)) {
@@ -84,10 +91,19 @@ public final class FailoverRecords {
       OwnershipTable table, Map<String, List<Abandoned>> added) {
     Map<String, String> texts = new TreeMap<>();
     added.forEach((node, entries) -> {
-      SortedMap<Integer, Abandoned> merged = new TreeMap<>();
-      abandoned(table, node).forEach(entry -> merged.put(entry.vnode(), entry));
-      entries.forEach(entry -> merged.merge(entry.vnode(), entry, Abandoned::merge));
-      texts.put(ABANDONED + node, text(merged.values()));
+      List<Abandoned> all = abandoned(table, node);
+      for (Abandoned entry : entries) {
+        Abandoned next = entry;
+        for (Abandoned old : all) {
+          // An absent node gains no writes, so one entry for each virtual node is enough for it.
+          next = old.vnode() == entry.vnode() && !node.equals(ANY_NODE) ? next.merge(old) : next;
+        }
+        if (!all.contains(next)) {
+          all.removeIf(next::includes);
+          all.add(next);
+        }
+      }
+      texts.put(ABANDONED + node, text(all));
     });
     return define(table, texts);
   }

@@ -129,11 +129,37 @@ final class OnlyCopyTest {
     assertThat(story.filesSetAside(story.primary).isEmpty()).isEqualTo(hasBug);
     assertThat(story.cluster.warnings().stream().anyMatch(line -> line.contains("abandoned-")))
         .isEqualTo(!hasBug);
-    assertThat(FailoverRecords.abandoned(story.cluster.table.now, story.primary)).isEmpty();
 
     NODES.forEach(story.cluster::kill);
     story.start(3000, "n1", "n2", "n3");
     assertThat(story.ask(story.primary, "GET k")).as("after a restart").isEqualTo("nil");
+  }
+
+  @Test
+  void aNodeThatFirstStartsWithTheWrongDirectoryMovesItsRealFilesAside() {
+    Story story = new Story(LOGGED).withOnlyCopyAbsent(1000);
+    var files = story.cluster.disk(story.primary).copy();
+    story.cluster.loseDirectory(story.primary);
+    story.start(3000, story.primary);
+    assertThat(story.ask(story.other, "GET k")).isEqualTo("nil");
+    story.cluster.loseDirectory(story.primary);
+    story.cluster.disk(story.primary).restore(files);
+    story.start(5000, story.primary);
+    assertThat(story.filesSetAside(story.primary)).isNotEmpty();
+  }
+
+  @Test
+  void writesThatOnlyALateReplicaHasSavedAreMovedAside() {
+    Story story = new Story(LOGGED.with(SNAPSHOTS));
+    story.ask(story.replica, "SAVE");
+    story.ask(story.primary, "SET k newer");
+    story.ask(story.primary, "SAVE");
+    NODES.forEach(story.cluster::kill);
+    story.start(8000, story.replica, story.other);
+    assertThat(story.ask(story.other, "GET k")).isEqualTo("v");
+    story.start(5000, story.primary);
+    assertThat(story.filesSetAside(story.primary)).isNotEmpty();
+    assertThat(FailoverRecords.abandoned(story.cluster.table.now, story.primary)).isEmpty();
   }
 
   @Test
