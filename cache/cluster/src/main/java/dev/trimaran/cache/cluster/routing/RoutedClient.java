@@ -245,13 +245,20 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   }
 
   private void block(PendingRequest pending, Primary primary, CommandSpec spec, Arguments request) {
+    boolean isRelative = StreamPositions.isRelative(spec, request);
+    if (isRelative
+        && router.positions.isOvertaken(pending, spec, request, client.session().database())) {
+      router.routed.cancelWait(client);
+      pending.fail(StreamPositions.LOST);
+      return;
+    }
     pending.blocked(primary.epoch());
     blocked = new Blocked(pending, primary);
     long waitedMs = peers.now() - pending.sinceMs();
     if (waitedMs > 0) {
       router.routed.shortenWait(client, waitedMs);
     }
-    if (StreamPositions.isRelative(spec, request)) {
+    if (isRelative) {
       resolution =
           new Resolution(
               router.routed.resolveIds(client, spec, request),

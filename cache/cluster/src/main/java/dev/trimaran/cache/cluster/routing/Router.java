@@ -59,6 +59,7 @@ public final class Router implements Link.Listener {
   final Consistency defaultConsistency;
   final Randomness randomness;
   final ReplyConditions conditions;
+  final StreamPositions positions;
   final ScriptExchange scripts;
   final TableEdits edits;
   final ClusterSettings settings;
@@ -111,6 +112,7 @@ public final class Router implements Link.Listener {
     conditions = new ReplyConditions(peers, primaries, store);
     edits = new TableEdits(peers, context.table());
     settings = new ClusterSettings(this, context.notices());
+    positions = new StreamPositions(peers, store);
     scripts = new ScriptExchange(routed.scripts());
     broadcasts = new Broadcasts(this);
     queries = new NodeQueries(this);
@@ -239,6 +241,7 @@ public final class Router implements Link.Listener {
 
   public void tableChanged() {
     settings.tableChanged();
+    positions.tableChanged();
     long sum = peers.table().rows().stream().mapToLong(Row::epoch).sum();
     if (sum != epochSum) {
       epochSum = sum;

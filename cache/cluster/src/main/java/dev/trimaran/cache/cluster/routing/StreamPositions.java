@@ -1,10 +1,15 @@
 package dev.trimaran.cache.cluster.routing;
 
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.table.Version;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.commands.stream.RelativeIds;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.packed.View;
 
 /**
  * The rules for {@code XREAD BLOCK ... $}, in which {@code $} means the ID that was last in the
@@ -20,6 +25,9 @@ import dev.trimaran.cache.core.model.CommandException;
  *   <li>A request that may have run, and whose IDs are not known, ends with {@link #LOST}.
  *   <li>A resolved request is forwarded even on the cluster port. After {@code MOVED} or {@code
  *       CLUSTERDOWN}, a cluster client would send {@code $} again without telling the application.
+ *   <li>A request that arrived before the primary's epoch began, and first runs after one of its
+ *       streams has changed in that epoch, ends with {@link #LOST}. A write that was sent later has
+ *       overtaken it while both waited for the new primary.
  * </ol>
  */
 final class StreamPositions {
@@ -29,7 +37,39 @@ final class StreamPositions {
           "UNBLOCKED the stream's primary failed or changed, and entries may have been added since"
               + " this XREAD began; read again from the last ID that you received instead of '$'");
 
-  private StreamPositions() {}
+  private final Peers peers;
+  private final VNodeStore store;
+
+  /** By virtual node, the current epoch and the time at which this node learned of it. */
+  private final int[] epochs;
+
+  private final long[] epochSinceMs;
+
+  StreamPositions(Peers peers, VNodeStore store) {
+    this.peers = peers;
+    this.store = store;
+    epochs = new int[store.slots().vnodes()];
+    epochSinceMs = new long[epochs.length];
+  }
+
+  void tableChanged() {
+    for (int vnode = 0; vnode < epochs.length; vnode++) {
+      int epoch = peers.table().row(vnode).epoch();
+      if (epochs[vnode] != epoch) {
+        epochs[vnode] = epoch;
+        epochSinceMs[vnode] = peers.now();
+      }
+    }
+  }
+
+  /** Returns whether a request with {@code $} is running too late; see rule 5. */
+  boolean isOvertaken(PendingRequest pending, CommandSpec spec, Arguments request, int database) {
+    int vnode = pending.vnode();
+    return pending.sinceMs() < epochSinceMs[vnode]
+        && KeyPositions.of(spec, request).stream()
+            .mapToLong(key -> store.version(database, new View().of(request, key.index())))
+            .anyMatch(version -> Version.epoch(version) == epochs[vnode]);
+  }
 
   /** Returns whether a request is a blocking {@code XREAD} that contains {@code $}. */
   static boolean isRelative(CommandSpec spec, Arguments request) {

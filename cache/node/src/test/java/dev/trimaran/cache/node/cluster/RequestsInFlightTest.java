@@ -114,6 +114,30 @@ final class RequestsInFlightTest {
   }
 
   @Test
+  void readThatWaitedForANewPrimaryFailsOnlyIfALaterWriteOvertookIt() {
+    Scenario story = started(1);
+    String node = story.other("s");
+    SimulatedClient writer = story.at(story.copy("s"));
+    story.ask(writer, "XADD s 1-0 n 1", "XADD quiet 1-0 n 1");
+    story.cluster.table.away.add(story.copy("s"));
+    story.cluster.table.away.add(node);
+    story.cluster.kill(story.primary("s"));
+    story.run(300);
+    List<String> overtaken = story.begin(story.at(node), "XREAD BLOCK 0 STREAMS s $");
+    List<String> quiet = story.begin(story.at(node), "XREAD BLOCK 0 STREAMS quiet $");
+    List<String> added = story.begin(writer, "XADD s 2-0 n 2");
+    assertThat(added).as("no primary yet").isEmpty();
+
+    story.cluster.table.away.clear();
+    assertThat(await(story, added)).isEqualTo("2-0");
+    story.run(500);
+    story.ask(writer, "XADD s 3-0 n 3", "XADD quiet 2-0 n 2");
+
+    assertThat(await(story, overtaken)).startsWith("-UNBLOCKED");
+    assertThat(await(story, quiet)).isEqualTo("[[quiet, [[2-0, [n, 2]]]]]");
+  }
+
+  @Test
   void clientUnblockEndsARequestThatWaitsForANewPrimary() {
     Scenario story = started(1);
     String node = story.other("s");
