@@ -122,9 +122,6 @@ final class DataAdmission {
           "discarding this node's existing data, because it does not belong to this cluster");
       holdings.discard();
     }
-    if (restores || discards) {
-      deleteUnknownLibraries();
-    }
     loader.adoptOwnData();
     return true;
   }
@@ -132,16 +129,6 @@ final class DataAdmission {
   /** Function libraries count as data, because only one node's libraries can be kept. */
   private boolean bringsData() {
     return loader.hasOwnData() || (clusterId == 0 && !engine.libraryDefinitions().isEmpty());
-  }
-
-  /** An older snapshot may contain a library that was deleted before the newest was taken. */
-  private void deleteUnknownLibraries() {
-    SortedMap<String, String> unknown = engine.libraryDefinitions();
-    unknown.keySet().removeAll(peers.table().definitions().value().keySet());
-    if (!unknown.isEmpty()) {
-      unknown.replaceAll((_, _) -> "");
-      engine.define(unknown);
-    }
   }
 
   private boolean isOfAnotherCluster() {
