@@ -42,8 +42,10 @@ final class AntiEntropy {
       Primary primary = primaries.of(next % vnodes);
       next = (next + 1) % Slots.COUNT;
       if (primary != null && primary.serves() && !primary.replicas().isEmpty()) {
-        long sum = RangeSums.ofValues(store, primary.vnode(), range);
-        send(primary, StreamMessages.CHECK, out -> out.number(range).fixed(sum));
+        if (RangeSums.isCheckable(store, primary.vnode(), range)) {
+          long sum = RangeSums.ofValues(store, primary.vnode(), range);
+          send(primary, StreamMessages.CHECK, out -> out.number(range).fixed(sum));
+        }
         return;
       }
     }

@@ -8,8 +8,8 @@ import dev.trimaran.cache.core.engine.RoutedEngine;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
-import dev.trimaran.cache.core.store.packed.View;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -28,7 +28,7 @@ public final class Holdings {
   final Storage storage;
   final Backlog backlog;
   final ReplicationCounts counts = new ReplicationCounts();
-  private final RoutedEngine engine;
+  final RoutedEngine engine;
   private final List<Holding> all;
   private final Arguments effect = new Arguments();
   private final Wire record = new Wire();
@@ -113,17 +113,18 @@ public final class Holdings {
 
   /** Removes entries of a range. The log names their keys, because ranges depend on a secret. */
   void remove(Holding holding, int range, LongPredicate versions) {
-    View key = new View();
     store.remove(
         holding.vnode,
         range,
         versions,
         (keys, place) -> {
-          key.of(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
-          EntrySlices.removal(
-              record.clear().number(StreamMessages.ENTRY).number(holding.vnode),
-              keys.number(),
-              key);
+          DatabaseKey key =
+              DatabaseKey.of(
+                  keys.number(),
+                  keys.keyArray(place),
+                  keys.keyOffset(place),
+                  keys.keyLength(place));
+          EntryRequests.delete(key, entryRecord(holding.vnode, EntrySlices.PARTIAL));
           storage.append(record.array(), 0, record.length());
         });
     storage.replaced();
@@ -144,7 +145,11 @@ public final class Holdings {
       // At time 0 no deadline has passed.
       case StreamMessages.ENTRY -> effects(in, holding.vnode, in.fixed(), 0);
       case StreamMessages.BEGIN -> leaveHistory(holding, in.fixed());
-      case StreamMessages.END -> holding.whole = true;
+      case StreamMessages.END -> {
+        holding.whole = true;
+        // The units of a resync may lack effects, so no other replica may catch up from them.
+        backlog.forget(holding.vnode);
+      }
       case StreamMessages.DROP -> {
         store.clear(holding.vnode);
         leaveHistory(holding, 0);
@@ -243,14 +248,19 @@ public final class Holdings {
     return store.slots().vnode(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
   }
 
-  /** The record of an entry, valid until the next call. */
+  /** Returns whether a resync into this node is in progress. */
+  public boolean isBeingResynced() {
+    return all.stream().anyMatch(holding -> holding.resyncFrom != 0);
+  }
+
+  /** Starts an entry record, to which the caller adds requests. It is valid until the next call. */
+  public Wire entryRecord(int vnode, long version) {
+    return record.clear().number(StreamMessages.ENTRY).number(vnode).fixed(version);
+  }
+
+  /** Returns the record of an entry that is not large. It is valid until the next call. */
   public Wire describe(Keyspace keys, long place) {
-    record
-        .clear()
-        .number(StreamMessages.ENTRY)
-        .number(vnode(keys, place))
-        .fixed(keys.version(place));
-    requests.describe(keys, place, record);
+    requests.describe(keys, place, entryRecord(vnode(keys, place), keys.version(place)));
     return record;
   }
 }

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.cluster.replication;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.model.Wire;
@@ -92,24 +94,32 @@ final class PeerStream {
   }
 
   /**
-   * Begins resyncs, and sends their next batch. It is as large as all else that is under way, so
-   * writers cannot starve it.
+   * Starts resyncs and sends their next batch, once the previous batch has arrived. A batch is as
+   * large as everything else in flight, so writers cannot starve it. A resync that holds writers
+   * gets a larger batch to itself and is not throttled.
    *
-   * @return the bytes that it has used of its allowance
+   * @return the bytes that count against the allowance
    */
   long resync(long allowance) {
     Link link = peer.stream();
-    if (!hasResyncs || peer.isLost() || allowance <= 0 || link.acknowledged() < batchEnd) {
+    if (!hasResyncs || peer.isLost() || link.acknowledged() < batchEnd) {
       return 0;
     }
-    long batch = Math.clamp(link.underWay(), LEAST_BATCH, MOST_BATCH);
+    boolean isUrgent = replicas.keySet().stream().anyMatch(this::holdsWriters);
+    if (allowance <= 0 && !isUrgent) {
+      return 0;
+    }
+    long batch = Math.clamp(link.underWay(), (isUrgent ? 2 : 1) * LEAST_BATCH, MOST_BATCH);
     long before = link.written();
     long left = batch;
     int running = 0;
     for (Map.Entry<Primary, ReplicaProgress> each : replicas.entrySet()) {
       ReplicaProgress replica = each.getValue();
       Resync resync = replica.resync();
-      if (resync != null && left > 0 && !each.getKey().isClosed()) {
+      if (resync != null
+          && left > 0
+          && !each.getKey().isClosed()
+          && isUrgent == holdsWriters(each.getKey())) {
         left = advance(each.getKey(), replica, resync, left);
       }
       running +=
@@ -121,7 +131,12 @@ final class PeerStream {
       batchEnd = link.written();
     }
     holdings.counts.resyncBytes += link.written() - before;
-    return link.written() - before;
+    return isUrgent ? 0 : link.written() - before;
+  }
+
+  private boolean holdsWriters(Primary primary) {
+    Resync resync = requireNonNull(replicas.get(primary)).resync();
+    return resync != null && resync.holdsWriters() && !primary.isClosed();
   }
 
   private long advance(Primary primary, ReplicaProgress replica, Resync resync, long bytes) {

@@ -187,6 +187,10 @@ public final class Primary {
   /** Returns whether writers must wait because a replica has too much unacknowledged data. */
   public boolean isCongested() {
     for (ReplicaProgress replica : replicas) {
+      Resync resync = replica.resync();
+      if (resync != null && resync.holdsWriters() && !replica.peer().isLost()) {
+        return true;
+      }
       if (replica.receivesWrites()
           && replica.peer().stream().underWay() > peers.rules().backlogBytes()) {
         return true;

@@ -16,6 +16,9 @@ final class RangeSums {
 
   private static final int MOST_BYTES = 1 << 20;
 
+  /** Anti-entropy skips a range if it would have to read more than this in one turn of the loop. */
+  private static final long MAX_CHECKED_BYTES = 16 << 20;
+
   final long token;
   private final VNodeStore store;
   private final int vnode;
@@ -65,6 +68,14 @@ final class RangeSums {
     return sum[0];
   }
 
+  /** Returns whether {@link #ofValues} takes a bounded time for a range. */
+  static boolean isCheckable(VNodeStore store, int vnode, int range) {
+    long[] bytes = {0};
+    store.walk(
+        vnode, range, (keys, place) -> bytes[0] += isDigested(keys, place) ? keys.bytes(place) : 0);
+    return bytes[0] <= MAX_CHECKED_BYTES;
+  }
+
   /** The same with deadlines and values. */
   static long ofValues(VNodeStore store, int vnode, int range) {
     long[] sum = {0};
@@ -84,11 +95,19 @@ final class RangeSums {
   }
 
   private static long ofValue(Keyspace keys, long place) {
-    boolean isString = keys.type(place) == ValueType.STRING;
-    int size = isString ? keys.length(place) : keys.collection(place).size();
-    return size > (isString ? MOST_BYTES : MOST_ELEMENTS)
-        ? size
-        : new Digest().value(keys, place).toString().hashCode();
+    return isDigested(keys, place)
+        ? new Digest().value(keys, place).toString().hashCode()
+        : size(keys, place);
+  }
+
+  private static boolean isDigested(Keyspace keys, long place) {
+    return size(keys, place) <= (keys.type(place) == ValueType.STRING ? MOST_BYTES : MOST_ELEMENTS);
+  }
+
+  private static int size(Keyspace keys, long place) {
+    return keys.type(place) == ValueType.STRING
+        ? keys.length(place)
+        : keys.collection(place).size();
   }
 
   /** The finalizer of SplitMix64. */

@@ -205,7 +205,8 @@ final class ReplicaStreams {
       link.begin(StreamMessages.BEGIN).number(primary.vnode()).fixed(token).fixed(primary.last());
       link.end();
       long[] sums = RangeSums.read(message, holdings.store.ranges());
-      replica.startResync(new Resync(holdings.store, link, primary.holding(), sums), stamps.last());
+      replica.startResync(
+          new Resync(holdings, from, primary.holding(), sums, peers.rules()), stamps.last());
     }
   }
 

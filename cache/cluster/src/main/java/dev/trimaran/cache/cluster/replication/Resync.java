@@ -1,116 +1,363 @@
 package dev.trimaran.cache.cluster.replication;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Link;
+import dev.trimaran.cache.cluster.link.Peer;
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.core.commands.dump.EntryRequests;
+import dev.trimaran.cache.core.commands.dump.ValueSlices;
+import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.engine.RoutedEngine;
+import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
-import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.SequencedSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a copy whole while its virtual node is written to. It walks over the ranges, and sends the
- * entries of each whose checksum differs from the copy's.
+ * Makes a replica complete while its virtual node is being written to. The primary walks over the
+ * hash ranges and sends the entries of each range whose checksum differs from the replica's. It
+ * sends a bounded batch at a time, whatever the size of the values.
  *
- * <p>The copy gets every unit from the first moment on. So before a command changes a key that the
- * walk has not reached, the key is sent as it is. From then on its version is later than the first
- * moment, and the walk leaves it alone. That keeps the copy's checksums true enough: where a range
- * is equal, no key of it has changed.
+ * <ol>
+ *   <li><b>The replica receives every unit from the start</b>, so that it is current when the walk
+ *       ends. An effect needs the previous value of its keys. Before a command changes a key that
+ *       the walk has not reached, the key is therefore <i>sent ahead</i>. Afterward its version is
+ *       later than the start of the resync, and the walk skips it.
+ *   <li><b>A key that does not fit into the batch is deferred.</b> Only its name is kept, and its
+ *       value is sent later as it is then. Otherwise a large key, a range with many keys or a
+ *       command with many keys would be buffered all at once. Large keys follow the walk, in
+ *       slices.
+ *   <li><b>An effect on a deferred key is left out of the unit</b>, because the replica lacks the
+ *       value to apply it to. The effect's other keys, such as the destination of {@code RENAME},
+ *       are deleted on the replica and deferred too. Without the deletion, such a key could have
+ *       the unit's version but only some of its effects, and its checksum would look correct.
+ *   <li><b>A write to the key in transit restarts its transfer, with writers held.</b> Otherwise a
+ *       busy queue would never arrive. Writers are also held when rule 3 defers a key after the
+ *       walk, because two keys could otherwise defer each other forever. Expiry of hash fields
+ *       cannot be held, so {@code HDEL} is applied to the partial hash instead.
+ *   <li><b>A replica of release 0.2.0 receives every effect</b>, because it would pass incomplete
+ *       units on from its backlog. For such a replica, a key is always sent ahead in full.
+ * </ol>
  */
 final class Resync {
 
-  /** What the walk counts for looking at an entry, in bytes. */
+  /** The cost of examining an entry, in bytes of the batch. */
   private static final int ENTRY_WORK = 8;
 
-  private static final int LARGE_BYTES = 64 << 10;
+  /** A key of this size is sent ahead only once, however many commands leave it unchanged. */
+  private static final int MIN_REMEMBERED_BYTES = 64 << 10;
+
+  /** The bytes sent ahead of one unit after which further keys are deferred. */
+  private static final int MAX_AHEAD_BYTES = 1 << 20;
+
+  /** The first release whose replicas clear their backlog at the end of a resync. */
+  private static final int RELEASE_WITH_DEFERRED_KEYS = 2;
+
+  /** A deferred key, which is due when the walk has completed {@code ranges} ranges. */
+  private record Waiting(int ranges, DatabaseKey key) {}
+
+  /** The large key in transit. The cursor is valid while the key has this version. */
+  private record Transfer(DatabaseKey key, long version, ValueSlices slices) {}
 
   private final VNodeStore store;
-  private final Databases databases;
+  private final RoutedEngine engine;
+  private final RingRules rules;
   private final Link link;
+  private final EntrySlices out;
   private final int vnode;
-  private final long moment;
-  private final long[] theirSums;
-  private final EntrySlices slices;
+  private final long startVersion;
+  private final long[] replicaChecksums;
+  private final boolean mayOmitEffects;
 
-  /**
-   * Keys that were sent for the open unit: it may remove one and then name it again. And large
-   * ones, which are sent once however many commands leave them as they are.
-   */
+  /** The keys sent ahead of the open unit, which may delete a key and then name it again. */
   private final Set<DatabaseKey> sentForUnit = new HashSet<>();
 
-  private final Set<DatabaseKey> sentLarge = new HashSet<>();
+  private final Set<DatabaseKey> sentOnce = new HashSet<>();
+  private long bytesForUnit;
 
-  /** The ranges before this one are complete. */
-  private int range;
+  /** The keys whose value the replica lacks. Each is waiting, urgent or in transit. */
+  private final Set<DatabaseKey> deferred = new HashSet<>();
 
-  /** Begins at the last version of the holding. */
-  Resync(VNodeStore store, Link link, Holding holding, long[] theirSums) {
-    this.store = store;
-    this.databases = store.databases();
-    this.link = link;
-    this.theirSums = theirSums;
-    vnode = holding.vnode;
-    moment = holding.last;
-    slices = new EntrySlices(link, vnode);
+  /** May also contain keys that have been sent since. */
+  private final PriorityQueue<Waiting> waiting =
+      new PriorityQueue<>(Comparator.comparingInt(Waiting::ranges));
+
+  /** The deferred keys for which writers are held. */
+  private final SequencedSet<DatabaseKey> urgent = new LinkedHashSet<>();
+
+  private @Nullable Transfer transfer;
+
+  /** The number of ranges that the walk has completed. */
+  private int walked;
+
+  /** Starts at the last version of the primary's own replica. */
+  Resync(Holdings holdings, Peer peer, Holding source, long[] replicaChecksums, RingRules rules) {
+    this.replicaChecksums = replicaChecksums;
+    this.rules = rules;
+    store = holdings.store;
+    engine = holdings.engine;
+    link = peer.stream();
+    vnode = source.vnode;
+    startVersion = source.last;
+    out = new EntrySlices(link, vnode, rules);
+    mayOmitEffects = peer.facts().release() >= RELEASE_WITH_DEFERRED_KEYS;
   }
 
   boolean isComplete() {
-    return range == theirSums.length;
+    return isWalkComplete() && deferred.isEmpty();
   }
 
-  /** A command is about to change a key, or to read it for a change. */
-  void changing(int database, View key) {
-    if (store.range(key) < range) {
+  private boolean isWalkComplete() {
+    return walked == replicaChecksums.length;
+  }
+
+  /** Returns whether writers of the virtual node must wait (rule 4). */
+  boolean holdsWriters() {
+    return !urgent.isEmpty() && !rules.has(ClusterBug.BUSY_KEY_DOES_NOT_HOLD_WRITERS);
+  }
+
+  // Writes during the resync.
+
+  /** Called before a command changes a key, or reads it in order to change another key. */
+  void beforeChange(DatabaseKey key) {
+    if (deferred.contains(key)) {
+      if (!mayOmitEffects) {
+        sendInFull(key);
+      }
       return;
     }
-    long place = store.peek(database, key);
-    Keyspace keys = databases.database(database);
-    if (place != Keyspace.ABSENT && keys.version(place) > moment) {
+    long handle = handle(key);
+    Keyspace keys = keyspace(key);
+    boolean exists = handle != Keyspace.ABSENT;
+    if (store.range(name(key)) < walked
+        || (exists && keys.version(handle) > startVersion)
+        || (exists && sentOnce.contains(key))
+        || !sentForUnit.add(key)) {
       return;
     }
-    DatabaseKey name = DatabaseKey.of(database, key.array(), key.offset(), key.length());
-    if (!sentForUnit.add(name)) {
+    if (mayOmitEffects
+        && exists
+        && (bytesForUnit >= MAX_AHEAD_BYTES || ValueSlices.isLarge(keys, handle))) {
+      defer(key);
       return;
     }
-    if (place == Keyspace.ABSENT) {
-      slices.absent(database, key);
-    } else if (keys.bytes(place) < LARGE_BYTES || sentLarge.add(name)) {
-      slices.entry(keys, place);
+    if (exists && keys.bytes(handle) >= MIN_REMEMBERED_BYTES) {
+      sentOnce.add(key);
     }
+    long before = link.written();
+    sendInFull(key);
+    bytesForUnit += link.written() - before;
   }
 
   void unitEnded() {
     sentForUnit.clear();
+    bytesForUnit = 0;
   }
 
-  /** Goes on for about so many bytes; returns how many of them it has left. */
-  long advance(long bytes) {
-    long each = ENTRY_WORK * (1 + store.count(vnode) / store.ranges());
-    long left = bytes;
-    while (left > 0 && !isComplete()) {
-      long before = link.written();
-      if (RangeSums.ofVersions(store, vnode, range) != theirSums[range]) {
-        sendRange();
-      }
-      range++;
-      left -= each + link.written() - before;
+  /** Sends a unit without its effects on deferred keys (rule 3). */
+  void sendUnit(Wire unit) {
+    if (deferred.isEmpty() || !mayOmitEffects || rules.has(ClusterBug.EFFECT_ON_DEFERRED_KEY)) {
+      link.send(unit.array(), 0, unit.length());
+      return;
     }
+    WireReader in = new WireReader(unit.array(), 0, unit.length());
+    Wire filtered = new Wire().number(in.small()).number(in.small()).fixed(in.fixed());
+    long version = in.fixed();
+    filtered.fixed(version).number(in.number());
+    Arguments effect = new Arguments();
+    while (in.hasMore()) {
+      int database = in.request(effect);
+      CommandSpec spec = requireNonNull(engine.find(effect), "an effect is a valid request");
+      List<DatabaseKey> keys = CommandKeys.of(spec, database, effect, store.databases().count());
+      Transfer current = transfer;
+      if (keys.stream().noneMatch(deferred::contains)) {
+        filtered.request(database, effect);
+      } else if (current != null && spec.name().equals("hdel") && keys.contains(current.key())) {
+        out.sendCorrection(database, effect);
+        transfer = new Transfer(current.key(), version, current.slices());
+      } else {
+        omit(keys, filtered);
+      }
+    }
+    link.send(filtered.array(), 0, filtered.length());
+  }
+
+  private void omit(List<DatabaseKey> keys, Wire filtered) {
+    boolean undoesWork = false;
+    for (DatabaseKey key : keys) {
+      if (!deferred.contains(key)) {
+        EntryRequests.delete(key, filtered);
+        defer(key);
+        undoesWork = true;
+      } else if (isInTransit(key)) {
+        transfer = null;
+        undoesWork = true;
+      }
+    }
+    if (undoesWork && isWalkComplete()) {
+      urgent.addAll(keys);
+    }
+  }
+
+  /** Rule 2. The key is not sent before the walk has cleared its range on the replica. */
+  private void defer(DatabaseKey key) {
+    if (deferred.add(key)) {
+      waiting.add(new Waiting(store.range(name(key)) + 1, key));
+    }
+  }
+
+  // The walk and the deferred keys.
+
+  /** Sends about {@code bytes} bytes. Returns the unused part, which may be negative. */
+  long advance(long bytes) {
+    long rangeWork = ENTRY_WORK * (1 + store.count(vnode) / store.ranges());
+    boolean wasHolding = holdsWriters();
+    long left = bytes;
+    // Stopping when the last urgent key has been sent lets the held writers run.
+    while (left > 0 && !isComplete() && holdsWriters() == wasHolding) {
+      long before = link.written();
+      DatabaseKey key = nextDue();
+      if (key == null) {
+        walkRange(before + left);
+        left -= rangeWork;
+      } else if (isWalkComplete() || !isLarge(key)) {
+        sendNext(key);
+      } else {
+        waiting.add(new Waiting(replicaChecksums.length, key));
+      }
+      left -= ENTRY_WORK + link.written() - before;
+    }
+    check();
     return left;
   }
 
-  private void sendRange() {
-    if (theirSums[range] != 0) {
+  /** Returns the deferred key to send next, or null if the walk must continue first. */
+  private @Nullable DatabaseKey nextDue() {
+    if (transfer != null) {
+      return transfer.key();
+    }
+    if (!urgent.isEmpty()) {
+      return urgent.getFirst();
+    }
+    while (!waiting.isEmpty() && waiting.element().ranges() <= walked) {
+      DatabaseKey key = waiting.remove().key();
+      if (deferred.contains(key)) {
+        return key;
+      }
+    }
+    Checks.that(!isWalkComplete(), "every deferred key is due after the walk");
+    return null;
+  }
+
+  /** Sends the next range if it differs. Defers its keys once the link has reached {@code end}. */
+  private void walkRange(long end) {
+    int range = walked++;
+    if (RangeSums.ofVersions(store, vnode, range) == replicaChecksums[range]) {
+      return;
+    }
+    if (replicaChecksums[range] != 0) {
       link.begin(StreamMessages.CLEAR).number(vnode).number(range);
       link.end();
     }
     store.walk(
         vnode,
         range,
-        (keys, place) -> {
-          if (keys.version(place) <= moment) {
-            slices.entry(keys, place);
+        (keys, handle) -> {
+          if (keys.version(handle) > startVersion) {
+            return;
+          }
+          if (link.written() < end && !ValueSlices.isLarge(keys, handle)) {
+            out.sendEntry(keys, handle);
+          } else {
+            defer(
+                DatabaseKey.of(
+                    keys.number(),
+                    keys.keyArray(handle),
+                    keys.keyOffset(handle),
+                    keys.keyLength(handle)));
           }
         });
+  }
+
+  /** Sends a key, or its next slice. Returns whether the replica now has the whole key. */
+  private boolean sendNext(DatabaseKey key) {
+    long handle = handle(key);
+    Keyspace keys = keyspace(key);
+    Transfer current = transfer;
+    if (handle == Keyspace.ABSENT) {
+      out.sendAbsent(key);
+    } else if (current != null && current.version() == keys.version(handle)) {
+      out.sendSlice(current.slices(), keys, handle);
+      if (!current.slices().isDone()) {
+        return false;
+      }
+    } else if (ValueSlices.isLarge(keys, handle)) {
+      transfer = new Transfer(key, keys.version(handle), new ValueSlices(keys, handle));
+      return sendNext(key);
+    } else {
+      out.sendEntry(keys, handle);
+    }
+    transfer = null;
+    deferred.remove(key);
+    urgent.remove(key);
+    return true;
+  }
+
+  /** Sends all that the replica lacks of a key, and leaves the transfer of another key as it is. */
+  private void sendInFull(DatabaseKey key) {
+    Transfer other = isInTransit(key) ? null : transfer;
+    if (other != null) {
+      transfer = null;
+    }
+    boolean done = false;
+    while (!done) {
+      done = sendNext(key);
+    }
+    transfer = other;
+  }
+
+  private boolean isInTransit(DatabaseKey key) {
+    return transfer != null && transfer.key().equals(key);
+  }
+
+  private boolean isLarge(DatabaseKey key) {
+    long handle = handle(key);
+    return handle != Keyspace.ABSENT && ValueSlices.isLarge(keyspace(key), handle);
+  }
+
+  private long handle(DatabaseKey key) {
+    return store.peek(key.database(), name(key));
+  }
+
+  private Keyspace keyspace(DatabaseKey key) {
+    return store.databases().database(key.database());
+  }
+
+  private static View name(DatabaseKey key) {
+    return new View().of(key.bytes());
+  }
+
+  private void check() {
+    Checks.that(
+        isWalkComplete() || (transfer == null && urgent.isEmpty()),
+        "large keys are sent only after the walk");
+    Checks.that(
+        transfer == null || deferred.contains(transfer.key()), "the key in transit is deferred");
+    Checks.that(urgent.size() <= deferred.size(), "every urgent key is deferred");
+    Checks.that(mayOmitEffects || urgent.isEmpty(), "only an omitted effect makes a key urgent");
   }
 }

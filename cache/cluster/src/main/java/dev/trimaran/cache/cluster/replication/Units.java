@@ -6,12 +6,12 @@ import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Version;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
-import dev.trimaran.cache.core.commands.spec.KeyArgument;
 import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
@@ -78,28 +78,9 @@ public final class Units implements Journal {
       select(primaryOf(key.of(request, first))); // A blocked request runs after that of another.
     }
     if (first > 0 && current != null && isResynced(current)) {
-      int other = otherDatabase(spec, request);
-      for (KeyArgument each : KeyPositions.of(spec, request)) {
-        sendAhead(database, key.of(request, each.index()));
-        if (other >= 0) {
-          sendAhead(other, key);
-        }
-      }
+      CommandKeys.of(spec, database, request, holdings.store.databases().count())
+          .forEach(this::sendAhead);
     }
-  }
-
-  /** The database that {@code MOVE} or {@code COPY} names; else -1. */
-  private int otherDatabase(CommandSpec spec, Arguments request) {
-    int found = -1;
-    boolean names = spec.name().equals("move") || spec.name().equals("copy");
-    for (int i = spec.name().equals("move") ? 2 : 4; names && i < request.count(); i++) {
-      boolean isDatabase =
-          key.of(request, i).isInteger()
-              && key.integer() >= 0
-              && key.integer() < holdings.store.databases().count();
-      found = isDatabase ? (int) key.integer() : found;
-    }
-    return found;
   }
 
   @Override
@@ -107,7 +88,9 @@ public final class Units implements Journal {
     snapshots.beforeChange(keys, array, offset, length);
     if (!holdings.isApplying()) {
       select(primaryOf(key.of(array, offset, length)));
-      sendAhead(keys.number(), key);
+      if (current != null && isResynced(current)) {
+        sendAhead(DatabaseKey.of(keys.number(), array, offset, length));
+      }
     }
   }
 
@@ -120,12 +103,12 @@ public final class Units implements Journal {
     return false;
   }
 
-  private void sendAhead(int database, View changing) {
+  private void sendAhead(DatabaseKey changing) {
     if (current != null && !peers.rules().has(ClusterBug.EFFECT_WITHOUT_ITS_ENTRY)) {
       for (ReplicaProgress replica : current.replicas()) {
         Resync resync = replica.resync();
         if (resync != null) {
-          resync.changing(database, changing);
+          resync.beforeChange(changing);
           touched.add(resync);
         }
       }
@@ -210,7 +193,10 @@ public final class Units implements Journal {
     }
     for (int i = 0; i < primary.replicas().size(); i++) {
       ReplicaProgress replica = primary.replicas().get(i);
-      if (replica.receivesWrites()) {
+      Resync resync = replica.resync();
+      if (resync != null) {
+        resync.sendUnit(unit);
+      } else if (replica.receivesWrites()) {
         replica.peer().stream().send(unit.array(), 0, unit.length());
       }
     }

@@ -26,6 +26,12 @@ public enum ClusterBug {
   REPLACEMENT_NEVER_RELEASED,
   /** A resync sends an effect without the entry that it changes. */
   EFFECT_WITHOUT_ITS_ENTRY,
+  /** Every slice of a large value has the value's version, so a partial value looks complete. */
+  SLICE_HAS_FINAL_VERSION,
+  /** A resync sends the effects on a key whose value it has not sent yet. */
+  EFFECT_ON_DEFERRED_KEY,
+  /** Writers are never held, so the transfer of a large key restarts with every write. */
+  BUSY_KEY_DOES_NOT_HOLD_WRITERS,
   /** The reply to a write that has changed nothing does not wait. */
   NO_CHANGE_DOES_NOT_WAIT,
   /** A primary's lease starts when it reads the answer to a probe, not when it sent the probe. */

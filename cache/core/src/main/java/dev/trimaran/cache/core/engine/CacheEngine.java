@@ -98,6 +98,7 @@ public final class CacheEngine {
     users = new Users(table);
     checks = new CommandChecks(databases, limits, users, settings, context.process());
     Parameters.register(settings, databases, limits);
+    limits.replaying(() -> changes.replicating || context.process().isReplaying());
     EngineParameters.register(settings, changes.events, users);
     observer = new CommandObserver(context, settings, databases);
     EngineParameters.register(settings, changes.leases, tracking, observer.hotKeys);

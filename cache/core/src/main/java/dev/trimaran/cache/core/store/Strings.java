@@ -161,7 +161,8 @@ final class Strings {
       Arrays.fill(array, to + kept, to + length, (byte) 0);
     } else {
       OverflowValue overflow = new OverflowValue();
-      overflow.bytes = new byte[capacityFor(length)];
+      // A new string gets no spare capacity: SETRANGE also recreates large strings from slices.
+      overflow.bytes = new byte[kept == 0 ? length : capacityFor(length)];
       overflow.length = length;
       System.arraycopy(records.array(handle), from, overflow.bytes, 0, kept);
       created = allocator.overflow(key, at, keyLength, overflow);

@@ -5,9 +5,11 @@ import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.replication.StoredRecords;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
+import java.util.function.Consumer;
 
 /**
  * Provides the data that a cluster node writes to a snapshot. Each cache entry is written as a
@@ -62,6 +64,28 @@ public final class ClusterSource implements SnapshotSource {
   @Override
   public void describe(Keyspace keys, long place, EntryRequests.Sink sink) {
     write(node.holdings().describe(keys, place), sink);
+  }
+
+  @Override
+  public void describePart(
+      DatabaseKey entry,
+      long version,
+      Consumer<EntryRequests.Sink> requests,
+      EntryRequests.Sink sink) {
+    int vnode = store.slots().vnode(entry.bytes(), 0, entry.bytes().length);
+    Wire record = node.holdings().entryRecord(vnode, version);
+    requests.accept(record);
+    write(record, sink);
+  }
+
+  /**
+   * A snapshot interrupts every resync into this node, and an interrupted value is sent again from
+   * its start. If the log growth caused by a resync could start a snapshot, a value larger than the
+   * growth limit would never arrive.
+   */
+  @Override
+  public boolean postponesSnapshots() {
+    return node.holdings().isBeingResynced();
   }
 
   private static void write(Wire record, EntryRequests.Sink sink) {

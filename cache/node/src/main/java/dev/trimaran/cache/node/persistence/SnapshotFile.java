@@ -5,6 +5,7 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.cache.node.persistence.Layout.FileHeader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -113,27 +114,40 @@ final class SnapshotFile {
 
   private void submit(int kind) {
     Batch batch = currentBatch;
-    Batch next = free.poll();
-    currentBatch = next == null ? new Batch() : next;
     long start = position;
     position += batch.length();
+    ByteBuffer frame = batch.frame(kind, nowMs, 0);
+    if (isFull()) {
+      // A command is about to change a large value, which must be written without a pause. The
+      // callback does not refer to the copy, so its memory is free as soon as the disk has it.
+      ByteBuffer copy = ByteBuffer.allocate(frame.remaining()).put(frame).flip();
+      batch.clear();
+      write(start, copy, null);
+    } else {
+      Batch next = free.poll();
+      currentBatch = next == null ? new Batch() : next;
+      write(start, frame, batch);
+    }
+  }
+
+  private void write(long start, ByteBuffer frame, @Nullable Batch reusable) {
     writes++;
-    file.write(
-        start,
-        batch.frame(kind, nowMs, 0),
-        failure ->
-            loop.execute(() -> {
-              writes--;
-              if (failure != null) {
-                end(failure);
-                return;
-              }
-              batch.clear();
-              free.add(batch);
-              if (!ended) {
-                onProgress.run();
-              }
-            }));
+    file.write(start, frame, failure -> loop.execute(() -> written(reusable, failure)));
+  }
+
+  private void written(@Nullable Batch reusable, @Nullable IOException failure) {
+    writes--;
+    if (failure != null) {
+      end(failure);
+      return;
+    }
+    if (reusable != null) {
+      reusable.clear();
+      free.add(reusable);
+    }
+    if (!ended) {
+      onProgress.run();
+    }
   }
 
   private void abortOnFailure(@Nullable IOException failure) {

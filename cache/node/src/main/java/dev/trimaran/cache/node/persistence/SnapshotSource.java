@@ -2,8 +2,10 @@ package dev.trimaran.cache.node.persistence;
 
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.store.keyspace.Access;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -51,4 +53,23 @@ public interface SnapshotSource {
    * @param place the location of a live entry
    */
   void describe(Keyspace keys, long place, EntryRequests.Sink sink);
+
+  /**
+   * Emits some of the requests that recreate a large entry.
+   *
+   * @param version the entry's version if the requests complete the entry, and otherwise 0
+   * @param requests writes the requests to the sink that it is given
+   */
+  default void describePart(
+      DatabaseKey key,
+      long version,
+      Consumer<EntryRequests.Sink> requests,
+      EntryRequests.Sink sink) {
+    requests.accept(sink);
+  }
+
+  /** Returns whether automatic snapshots should wait, because they would interrupt other work. */
+  default boolean postponesSnapshots() {
+    return false;
+  }
 }

@@ -1,9 +1,15 @@
 package dev.trimaran.cache.node.persistence;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.cache.core.commands.dump.EntryRequests;
+import dev.trimaran.cache.core.commands.dump.ValueSlices;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
-import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -17,6 +23,9 @@ import java.util.Set;
  * writes all unchanged entries and skips the others. If a command is about to modify an unchanged
  * entry, {@link #changing} writes the entry first. An entry may therefore be written twice, which
  * is harmless because both copies are identical.
+ *
+ * <p>A large value is written one slice per step, so that it needs no buffer of its own size. If a
+ * command is about to modify it, the remaining slices are written at once.
  */
 final class SnapshotWalk {
 
@@ -31,7 +40,11 @@ final class SnapshotWalk {
   private final SnapshotSource source;
   private final SnapshotFile file;
   private final SnapshotSource.Moment moment;
-  private final Set<ByteBuffer> writtenLargeKeys = new HashSet<>();
+  private final Set<DatabaseKey> writtenLargeKeys = new HashSet<>();
+
+  /** The large entries that the scan has passed and that are not completely written yet. */
+  private final SequencedMap<DatabaseKey, ValueSlices> unfinished = new LinkedHashMap<>();
+
   private int database;
   private long cursor;
   private long entries;
@@ -56,15 +69,16 @@ final class SnapshotWalk {
    */
   boolean step() {
     Databases databases = source.databases();
-    if (database == databases.count()) {
-      return false;
+    if (!unfinished.isEmpty()) {
+      writeSlice(unfinished.firstEntry().getKey());
+    } else if (database < databases.count()) {
+      Keyspace keys = databases.database(database);
+      cursor = keys.scanAll(cursor, ENTRIES_PER_STEP, place -> write(keys, place));
+      if (cursor == 0) {
+        database++;
+      }
     }
-    Keyspace keys = databases.database(database);
-    cursor = keys.scanAll(cursor, ENTRIES_PER_STEP, place -> write(keys, place));
-    if (cursor == 0) {
-      database++;
-    }
-    return database < databases.count();
+    return database < databases.count() || !unfinished.isEmpty();
   }
 
   /**
@@ -76,23 +90,54 @@ final class SnapshotWalk {
     if (place == Keyspace.ABSENT || !moment.isUnchanged(keys, place)) {
       return;
     }
-    if (keys.bytes(place) > LARGE_BYTES
-        && !writtenLargeKeys.add(qualifiedKey(keys, key, offset, length))) {
+    if (keys.bytes(place) <= LARGE_BYTES) {
+      write(keys, place);
       return;
     }
-    write(keys, place);
+    DatabaseKey name = name(keys, place);
+    if (!writtenLargeKeys.contains(name)) {
+      write(keys, place);
+      writtenLargeKeys.add(name);
+    }
+    while (unfinished.containsKey(name)) {
+      writeSlice(name);
+    }
   }
 
-  private static ByteBuffer qualifiedKey(Keyspace keys, byte[] key, int offset, int length) {
-    ByteBuffer name = ByteBuffer.allocate(Integer.BYTES + length);
-    return name.putInt(keys.number()).put(key, offset, length).flip();
+  private static DatabaseKey name(Keyspace keys, long place) {
+    return DatabaseKey.of(
+        keys.number(), keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
   }
 
   private void write(Keyspace keys, long place) {
-    if (moment.isUnchanged(keys, place)) {
+    if (!moment.isUnchanged(keys, place)) {
+      return;
+    }
+    if (!ValueSlices.isLarge(keys, place)) {
       source.describe(keys, place, file.batch());
       file.writeFrameIfFull();
       entries++;
+    } else if (writtenLargeKeys.add(name(keys, place))) {
+      unfinished.put(name(keys, place), new ValueSlices(keys, place));
+      entries++;
     }
+  }
+
+  private void writeSlice(DatabaseKey key) {
+    ValueSlices slices = requireNonNull(unfinished.get(key));
+    Keyspace keys = source.databases().database(key.database());
+    long place = source.peek(keys, key.bytes(), 0, key.bytes().length);
+    if (place == Keyspace.ABSENT || !moment.isUnchanged(keys, place)) {
+      // The entry has expired or been evicted. The slices so far must not load as a shorter value.
+      source.describePart(key, 0, sink -> EntryRequests.delete(key, sink), file.batch());
+      unfinished.remove(key);
+    } else {
+      long version = slices.isAtLastSlice() ? keys.version(place) : 0;
+      source.describePart(key, version, sink -> slices.write(keys, place, sink), file.batch());
+      if (slices.isDone()) {
+        unfinished.remove(key);
+      }
+    }
+    file.writeFrameIfFull();
   }
 }

@@ -3,13 +3,14 @@ package dev.trimaran.cache.core.commands.dump;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 
 /**
  * Converts a stored entry to the requests that recreate it. The requests overwrite any value that
  * the key already has. A string is converted to a {@code SET} request. If the entry has a soft TTL
  * (a time after which its value is considered stale), a {@code SOFTEXPIREAT} request follows. A
- * collection is converted to a {@code RESTORE} request.
+ * collection is converted to a {@code RESTORE} request. For large values, see {@link ValueSlices}.
  */
 public final class EntryRequests {
 
@@ -29,6 +30,7 @@ public final class EntryRequests {
     }
   }
 
+  private static final byte[] DEL = "DEL".getBytes(US_ASCII);
   private static final byte[] SET = "SET".getBytes(US_ASCII);
   private static final byte[] PXAT = "PXAT".getBytes(US_ASCII);
   private static final byte[] SOFTEXPIREAT = "SOFTEXPIREAT".getBytes(US_ASCII);
@@ -60,6 +62,13 @@ public final class EntryRequests {
       begin(SOFTEXPIREAT, 3, keys, handle, sink);
       sink.argument(decimal(soft));
     }
+  }
+
+  /** Writes the request that deletes a key. */
+  public static void delete(DatabaseKey key, Sink sink) {
+    sink.begin(key.database(), 2);
+    sink.argument(DEL);
+    sink.argument(key.bytes());
   }
 
   /** Starts a request by writing its command name and the key of an entry. */

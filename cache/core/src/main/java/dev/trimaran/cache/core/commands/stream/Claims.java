@@ -47,6 +47,9 @@ final class Claims {
     ClaimOptions options = ClaimOptions.read(call, 5 + ids.size());
     ConsumerGroup group = found.group();
     GroupUpdate update = new GroupUpdate(call, journal, found, Name.of(call.arguments(), 3));
+    // A resync or a snapshot restores a consumer at time 0, and passes the real time this way.
+    long seenMs = Math.max(call.now(), options.deliveredMs());
+    update.consumer().markSeen(seenMs);
     if (options.lastId().isAfter(group.lastId())) {
       group.moveTo(options.lastId(), group.entriesRead());
     }
@@ -61,7 +64,7 @@ final class Claims {
                 ? deliveries(pending, options.idsOnly())
                 : options.deliveries();
         update.deliver(id, options.deliveredMs(), deliveries);
-        update.consumer().markActive(call.now());
+        update.consumer().markActive(seenMs);
         claimed.add(id);
       }
     }

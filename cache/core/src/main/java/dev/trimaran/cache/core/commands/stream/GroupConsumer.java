@@ -44,7 +44,7 @@ final class GroupConsumer {
   }
 
   void markSeen(long nowMs) {
-    seenMs = nowMs;
+    seenMs = Math.max(seenMs, nowMs);
   }
 
   /**
@@ -56,6 +56,6 @@ final class GroupConsumer {
   }
 
   void markActive(long atMs) {
-    activeMs = atMs;
+    activeMs = Math.max(activeMs, atMs);
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.store.packed;
 
 import dev.trimaran.cache.core.model.CommandErrors;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
 /**
@@ -17,6 +18,7 @@ public final class ValueLimits {
   private static final long LARGE_BYTES = 256 << 10;
 
   private long stringBytes = MAX_STRING_BYTES;
+  private BooleanSupplier isReplaying = () -> false;
   private long queryBytes = 1L << 30;
   private long clientLimitBytes = Long.MAX_VALUE;
   private LongPredicate hasRoom = _ -> true;
@@ -33,7 +35,17 @@ public final class ValueLimits {
    * Returns the maximum string length in bytes: {@code proto-max-bulk-len}, but at most 512 MiB.
    */
   public long stringBytes() {
-    return stringBytes;
+    return stringBytes < MAX_STRING_BYTES && isReplaying.getAsBoolean()
+        ? MAX_STRING_BYTES
+        : stringBytes;
+  }
+
+  /**
+   * Sets the test for stored and replicated requests. {@code proto-max-bulk-len} does not apply to
+   * them, because they recreate strings that were accepted earlier, possibly under a higher limit.
+   */
+  public void replaying(BooleanSupplier test) {
+    isReplaying = test;
   }
 
   public void stringBytes(long bytes) {
