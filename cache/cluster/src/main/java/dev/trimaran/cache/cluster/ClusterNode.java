@@ -14,9 +14,9 @@ import dev.trimaran.cache.cluster.model.Effect;
 import dev.trimaran.cache.cluster.model.Effects;
 import dev.trimaran.cache.cluster.model.Input;
 import dev.trimaran.cache.cluster.model.Message;
-import dev.trimaran.cache.cluster.replication.Copies;
-import dev.trimaran.cache.cluster.replication.Holdings;
 import dev.trimaran.cache.cluster.replication.Primaries;
+import dev.trimaran.cache.cluster.replication.ReplicaReceiver;
+import dev.trimaran.cache.cluster.replication.ReplicaStore;
 import dev.trimaran.cache.cluster.routing.Router;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
@@ -51,9 +51,9 @@ public final class ClusterNode {
   private final EngineParts parts;
   private final CacheEngine engine;
 
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final Primaries primaries;
-  private final Copies copies;
+  private final ReplicaReceiver receiver;
   private final Router router;
   private final Controller controller;
   private final WaitReports waits;
@@ -74,17 +74,17 @@ public final class ClusterNode {
     Store store = parts.store();
     peers = new Peers(effects, settings.facts().bus(), settings.rules());
     RoutedEngine routed = engine.routed();
-    holdings = new Holdings(store.vnodes(), routed, host, settings.rules().backlogBytes());
+    replicaStore = new ReplicaStore(store.vnodes(), routed, host, settings.rules().backlogBytes());
 
     membership = new Membership(this, effects, peers, host, randomness.nextLong());
     primaries =
         new Primaries(
             peers,
-            holdings,
+            replicaStore,
             parts.snapshots(),
             new Primaries.Context(membership::propose, this::isDead, this::primaryLost, effects));
     journal.to(primaries.units());
-    copies = new Copies(peers, holdings, primaries, effects);
+    receiver = new ReplicaReceiver(peers, replicaStore, primaries, effects);
     router =
         new Router(
             engine,
@@ -96,7 +96,7 @@ public final class ClusterNode {
     controller = new Controller(peers, membership::propose, this::isDead, effects);
     waits = new WaitReports(peers, effects);
     view = new RingView(this, peers, store, waits);
-    peers.listen(copies, router, this::received);
+    peers.listen(receiver, router, this::received);
     // Until the table has given this start its number, ids begin with a random one that it never
     // gives.
     routed.setNextClientId((long) ((1 << 19) + randomness.nextInt(1 << 19)) << 32);
@@ -118,15 +118,19 @@ public final class ClusterNode {
   public record EngineParts(CacheEngine engine, Store store, Journal snapshots) {}
 
   private long stamp() {
-    return holdings.stamp();
+    return replicaStore.stamp();
   }
 
   public EngineParts parts() {
     return parts;
   }
 
-  public Holdings holdings() {
-    return holdings;
+  public ReplicaStore replicaStore() {
+    return replicaStore;
+  }
+
+  public Peers peers() {
+    return peers;
   }
 
   public Primaries primaries() {
@@ -228,7 +232,7 @@ public final class ClusterNode {
     switch (message) {
       case Message.Acknowledgements report -> primaries.acknowledged(from, report);
       case Message.Missing report -> controller.missing(report);
-      case Message.Fence fence -> copies.fenced(from, fence);
+      case Message.Fence fence -> receiver.fenced(from, fence);
       case Message.Fenced answer -> controller.fenced(from, answer);
       case Message.FailoverWaits(List<String> reasons) -> waits.received(reasons);
       case Message.ReplicaRequests requests -> primaries.redundancy().requested(from, requests);
@@ -260,7 +264,7 @@ public final class ClusterNode {
     }
     peers.unreachable(address);
     controller.unreachable(address);
-    copies.tick();
+    receiver.tick();
   }
 
   /** Adopts a table from the Raft group or from another node, unless it is outdated. */
@@ -298,7 +302,7 @@ public final class ClusterNode {
     boolean was = membership.isAdmitted();
     membership.step(isNew);
     if (membership.isAdmitted() && (isNew || !was)) {
-      copies.loaded();
+      receiver.loaded();
       primaries.tableChanged();
       router.tableChanged();
     }
@@ -329,7 +333,7 @@ public final class ClusterNode {
     }
     if (membership.isAdmitted()) {
       primaries.tick();
-      copies.tick();
+      receiver.tick();
     }
     router.tick();
   }
@@ -356,14 +360,14 @@ public final class ClusterNode {
     }
     boolean hasMore = true;
     for (int pass = 0; pass < MAX_PASSES && hasMore; pass++) {
-      copies.flush();
+      receiver.flush();
       primaries.flush();
       hasMore = router.flush();
       primaries.flush();
       controller.flush();
       hasMore |= peers.flush();
     }
-    if (hasMore || copies.isBusy()) {
+    if (hasMore || receiver.isBusy()) {
       effects.add(new Effect.FlushAgain());
     }
   }

@@ -4,8 +4,8 @@ import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Effect;
 import dev.trimaran.cache.cluster.model.Effects;
 import dev.trimaran.cache.cluster.replication.BackupManifest;
-import dev.trimaran.cache.cluster.replication.Holdings;
 import dev.trimaran.cache.cluster.replication.ReplicaLoader;
+import dev.trimaran.cache.cluster.replication.ReplicaStore;
 import dev.trimaran.cache.cluster.routing.TableEdits;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.engine.RoutedEngine;
@@ -26,7 +26,7 @@ final class DataAdmission {
   private final NodeSettings settings;
   private final Effects effects;
   private final Peers peers;
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final ReplicaLoader loader;
   private final RoutedEngine engine;
   private final Consumer<TableCommand> proposals;
@@ -39,22 +39,22 @@ final class DataAdmission {
       ClusterNode node,
       Effects effects,
       Peers peers,
-      Holdings holdings,
+      ReplicaStore replicaStore,
       Consumer<TableCommand> proposals) {
     settings = node.settings();
     engine = node.parts().engine().routed();
-    loader = holdings.loader();
+    loader = replicaStore.loader();
     restore = new Restore(node, effects, peers, loader, proposals);
     this.effects = effects;
     this.peers = peers;
-    this.holdings = holdings;
+    this.replicaStore = replicaStore;
     this.proposals = proposals;
   }
 
   /** Sets the cluster that the data directory belongs to. Called before the files are read. */
   void started(long storedClusterId) {
     clusterId = storedClusterId;
-    holdings.belongsTo(clusterId);
+    replicaStore.belongsTo(clusterId);
   }
 
   long clusterId() {
@@ -115,12 +115,12 @@ final class DataAdmission {
     if (restores) {
       restore.adopt();
     } else {
-      holdings.join(clusterId);
+      replicaStore.join(clusterId);
     }
     if (discards) {
       effects.warn(
           "discarding this node's existing data, because it does not belong to this cluster");
-      holdings.discard();
+      replicaStore.discard();
     }
     loader.adoptOwnData();
     return true;

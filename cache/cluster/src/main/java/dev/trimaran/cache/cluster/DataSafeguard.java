@@ -2,8 +2,8 @@ package dev.trimaran.cache.cluster;
 
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Notices;
-import dev.trimaran.cache.cluster.replication.Holding;
-import dev.trimaran.cache.cluster.replication.Holdings;
+import dev.trimaran.cache.cluster.replication.Replica;
+import dev.trimaran.cache.cluster.replication.ReplicaStore;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.FailoverRecords.Abandoned;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 final class DataSafeguard {
 
   private final Peers peers;
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final VNodeStore store;
   private final DataFiles files;
   private final Notices notices;
@@ -50,7 +50,7 @@ final class DataSafeguard {
       DataFiles files,
       Notices notices,
       Consumer<TableCommand> proposals) {
-    holdings = node.holdings();
+    replicaStore = node.replicaStore();
     store = node.parts().store().vnodes();
     this.peers = peers;
     this.files = files;
@@ -61,8 +61,8 @@ final class DataSafeguard {
   /** Called once, when the node's loaded data has become part of the cluster. */
   void admitted() {
     for (int vnode = 0; vnode < store.slots().vnodes() && !files.wereCurrentAtStart(); vnode++) {
-      Holding replica = holdings.of(vnode);
-      unverified.set(vnode, replica.isWhole() && replica.last() > Holdings.OWN_DATA);
+      Replica replica = replicaStore.of(vnode);
+      unverified.set(vnode, replica.isComplete() && replica.last() > ReplicaStore.OWN_DATA);
     }
   }
 
@@ -112,10 +112,10 @@ final class DataSafeguard {
   }
 
   private boolean hasAbandonedData(Abandoned entry) {
-    Holding replica = holdings.of(entry.vnode());
+    Replica replica = replicaStore.of(entry.vnode());
     // The node may have returned just in time to be chosen after all.
     boolean isInUse =
-        replica.isWhole() && peers.table().row(entry.vnode()).inSync().contains(peers.self());
+        replica.isComplete() && peers.table().row(entry.vnode()).inSync().contains(peers.self());
     boolean areBothEmpty = entry.version() == 0 && store.count(entry.vnode()) == 0;
     return entry.covers(replica.last()) && !isInUse && !areBothEmpty;
   }
@@ -126,7 +126,7 @@ final class DataSafeguard {
       Row row = peers.table().row(vnode);
       if (row.inSync().contains(peers.self())) {
         unverified.clear(vnode);
-        if (row.inSync().size() == 1 && holdings.of(vnode).isWhole()) {
+        if (row.inSync().size() == 1 && replicaStore.of(vnode).isComplete()) {
           reopened.add(vnode);
         }
       }

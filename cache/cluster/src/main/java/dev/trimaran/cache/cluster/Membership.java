@@ -66,7 +66,7 @@ final class Membership {
     this.effects = effects;
     this.peers = peers;
     this.nonce = nonce;
-    data = new DataAdmission(node, effects, peers, node.holdings(), this::propose);
+    data = new DataAdmission(node, effects, peers, node.replicaStore(), this::propose);
     safeguard = new DataSafeguard(node, peers, files, effects, this::propose);
   }
 

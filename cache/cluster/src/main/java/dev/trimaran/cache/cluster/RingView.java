@@ -259,7 +259,7 @@ public final class RingView {
     all.put("ring_keys_as_primary", store.vnodes().ownedCount());
     all.put("ring_keys_held", store.vnodes().count());
     all.put("ring_resyncs_running", node.primaries().resyncing());
-    all.put("ring_backlog_bytes", node.holdings().backlogBytes());
+    all.put("ring_backlog_bytes", node.replicaStore().backlogBytes());
     all.put(
         "ring_unacknowledged_bytes",
         peers.all().stream().mapToLong(peer -> peer.stream().underWay()).sum());
@@ -267,7 +267,7 @@ public final class RingView {
     all.put(
         "ring_clock_difference_ms",
         peers.all().stream().mapToLong(peer -> Math.abs(peer.clockAheadMs())).max().orElse(0));
-    ReplicationCounts counts = node.holdings().counts();
+    ReplicationCounts counts = node.replicaStore().counts();
     all.put("ring_takeovers_total", counts.takeovers);
     all.put("ring_handovers_total", counts.handovers);
     all.put("ring_catch_ups_total", counts.catchUps);

@@ -3,6 +3,8 @@ package dev.trimaran.cache.cluster.link;
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.FrameKind;
+import dev.trimaran.cache.cluster.model.StreamCodec;
+import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.LittleEndian;
@@ -89,6 +91,13 @@ public final class Link {
   public void send(byte[] message, int offset, int length) {
     messageBegin = out.beginMessage();
     out.raw(message, offset, length);
+    end();
+  }
+
+  /** Sends a control message of the replication stream. */
+  public void send(StreamMessage message) {
+    messageBegin = out.beginMessage();
+    StreamCodec.write(message, out);
     end();
   }
 

@@ -1,10 +1,10 @@
 package dev.trimaran.cache.cluster.replication;
 
-import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.packed.View;
-import java.util.function.Consumer;
 
 /**
  * The primary's side of anti-entropy and read repair. The primary writes a checksum or a key's
@@ -42,9 +42,9 @@ final class AntiEntropy {
       Primary primary = primaries.of(next % vnodes);
       next = (next + 1) % Slots.COUNT;
       if (primary != null && primary.serves() && !primary.replicas().isEmpty()) {
-        if (RangeSums.isCheckable(store, primary.vnode(), range)) {
-          long sum = RangeSums.ofValues(store, primary.vnode(), range);
-          send(primary, StreamMessages.CHECK, out -> out.number(range).fixed(sum));
+        if (RangeChecksums.isCheckable(store, primary.vnode(), range)) {
+          long sum = RangeChecksums.ofValues(store, primary.vnode(), range);
+          send(primary, new StreamMessage.Check(primary.vnode(), primary.last(), range, sum));
         }
         return;
       }
@@ -56,16 +56,14 @@ final class AntiEntropy {
     long version = store.version(database, key);
     send(
         primary,
-        StreamMessages.VERIFY,
-        out -> out.number(database).bytes(key.array(), key.offset(), key.length()).fixed(version));
+        new StreamMessage.Verify(
+            primary.vnode(), primary.last(), new DatabaseKey(database, key.copy()), version));
   }
 
-  private static void send(Primary primary, int kind, Consumer<Wire> body) {
+  private static void send(Primary primary, StreamMessage message) {
     for (ReplicaProgress replica : primary.replicas()) {
       if (replica.state() == ReplicaProgress.State.STREAMING) {
-        body.accept(
-            replica.peer().stream().begin(kind).number(primary.vnode()).fixed(primary.last()));
-        replica.peer().stream().end();
+        replica.peer().stream().send(message);
       }
     }
   }

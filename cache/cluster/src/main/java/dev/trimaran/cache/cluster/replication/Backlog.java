@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest units of all virtual nodes in their order, kept once however many copies are behind.
- * They lie in chunks, so a million of them cost the garbage collector nothing.
+ * The latest units of all virtual nodes, in order. Each is kept once, however many replicas are
+ * behind. Units are packed into chunks, so that they cause no work for the garbage collector.
  */
 final class Backlog {
 
@@ -19,7 +19,7 @@ final class Backlog {
   private final long maxBytes;
   private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
 
-  /** By virtual node: earlier units belong to a history that this node has left. */
+  /** For each virtual node, the position before which its units must not be sent. */
   private final long[] validFrom;
 
   private long bytes;
@@ -48,9 +48,9 @@ final class Backlog {
     }
   }
 
-  /** Makes room; a unit that is larger than the backlog empties it, and is not kept. */
-  private @Nullable Chunk open(int least) {
-    int size = (int) Math.max(least, Math.min(CHUNK_BYTES, maxBytes / 4));
+  /** Adds a chunk. A unit that is larger than the backlog empties it and is not kept. */
+  private @Nullable Chunk open(int minBytes) {
+    int size = (int) Math.max(minBytes, Math.min(CHUNK_BYTES, maxBytes / 4));
     byte[] spare = null;
     while (!chunks.isEmpty() && bytes + size > maxBytes) {
       spare = chunks.removeFirst().bytes();
@@ -68,7 +68,7 @@ final class Backlog {
     return chunks.getLast();
   }
 
-  /** The units of a virtual node so far do not lead to what it holds from now on. */
+  /** Invalidates the units of a virtual node, because they do not lead to its current entries. */
   void forget(int vnode) {
     Chunk last = chunks.peekLast();
     validFrom[vnode] = last == null ? 0 : position(last, last.end()[0]);
@@ -81,8 +81,8 @@ final class Backlog {
   /**
    * Sends the units that follow a version, for several virtual nodes in one pass.
    *
-   * @param reached by virtual node: the version that the copy has, or 0 for one that needs nothing;
-   *     afterwards the last that was sent
+   * @param reached for each virtual node, the replica's last version, or 0 if it needs nothing;
+   *     updated to the last version sent
    */
   void send(long[] reached, Link to) {
     for (Chunk chunk : chunks) {

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.cluster.replication;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.cache.cluster.model.RecordKind;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.Arguments;
@@ -46,9 +47,9 @@ public final class BackupManifest {
   public static @Nullable BackupManifest after(
       @Nullable BackupManifest manifest, WireReader record, long timeMs) {
     WireReader in = reread(record);
-    int kind = in.small();
+    RecordKind kind = RecordKind.read(in);
     int vnode = in.small();
-    if (kind == StreamMessages.CLUSTER) {
+    if (kind == RecordKind.CLUSTER) {
       long id = in.fixed();
       int vnodes = in.small();
       return id == 0 || (manifest != null && manifest.clusterId == id)
@@ -61,13 +62,13 @@ public final class BackupManifest {
     return manifest;
   }
 
-  private void track(int kind, int vnode, WireReader in) {
-    if (kind == StreamMessages.END) {
+  private void track(RecordKind kind, int vnode, WireReader in) {
+    if (kind == RecordKind.END) {
       complete.set(vnode);
-    } else if (kind == StreamMessages.BEGIN || kind == StreamMessages.DROP) {
+    } else if (kind == RecordKind.BEGIN || kind == RecordKind.DROP) {
       complete.clear(vnode);
-      last[vnode] = kind == StreamMessages.BEGIN ? in.fixed() : 0;
-    } else if (kind == StreamMessages.UNIT) {
+      last[vnode] = kind == RecordKind.BEGIN ? in.fixed() : 0;
+    } else if (kind == RecordKind.UNIT) {
       in.fixed();
       last[vnode] = in.fixed();
     }
@@ -80,18 +81,16 @@ public final class BackupManifest {
   /** Returns the virtual node of a snapshot record that holds data, or -1 for any other record. */
   public static int dataVnode(WireReader record) {
     WireReader in = reread(record);
-    int kind = in.small();
+    RecordKind kind = RecordKind.read(in);
     boolean isHeader =
-        kind == StreamMessages.CLUSTER
-            || kind == StreamMessages.BEGIN
-            || kind == StreamMessages.END;
+        kind == RecordKind.CLUSTER || kind == RecordKind.BEGIN || kind == RecordKind.END;
     return isHeader ? -1 : in.small();
   }
 
   /** Returns whether a record shows that its file was written during an unfinished restore. */
   public static boolean marksRestore(WireReader record) {
     WireReader in = reread(record);
-    return in.small() == StreamMessages.CLUSTER && in.small() == RESTORING;
+    return RecordKind.read(in) == RecordKind.CLUSTER && in.small() == RESTORING;
   }
 
   /** Returns the stored request that holds a record. */
@@ -121,7 +120,7 @@ public final class BackupManifest {
    * replicas, the one with the higher version is newer, and equal versions mean equal data.
    */
   public long version(int vnode) {
-    return complete.get(vnode) ? Math.max(last[vnode], Holdings.OWN_DATA) : MISSING;
+    return complete.get(vnode) ? Math.max(last[vnode], ReplicaStore.OWN_DATA) : MISSING;
   }
 
   /** Returns {@link #version} for each virtual node. */
@@ -144,15 +143,16 @@ public final class BackupManifest {
   public void writeTo(Consumer<Wire> records) {
     Wire out = new Wire();
     records.accept(
-        out.number(StreamMessages.CLUSTER)
+        out.number(RecordKind.CLUSTER.code())
             .number(0)
             .fixed(clusterId)
             .number(vnodes())
             .fixed(takenMs));
     complete.stream()
         .forEach(vnode -> {
-          records.accept(out.clear().number(StreamMessages.BEGIN).number(vnode).fixed(last[vnode]));
-          records.accept(out.clear().number(StreamMessages.END).number(vnode));
+          records.accept(
+              out.clear().number(RecordKind.BEGIN.code()).number(vnode).fixed(last[vnode]));
+          records.accept(out.clear().number(RecordKind.END.code()).number(vnode));
         });
   }
 }

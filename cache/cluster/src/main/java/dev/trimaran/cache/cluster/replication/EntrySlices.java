@@ -1,6 +1,7 @@
 package dev.trimaran.cache.cluster.replication;
 
 import dev.trimaran.cache.cluster.link.Link;
+import dev.trimaran.cache.cluster.model.RecordKind;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.RingRules;
@@ -34,7 +35,7 @@ final class EntrySlices {
   }
 
   private Wire begin(long version) {
-    return link.begin(StreamMessages.ENTRY).number(vnode).fixed(version);
+    return link.begin(RecordKind.ENTRY.code()).number(vnode).fixed(version);
   }
 
   void sendAbsent(DatabaseKey key) {

@@ -4,25 +4,28 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.link.Peer;
-import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.model.StreamMessage;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * What the primaries of this node send to one peer beside units: probes, and resyncs. Both cover
- * all virtual nodes of which the peer has a copy.
+ * Sends probes and resyncs to one peer, for all virtual nodes of which this node is the primary and
+ * the peer has a replica. All resyncs to the peer share one batch, which bounds the sender's
+ * memory.
  */
 final class PeerStream {
 
-  /** Virtual nodes that are compared or resynced at a time. */
-  private static final int MOST_RESYNCS = 8;
+  /** The number of virtual nodes that may be compared or resynced at the same time. */
+  private static final int MAX_RESYNCS = 8;
 
-  /** A resync sends a batch, and the next when that has arrived. */
-  private static final long LEAST_BATCH = 256 << 10;
+  /** The limits on the size of a batch, in bytes. */
+  private static final long MIN_BATCH = 256 << 10;
 
-  private static final long MOST_BATCH = 4 << 20;
+  private static final long MAX_BATCH = 4 << 20;
 
   final Peer peer;
   final Map<Primary, ReplicaProgress> replicas = new LinkedHashMap<>();
@@ -44,13 +47,15 @@ final class PeerStream {
   /** Whether a replica waits for a resync or has one; false only after a look at all of them. */
   boolean hasResyncs;
 
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final Stamps stamps;
+
+  /** The position in the link at which the last batch ends. */
   private long batchEnd;
 
-  PeerStream(Peer peer, Holdings holdings, Stamps stamps) {
+  PeerStream(Peer peer, ReplicaStore replicaStore, Stamps stamps) {
     this.peer = peer;
-    this.holdings = holdings;
+    this.replicaStore = replicaStore;
     this.stamps = stamps;
   }
 
@@ -79,16 +84,16 @@ final class PeerStream {
 
   void probe(long nowMs) {
     if (!toProbe.isEmpty() && !peer.isLost()) {
-      Wire out = peer.stream().begin(StreamMessages.PROBE).number(stamps.next(nowMs));
+      List<StreamMessage.Expectation> expected = new ArrayList<>();
       for (Primary primary : toProbe) {
         ReplicaProgress replica = replicas.get(primary);
         if (replica != null) {
-          out.number(primary.vnode())
-              .number(primary.epoch())
-              .fixed(replica.expected(primary.last()));
+          expected.add(
+              new StreamMessage.Expectation(
+                  primary.vnode(), primary.epoch(), replica.expected(primary.last())));
         }
       }
-      peer.stream().end();
+      peer.stream().send(new StreamMessage.Probe(stamps.next(nowMs), expected));
     }
     toProbe.clear();
   }
@@ -109,7 +114,7 @@ final class PeerStream {
     if (allowance <= 0 && !isUrgent) {
       return 0;
     }
-    long batch = Math.clamp(link.underWay(), (isUrgent ? 2 : 1) * LEAST_BATCH, MOST_BATCH);
+    long batch = Math.clamp(link.underWay(), (isUrgent ? 2 : 1) * MIN_BATCH, MAX_BATCH);
     long before = link.written();
     long left = batch;
     int running = 0;
@@ -125,12 +130,12 @@ final class PeerStream {
       running +=
           replica.resync() != null || replica.state() == ReplicaProgress.State.COMPARING ? 1 : 0;
     }
-    hasResyncs = begin(MOST_RESYNCS - running) || running > 0;
+    hasResyncs = begin(MAX_RESYNCS - running) || running > 0;
     if (left < batch) {
       link.ask();
       batchEnd = link.written();
     }
-    holdings.counts.resyncBytes += link.written() - before;
+    replicaStore.counts.resyncBytes += link.written() - before;
     return isUrgent ? 0 : link.written() - before;
   }
 
@@ -142,18 +147,17 @@ final class PeerStream {
   private long advance(Primary primary, ReplicaProgress replica, Resync resync, long bytes) {
     long left = resync.advance(bytes);
     if (resync.isComplete()) {
-      peer.stream().begin(StreamMessages.END).number(primary.vnode()).fixed(primary.last());
-      peer.stream().end();
+      peer.stream().send(new StreamMessage.End(primary.vnode(), primary.last()));
       replica.become(ReplicaProgress.State.STREAMING, stamps.last());
       toProbe.add(primary);
-      holdings.counts.resyncs++;
+      replicaStore.counts.resyncs++;
     }
     return left;
   }
 
-  /** Asks for the checksums of so many copies; returns whether any has waited for that. */
-  private boolean begin(int most) {
-    int left = most;
+  /** Asks up to {@code max} replicas for their checksums. Returns whether any needs a resync. */
+  private boolean begin(int max) {
+    int left = max;
     boolean any = false;
     for (Map.Entry<Primary, ReplicaProgress> each : replicas.entrySet()) {
       Primary primary = each.getKey();
@@ -162,12 +166,11 @@ final class PeerStream {
         continue;
       }
       any = true;
-      // Only a node outside the set is resynced, so every member is whole.
+      // A failover trusts every in-sync replica to be complete, so none is resynced.
       if (primary.mayResync(peer.member()) && !primary.isClosed() && !pastReserve && left-- > 0) {
         long token = -stamps.next(0);
         replica.startComparing(token, stamps.last());
-        peer.stream().begin(StreamMessages.COMPARE).number(primary.vnode()).fixed(token);
-        peer.stream().end();
+        peer.stream().send(new StreamMessage.Compare(primary.vnode(), token));
       }
     }
     return any;

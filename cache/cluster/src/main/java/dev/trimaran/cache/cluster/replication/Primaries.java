@@ -4,7 +4,7 @@ import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Notices;
-import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
@@ -44,7 +44,7 @@ public final class Primaries {
       Consumer<TableCommand> table, IntPredicate isDead, Runnable onLoss, Notices notices) {}
 
   private final Peers peers;
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final Notices notices;
   private final Stamps stamps = new Stamps();
   private final @Nullable Primary[] byVnode;
@@ -63,16 +63,16 @@ public final class Primaries {
   /**
    * @param snapshots is notified before each change
    */
-  public Primaries(Peers peers, Holdings holdings, Journal snapshots, Context context) {
+  public Primaries(Peers peers, ReplicaStore replicaStore, Journal snapshots, Context context) {
     this.peers = peers;
-    this.holdings = holdings;
+    this.replicaStore = replicaStore;
     notices = context.notices();
-    byVnode = new Primary[holdings.all().size()];
-    units = new Units(peers, holdings, this::of, snapshots);
-    streams = new ReplicaStreams(peers, holdings, stamps, this);
-    redundancy = new Redundancy(peers, holdings, context.isDead(), notices);
-    reconfiguration = new Reconfiguration(peers, holdings, context, streams, redundancy);
-    antiEntropy = new AntiEntropy(holdings.store, this);
+    byVnode = new Primary[replicaStore.all().size()];
+    units = new Units(peers, replicaStore, this::of, snapshots);
+    streams = new ReplicaStreams(peers, replicaStore, stamps, this);
+    redundancy = new Redundancy(peers, replicaStore, context.isDead(), notices);
+    reconfiguration = new Reconfiguration(peers, replicaStore, context, streams, redundancy);
+    antiEntropy = new AntiEntropy(replicaStore.store, this);
   }
 
   public Units units() {
@@ -104,22 +104,22 @@ public final class Primaries {
     redundancy.tableChanged();
     List<Integer> started = new ArrayList<>();
     List<Integer> incomplete = new ArrayList<>();
-    for (Holding holding : holdings.all()) {
-      Row row = peers.table().row(holding.vnode);
-      Primary primary = byVnode[holding.vnode];
-      if (!row.primary().equals(peers.self()) || holding.epoch > row.epoch()) {
-        replaced(holding.vnode);
+    for (Replica replica : replicaStore.all()) {
+      Row row = peers.table().row(replica.vnode());
+      Primary primary = byVnode[replica.vnode()];
+      if (!row.primary().equals(peers.self()) || replica.epoch() > row.epoch()) {
+        replaced(replica.vnode());
       } else if (primary == null || primary.epoch() != row.epoch()) {
-        (holding.whole || row.epoch() == 1 ? started : incomplete).add(holding.vnode);
-        beginEpoch(primary == null ? new Primary(peers, stamps, holding, row) : primary, row);
+        (replica.isComplete() || row.epoch() == 1 ? started : incomplete).add(replica.vnode());
+        beginEpoch(primary == null ? new Primary(peers, stamps, replica, row) : primary, row);
       } else if (primary.row().version() != row.version()) {
         primary.rowChanged(row);
       }
-      if (peers.rules().has(ClusterBug.COPY_REMOVES) && byVnode[holding.vnode] == null) {
-        holdings.store.setOwned(holding.vnode, true);
+      if (peers.rules().has(ClusterBug.COPY_REMOVES) && byVnode[replica.vnode()] == null) {
+        replicaStore.store.setOwned(replica.vnode(), true);
       }
     }
-    holdings.counts.takeovers += started.size() + incomplete.size();
+    replicaStore.counts.takeovers += started.size() + incomplete.size();
     if (!started.isEmpty()) {
       notices.info("this node is the primary of virtual nodes " + Notices.ranges(started));
     }
@@ -132,21 +132,20 @@ public final class Primaries {
   }
 
   private void beginEpoch(Primary primary, Row row) {
-    Holding holding = primary.holding();
-    byVnode[holding.vnode] = primary;
+    Replica replica = primary.localReplica();
+    byVnode[replica.vnode()] = primary;
     streams.removeAll(primary);
     primary.beginEpoch(row);
-    holding.interrupt();
-    holding.primary = null;
-    if (!holding.whole && row.inSync().size() == 1) {
-      holdings.drop(holding); // No complete replica remains, so the virtual node opens empty.
-      holdings.end(holding);
+    replica.becomePrimary();
+    if (!replica.isComplete() && row.inSync().size() == 1) {
+      replicaStore.drop(replica); // No complete replica remains, so the virtual node opens empty.
+      replicaStore.end(replica);
     }
-    if (holding.promised > row.epoch() || !holding.whole) {
+    if (replica.promised() > row.epoch() || !replica.isComplete()) {
       reconfiguration.close(primary, Primary.State.FENCED);
     } else {
-      holdings.store.setOwned(holding.vnode, true);
-      holding.promised = row.epoch();
+      replicaStore.store.setOwned(replica.vnode(), true);
+      replica.promise(row.epoch());
       units.barrier(primary);
     }
     reconsider(primary);
@@ -164,7 +163,7 @@ public final class Primaries {
     redundancy.forget(vnode);
     if (primary.last() > primary.committed() && primary.committed() >= primary.barrier()) {
       long uncommitted = primary.last() - primary.committed();
-      holdings.counts.unsureUnits += uncommitted;
+      replicaStore.counts.unsureUnits += uncommitted;
       notices.warn(
           "virtual node "
               + vnode
@@ -178,7 +177,9 @@ public final class Primaries {
   /** Closes the epoch if this node or one of its replicas has promised a later epoch. */
   void fenced(int vnode) {
     Primary primary = byVnode[vnode];
-    if (primary != null && primary.holding().promised > primary.epoch() && !primary.isClosed()) {
+    if (primary != null
+        && primary.localReplica().promised() > primary.epoch()
+        && !primary.isClosed()) {
       reconfiguration.close(primary, Primary.State.FENCED);
       reconsider(primary);
     }
@@ -201,7 +202,8 @@ public final class Primaries {
   }
 
   /** Starts the resync of a replica that has sent its checksums. */
-  void compared(Peer from, int vnode, WireReader message) {
+  void compared(Peer from, StreamMessage.Checksums message) {
+    int vnode = message.vnode();
     Primary primary = byVnode[vnode];
     if (primary != null) {
       streams.compared(from, primary, message);

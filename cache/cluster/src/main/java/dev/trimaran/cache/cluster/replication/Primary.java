@@ -69,7 +69,7 @@ public final class Primary {
 
   private final Peers peers;
   private final Stamps stamps;
-  private final Holding holding;
+  private final Replica localReplica;
   private final List<ReplicaProgress> replicas = new ArrayList<>();
 
   /** The unit that the current request is writing; empty between requests. */
@@ -100,15 +100,15 @@ public final class Primary {
 
   private long lastRemoval;
 
-  Primary(Peers peers, Stamps stamps, Holding holding, Row row) {
+  Primary(Peers peers, Stamps stamps, Replica localReplica, Row row) {
     this.stamps = stamps;
     this.peers = peers;
-    this.holding = holding;
+    this.localReplica = localReplica;
     this.row = row;
   }
 
   public int vnode() {
-    return holding.vnode;
+    return localReplica.vnode();
   }
 
   public int epoch() {
@@ -116,7 +116,7 @@ public final class Primary {
   }
 
   public long last() {
-    return holding.last;
+    return localReplica.last();
   }
 
   /** Returns the last version that removed an entry. */
@@ -203,8 +203,8 @@ public final class Primary {
     return state;
   }
 
-  Holding holding() {
-    return holding;
+  Replica localReplica() {
+    return localReplica;
   }
 
   Row row() {
@@ -297,7 +297,7 @@ public final class Primary {
 
   /** Makes the open unit the last version of this node's replica. */
   void commitUnit(boolean hasRemovedEntries) {
-    holding.last = unitVersion;
+    localReplica.advanceTo(unitVersion);
     if (hasRemovedEntries) {
       lastRemoval = unitVersion;
     }
@@ -391,7 +391,7 @@ public final class Primary {
 
   private long progress(Member member, boolean ofStamps) {
     if (member.run() == peers.self().run()) {
-      return ofStamps ? stamps.last() : holding.last;
+      return ofStamps ? stamps.last() : localReplica.last();
     }
     ReplicaProgress replica = replica(member);
     return replica == null ? 0 : ofStamps ? replica.confirmed() : replica.matched();
@@ -416,7 +416,7 @@ public final class Primary {
       Checks.that(
           (state == State.RECOVERING) == (onQuorum < barrier),
           "a primary is recovering exactly until its barrier is on a quorum");
-      Checks.that(holding.whole, "an open primary must have a complete replica");
+      Checks.that(localReplica.isComplete(), "an open primary must have a complete replica");
       replicas.forEach(replica -> replica.check(last()));
     }
   }

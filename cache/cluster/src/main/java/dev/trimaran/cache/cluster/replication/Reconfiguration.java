@@ -39,7 +39,7 @@ final class Reconfiguration {
   private static final long WAVE_INTERVAL_MS = 1000;
 
   private final Peers peers;
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final Primaries.Context context;
   private final ReplicaStreams streams;
   private final Redundancy redundancy;
@@ -50,12 +50,12 @@ final class Reconfiguration {
 
   Reconfiguration(
       Peers peers,
-      Holdings holdings,
+      ReplicaStore replicaStore,
       Primaries.Context context,
       ReplicaStreams streams,
       Redundancy redundancy) {
     this.peers = peers;
-    this.holdings = holdings;
+    this.replicaStore = replicaStore;
     this.context = context;
     this.streams = streams;
     this.redundancy = redundancy;
@@ -87,7 +87,7 @@ final class Reconfiguration {
       }
       if (peers.rules().has(ClusterBug.HANDOVER_RESUMES) && hasHandoverTimedOut(primary)) {
         primary.resume();
-        holdings.store.setOwned(primary.vnode(), true);
+        replicaStore.store.setOwned(primary.vnode(), true);
       }
       primary.updateQuorum();
       return;
@@ -114,15 +114,15 @@ final class Reconfiguration {
   /** Ends the epoch, after which the store must not expire or evict the virtual node's keys. */
   void close(Primary primary, Primary.State closed) {
     primary.close(closed);
-    holdings.store.setOwned(primary.vnode(), false);
+    replicaStore.store.setOwned(primary.vnode(), false);
     context.onLoss().run();
   }
 
   private void proposeNextEpoch(Primary primary) {
-    if (primary.holding().whole) {
+    if (primary.localReplica().isComplete()) {
       close(primary, Primary.State.FENCED);
       Row row = primary.row();
-      int epoch = Math.max(row.epoch() + 1, primary.holding().promised);
+      int epoch = Math.max(row.epoch() + 1, primary.localReplica().promised());
       propose(primary, new Row(row.version() + 1, epoch, row.primary(), row.inSync()));
     }
   }
@@ -185,7 +185,7 @@ final class Reconfiguration {
     if (requireNonNull(primary.replica(successor)).matched() == primary.last()
         && primary.committed() == primary.last()) {
       close(primary, Primary.State.HANDED_OVER);
-      holdings.counts.handovers++;
+      replicaStore.counts.handovers++;
       propose(primary, primary.row().withPrimary(successor));
     } else if (hasHandoverTimedOut(primary)) {
       primary.handOverTo(null);

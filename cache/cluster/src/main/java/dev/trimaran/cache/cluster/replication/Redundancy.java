@@ -46,14 +46,14 @@ public final class Redundancy {
   /** Whether the node has loaded its files, so that its memory usage is meaningful. */
   private boolean isStarted;
 
-  Redundancy(Peers peers, Holdings holdings, IntPredicate isDead, Notices notices) {
+  Redundancy(Peers peers, ReplicaStore replicaStore, IntPredicate isDead, Notices notices) {
     this.peers = peers;
     this.notices = notices;
-    store = holdings.store;
+    store = replicaStore.store;
     ReplicaSizes sizes = new ReplicaSizes(store);
     admissions = new Admissions(peers, store, sizes);
     placement = new ReplicaPlacement(peers, isDead, admissions);
-    budget = new ReplicaBudget(peers, holdings, sizes, notices);
+    budget = new ReplicaBudget(peers, replicaStore, sizes, notices);
     seenCapacity = store.capacityBytes();
     seenMayEvict = store.mayEvict();
   }

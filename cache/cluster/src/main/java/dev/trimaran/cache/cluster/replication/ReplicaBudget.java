@@ -95,19 +95,19 @@ final class ReplicaBudget {
   }
 
   private final Peers peers;
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final VNodeStore store;
   private final ReplicaSizes sizes;
   private final Notices notices;
   private final List<Entry> entries;
   private long releaseSentMs;
 
-  ReplicaBudget(Peers peers, Holdings holdings, ReplicaSizes sizes, Notices notices) {
+  ReplicaBudget(Peers peers, ReplicaStore replicaStore, ReplicaSizes sizes, Notices notices) {
     this.peers = peers;
-    this.holdings = holdings;
+    this.replicaStore = replicaStore;
     this.sizes = sizes;
     this.notices = notices;
-    store = holdings.store;
+    store = replicaStore.store;
     entries = IntStream.range(0, store.slots().vnodes()).mapToObj(Entry::new).toList();
   }
 
@@ -303,7 +303,7 @@ final class ReplicaBudget {
   }
 
   private boolean holds(Entry entry) {
-    return holdings.of(entry.vnode).last() != 0;
+    return replicaStore.of(entry.vnode).last() != 0;
   }
 
   private Row row(Entry entry) {

@@ -1,8 +1,9 @@
 package dev.trimaran.cache.cluster.replication;
 
-import static dev.trimaran.cache.cluster.replication.Holdings.OWN_DATA;
+import static dev.trimaran.cache.cluster.replication.ReplicaStore.OWN_DATA;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.cache.cluster.model.RecordKind;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.Arguments;
@@ -22,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  *       virtual nodes for which it is complete.
  * </ul>
  *
- * <p>Such entries all get the version {@link Holdings#OWN_DATA}, which precedes the first epoch.
- * They count as replicas only after {@link #adoptOwnData} or {@link #adoptBackup}.
+ * <p>Such entries all get the version {@link ReplicaStore#OWN_DATA}, which precedes the first
+ * epoch. They count as replicas only after {@link #adoptOwnData} or {@link #adoptBackup}.
  */
 public final class ReplicaLoader {
 
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final Wire record = new Wire();
 
   /** Whether the records that are being read were written by this node's own cluster. */
@@ -39,8 +40,8 @@ public final class ReplicaLoader {
   /** The cluster that the backup is being restored into, or 0 if it is not known yet. */
   private long targetId;
 
-  ReplicaLoader(Holdings holdings) {
-    this.holdings = holdings;
+  ReplicaLoader(ReplicaStore replicaStore) {
+    this.replicaStore = replicaStore;
   }
 
   /**
@@ -55,16 +56,16 @@ public final class ReplicaLoader {
     } else if (clusterId == 0 || (!readsOwnRecords && backup == null)) {
       // Any other request loads a function library, and the table has the current libraries.
       Wire effects = record.clear().request(database, request);
-      holdings.effects(
+      replicaStore.effects(
           new WireReader(effects.array(), 0, effects.length()), VNodeStore.OWNED, OWN_DATA, timeMs);
     }
   }
 
   private void replay(long clusterId, long timeMs, WireReader stored) {
     WireReader in = BackupManifest.reread(stored);
-    int kind = in.small();
+    RecordKind kind = RecordKind.read(in);
     int vnode = in.small();
-    if (kind == StreamMessages.CLUSTER) {
+    if (kind == RecordKind.CLUSTER) {
       long id = in.fixed();
       boolean isRestoring = vnode == BackupManifest.RESTORING;
       readsOwnRecords = id == clusterId || (isRestoring && id == 0);
@@ -74,7 +75,7 @@ public final class ReplicaLoader {
         beginForeignRecords(stored, timeMs);
       }
     } else if (readsOwnRecords) {
-      holdings.apply(stored);
+      replicaStore.apply(stored);
     } else {
       replayForeign(kind, vnode, in);
       backup = BackupManifest.after(backup, stored, timeMs);
@@ -83,7 +84,7 @@ public final class ReplicaLoader {
 
   private void beginOwnRecords(int vnodes, boolean isRestoring) {
     Checks.argument(
-        vnodes == holdings.all().size(),
+        vnodes == replicaStore.all().size(),
         "the directory has " + vnodes + " virtual nodes: start with --cache-vnodes " + vnodes);
     if (!isRestoring) {
       backup = null;
@@ -101,23 +102,23 @@ public final class ReplicaLoader {
     backup = next;
   }
 
-  private void replayForeign(int kind, int vnode, WireReader in) {
-    if (kind == StreamMessages.ENTRY) {
+  private void replayForeign(RecordKind kind, int vnode, WireReader in) {
+    if (kind == RecordKind.ENTRY) {
       in.fixed();
-      holdings.effects(in, VNodeStore.OWNED, OWN_DATA, 0);
-    } else if (kind == StreamMessages.UNIT) {
+      replicaStore.effects(in, VNodeStore.OWNED, OWN_DATA, 0);
+    } else if (kind == RecordKind.UNIT) {
       requireSameVnodes();
       in.fixed();
       in.fixed();
-      holdings.effects(in, vnode, OWN_DATA, in.number());
-    } else if (kind == StreamMessages.DROP) {
+      replicaStore.effects(in, vnode, OWN_DATA, in.number());
+    } else if (kind == RecordKind.DROP) {
       requireSameVnodes();
-      holdings.store.clear(vnode);
+      replicaStore.store.clear(vnode);
     }
   }
 
   private void requireSameVnodes() {
-    if (backup != null && backup.vnodes() != holdings.all().size()) {
+    if (backup != null && backup.vnodes() != replicaStore.all().size()) {
       throw new IllegalArgumentException(
           "the append-only log was written by a cluster with "
               + backup.vnodes()
@@ -128,16 +129,16 @@ public final class ReplicaLoader {
   /** Returns whether the node has standalone data that is not yet part of a cluster. */
   public boolean hasOwnData() {
     return backup == null
-        && holdings.store.count() > 0
-        && holdings.all().stream().allMatch(holding -> holding.last == 0);
+        && replicaStore.store.count() > 0
+        && replicaStore.all().stream().allMatch(replica -> replica.last() == 0);
   }
 
   /** Turns standalone data, if there is any, into a complete replica of every virtual node. */
   public void adoptOwnData() {
     if (hasOwnData()) {
-      for (Holding holding : holdings.all()) {
-        holding.whole = true;
-        holding.last = OWN_DATA;
+      for (Replica replica : replicaStore.all()) {
+        replica.markComplete();
+        replica.advanceTo(OWN_DATA);
       }
     }
   }
@@ -159,18 +160,18 @@ public final class ReplicaLoader {
     Checks.that(backup != null, "only a backup that has been loaded can be adopted");
     targetId = clusterId;
     Wire mark = restoringRecord();
-    holdings.storage.append(mark.array(), 0, mark.length());
-    for (Holding holding : holdings.all()) {
-      if (isChosen.test(holding.vnode)) {
-        holdings.begin(holding, OWN_DATA);
-        holdings.end(holding);
-      } else if (holdings.store.count(holding.vnode) > 0) {
-        holdings.drop(holding);
+    replicaStore.storage.append(mark.array(), 0, mark.length());
+    for (Replica replica : replicaStore.all()) {
+      if (isChosen.test(replica.vnode())) {
+        replicaStore.begin(replica, OWN_DATA);
+        replicaStore.end(replica);
+      } else if (replicaStore.store.count(replica.vnode()) > 0) {
+        replicaStore.drop(replica);
       }
     }
     backup = null;
-    holdings.join(clusterId);
-    holdings.storage.replaced(); // A running snapshot still describes the unfinished restore.
+    replicaStore.join(clusterId);
+    replicaStore.storage.replaced(); // A running snapshot still describes the unfinished restore.
   }
 
   /** Treats the backup as standalone data, which is how release 0.2.0 loaded a backup. */
@@ -194,9 +195,9 @@ public final class ReplicaLoader {
   private Wire restoringRecord() {
     return record
         .clear()
-        .number(StreamMessages.CLUSTER)
+        .number(RecordKind.CLUSTER.code())
         .number(BackupManifest.RESTORING)
         .fixed(targetId)
-        .number(holdings.all().size());
+        .number(replicaStore.all().size());
   }
 }

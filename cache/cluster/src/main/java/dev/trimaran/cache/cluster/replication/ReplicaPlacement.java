@@ -156,8 +156,8 @@ final class ReplicaPlacement {
         .sorted(
             Comparator.comparing((Peer peer) -> primary.replica(peer.member()) == null)
                 .thenComparing(peer -> zones.contains(peer.facts().zone()))
-                .thenComparingLong(
-                    peer -> RangeSums.mix(31L * primary.vnode() + peer.member().node().hashCode()))
+                .thenComparingLong(peer ->
+                    RangeChecksums.mix(31L * primary.vnode() + peer.member().node().hashCode()))
                 .thenComparingInt(Peer::run))
         .map(Peer::member);
   }

@@ -7,7 +7,7 @@ import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Acknowledgement;
 import dev.trimaran.cache.cluster.model.Message;
-import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.cluster.replication.ReplicaProgress.State;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Version;
@@ -23,7 +23,7 @@ import java.util.Map;
 final class ReplicaStreams {
 
   private final Peers peers;
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final Stamps stamps;
   private final Primaries primaries;
   private final Map<Peer, PeerStream> streams = new LinkedHashMap<>();
@@ -33,9 +33,9 @@ final class ReplicaStreams {
 
   private long allowanceMs;
 
-  ReplicaStreams(Peers peers, Holdings holdings, Stamps stamps, Primaries primaries) {
+  ReplicaStreams(Peers peers, ReplicaStore replicaStore, Stamps stamps, Primaries primaries) {
     this.peers = peers;
-    this.holdings = holdings;
+    this.replicaStore = replicaStore;
     this.stamps = stamps;
     this.primaries = primaries;
   }
@@ -50,7 +50,8 @@ final class ReplicaStreams {
 
   /** Starts to replicate a virtual node to a peer. */
   void add(Primary primary, Peer peer) {
-    PeerStream stream = streams.computeIfAbsent(peer, _ -> new PeerStream(peer, holdings, stamps));
+    PeerStream stream =
+        streams.computeIfAbsent(peer, _ -> new PeerStream(peer, replicaStore, stamps));
     ReplicaProgress replica = new ReplicaProgress(stream, stamps.last(), peers.now());
     primary.add(replica);
     stream.replicas.put(primary, replica);
@@ -73,14 +74,10 @@ final class ReplicaStreams {
   /** Makes a peer delete its replica. The probe identifies this node as the current primary. */
   void drop(Primary primary, Peer peer) {
     Link link = peer.stream();
-    link.begin(StreamMessages.PROBE)
-        .number(stamps.next(peers.now()))
-        .number(primary.vnode())
-        .number(primary.epoch())
-        .fixed(ReplicaProgress.NO_TOKEN);
-    link.end();
-    link.begin(StreamMessages.DROP).number(primary.vnode());
-    link.end();
+    StreamMessage.Expectation nothing =
+        new StreamMessage.Expectation(primary.vnode(), primary.epoch(), ReplicaProgress.NO_TOKEN);
+    link.send(new StreamMessage.Probe(stamps.next(peers.now()), List.of(nothing)));
+    link.send(new StreamMessage.Drop(primary.vnode()));
   }
 
   /** Handles the loss of all messages that were in flight to a peer. */
@@ -121,7 +118,7 @@ final class ReplicaStreams {
   /** Returns whether the acknowledgement reveals the position of a replica in state UNKNOWN. */
   private boolean apply(Primary primary, ReplicaProgress replica, Acknowledgement ack) {
     if (ack.promised() > primary.epoch() && !peers.rules().has(ClusterBug.FENCED_ACKNOWLEDGES)) {
-      primary.holding().promised = Math.max(primary.holding().promised, ack.promised());
+      primary.localReplica().promise(ack.promised());
       primaries.fenced(primary.vnode());
       return false;
     }
@@ -147,18 +144,18 @@ final class ReplicaStreams {
 
   /** Sends replicas their missing writes from the backlog, or schedules a resync if it has none. */
   private void catchUp(PeerStream stream, List<Acknowledgement> acks) {
-    long[] reached = new long[holdings.all().size()];
+    long[] reached = new long[replicaStore.all().size()];
     acks.forEach(ack -> reached[ack.vnode()] = ack.complete() ? ack.last() : 0);
     if (acks.stream()
-        .anyMatch(ack -> ack.complete() && ack.last() != holdings.of(ack.vnode()).last)) {
-      holdings.backlog.send(reached, stream.peer.stream());
+        .anyMatch(ack -> ack.complete() && ack.last() != replicaStore.of(ack.vnode()).last())) {
+      replicaStore.backlog.send(reached, stream.peer.stream());
     }
     for (Acknowledgement ack : acks) {
       Primary primary = requireNonNull(primaries.of(ack.vnode()));
       ReplicaProgress replica = requireNonNull(stream.replicas.get(primary));
       if (reached[ack.vnode()] == primary.last()) {
         replica.become(State.STREAMING, stamps.last());
-        holdings.counts.catchUps++;
+        replicaStore.counts.catchUps++;
         stream.toProbe.add(primary);
       } else {
         replica.become(State.BEHIND, stamps.last());
@@ -173,7 +170,7 @@ final class ReplicaStreams {
    * Its primaries evict for it. If they cannot, they reject writes.
    */
   private void evictFor(PeerStream stream, long excessBytes) {
-    boolean hasEvicted = excessBytes > 0 && holdings.store.evictBytes(excessBytes);
+    boolean hasEvicted = excessBytes > 0 && replicaStore.store.evictBytes(excessBytes);
     stream.setFull(excessBytes > 0 && !hasEvicted);
     if (hasEvicted) {
       primaries.units().commit();
@@ -197,16 +194,16 @@ final class ReplicaStreams {
   }
 
   /** Starts the resync of a replica that has sent its checksums. */
-  void compared(Peer from, Primary primary, WireReader message) {
+  void compared(Peer from, Primary primary, StreamMessage.Checksums message) {
     ReplicaProgress replica = primary.replica(from.member());
-    long token = message.fixed();
+    long token = message.token();
     if (replica != null && replica.awaitsChecksums(token)) {
       Link link = from.stream();
-      link.begin(StreamMessages.BEGIN).number(primary.vnode()).fixed(token).fixed(primary.last());
-      link.end();
-      long[] sums = RangeSums.read(message, holdings.store.ranges());
+      link.send(new StreamMessage.Begin(primary.vnode(), token, primary.last()));
+      long[] sums = RangeChecksums.of(message, replicaStore.store.ranges());
       replica.startResync(
-          new Resync(holdings, from, primary.holding(), sums, peers.rules()), stamps.last());
+          new Resync(replicaStore, from, primary.localReplica(), sums, peers.rules()),
+          stamps.last());
     }
   }
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.link.Peer;
+import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.ClusterBug;
@@ -105,14 +106,19 @@ final class Resync {
   private int walked;
 
   /** Starts at the last version of the primary's own replica. */
-  Resync(Holdings holdings, Peer peer, Holding source, long[] replicaChecksums, RingRules rules) {
+  Resync(
+      ReplicaStore replicaStore,
+      Peer peer,
+      Replica source,
+      long[] replicaChecksums,
+      RingRules rules) {
     this.replicaChecksums = replicaChecksums;
     this.rules = rules;
-    store = holdings.store;
-    engine = holdings.engine;
+    store = replicaStore.store;
+    engine = replicaStore.engine;
     link = peer.stream();
-    vnode = source.vnode;
-    startVersion = source.last;
+    vnode = source.vnode();
+    startVersion = source.last();
     out = new EntrySlices(link, vnode, rules);
     mayOmitEffects = peer.facts().release() >= RELEASE_WITH_DEFERRED_KEYS;
   }
@@ -266,12 +272,11 @@ final class Resync {
   /** Sends the next range if it differs. Defers its keys once the link has reached {@code end}. */
   private void walkRange(long end) {
     int range = walked++;
-    if (RangeSums.ofVersions(store, vnode, range) == replicaChecksums[range]) {
+    if (RangeChecksums.ofVersions(store, vnode, range) == replicaChecksums[range]) {
       return;
     }
     if (replicaChecksums[range] != 0) {
-      link.begin(StreamMessages.CLEAR).number(vnode).number(range);
-      link.end();
+      link.send(new StreamMessage.Clear(vnode, range));
     }
     store.walk(
         vnode,
@@ -283,12 +288,7 @@ final class Resync {
           if (link.written() < end && !ValueSlices.isLarge(keys, handle)) {
             out.sendEntry(keys, handle);
           } else {
-            defer(
-                DatabaseKey.of(
-                    keys.number(),
-                    keys.keyArray(handle),
-                    keys.keyOffset(handle),
-                    keys.keyLength(handle)));
+            defer(DatabaseKey.of(keys, handle));
           }
         });
   }

@@ -2,6 +2,7 @@ package dev.trimaran.cache.cluster.replication;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.trimaran.cache.cluster.model.RecordKind;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.model.Arguments;
@@ -10,8 +11,8 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of a cluster in files that hold requests: each is the argument of a request that no
- * client can send.
+ * Stores cluster records in the log and snapshot files, which hold requests. Each record is the
+ * argument of a request that no client can send.
  */
 public final class StoredRecords {
 
@@ -25,18 +26,18 @@ public final class StoredRecords {
     sink.argument(record, offset, length);
   }
 
-  /** The record in a stored request; null for an ordinary request. */
+  /** Returns the record in a stored request, or null if the request is an ordinary one. */
   public static @Nullable WireReader of(Arguments request) {
     int from = request.offset(0);
-    boolean is =
+    boolean isRecord =
         request.count() == 2
             && Arrays.equals(request.array(), from, from + request.length(0), NAME, 0, NAME.length);
-    return is ? new WireReader(request.array(), request.offset(1), request.length(1)) : null;
+    return isRecord ? new WireReader(request.array(), request.offset(1), request.length(1)) : null;
   }
 
-  /** Passes on the requests that make the entry of a snapshot's record, with their databases. */
+  /** Passes on the requests of an entry record, each with its database. Ignores other records. */
   public static void entry(WireReader record, ObjIntConsumer<Arguments> requests) {
-    if (record.small() == StreamMessages.ENTRY) {
+    if (RecordKind.read(record) == RecordKind.ENTRY) {
       record.small();
       record.fixed();
       Arguments request = new Arguments();

@@ -2,6 +2,7 @@ package dev.trimaran.cache.cluster.replication;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.RecordKind;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Version;
@@ -22,13 +23,14 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal of a node in a cluster. It collects the effects of a request, and at its end makes a
- * unit of them for each virtual node: for the log, the backlog and the copies.
+ * The journal of a cluster node. It collects the effects of a request and, when the request ends,
+ * turns them into one unit for each virtual node. Each unit goes to the append-only log, the
+ * backlog and the replicas.
  */
 public final class Units implements Journal {
 
   private final Peers peers;
-  private final Holdings holdings;
+  private final ReplicaStore replicaStore;
   private final IntFunction<@Nullable Primary> primaries;
   private final Journal snapshots;
   private final Slots slots;
@@ -39,27 +41,30 @@ public final class Units implements Journal {
   private long removals;
 
   /**
-   * @param snapshots hears what is about to change
+   * @param snapshots is notified before each change
    */
   Units(
-      Peers peers, Holdings holdings, IntFunction<@Nullable Primary> primaries, Journal snapshots) {
+      Peers peers,
+      ReplicaStore replicaStore,
+      IntFunction<@Nullable Primary> primaries,
+      Journal snapshots) {
     this.peers = peers;
-    this.holdings = holdings;
+    this.replicaStore = replicaStore;
     this.primaries = primaries;
     this.snapshots = snapshots;
-    slots = holdings.store.slots();
+    slots = replicaStore.store.slots();
   }
 
-  /** A request for a virtual node begins; {@link #commit} follows. */
+  /** Starts a request for a virtual node. {@link #commit} must follow. */
   public void begin(Primary primary) {
     select(primary);
-    holdings.store.scope(primary.vnode(), primary.isFullElsewhere());
+    replicaStore.store.scope(primary.vnode(), primary.isFullElsewhere());
   }
 
   private void select(@Nullable Primary primary) {
     current = primary;
     if (primary != null) {
-      holdings.stamp(primary.last() + 1);
+      replicaStore.stamp(primary.last() + 1);
     }
   }
 
@@ -70,15 +75,16 @@ public final class Units implements Journal {
   @Override
   public void beforeChange(CommandSpec spec, int database, Arguments request) {
     snapshots.beforeChange(spec, database, request);
-    if (holdings.isApplying()) {
+    if (replicaStore.isApplying()) {
       return;
     }
     int first = KeyPositions.first(spec, request);
     if (first > 0) {
-      select(primaryOf(key.of(request, first))); // A blocked request runs after that of another.
+      select(
+          primaryOf(key.of(request, first))); // A blocked request resumes within another request.
     }
     if (first > 0 && current != null && isResynced(current)) {
-      CommandKeys.of(spec, database, request, holdings.store.databases().count())
+      CommandKeys.of(spec, database, request, replicaStore.store.databases().count())
           .forEach(this::sendAhead);
     }
   }
@@ -86,7 +92,7 @@ public final class Units implements Journal {
   @Override
   public void beforeChange(Keyspace keys, byte[] array, int offset, int length) {
     snapshots.beforeChange(keys, array, offset, length);
-    if (!holdings.isApplying()) {
+    if (!replicaStore.isApplying()) {
       select(primaryOf(key.of(array, offset, length)));
       if (current != null && isResynced(current)) {
         sendAhead(DatabaseKey.of(keys.number(), array, offset, length));
@@ -120,7 +126,7 @@ public final class Units implements Journal {
     snapshots.beforeFlush(database);
   }
 
-  /** What belongs to no virtual node, such as a library of functions, is kept by the table. */
+  /** Ignores changes outside any virtual node, such as functions, because the table stores them. */
   @Override
   public void append(int database, Arguments request) {
     add(current, database, request);
@@ -142,13 +148,8 @@ public final class Units implements Journal {
   }
 
   private void open(Primary primary, long version) {
-    primary
-        .unit()
-        .number(StreamMessages.UNIT)
-        .number(primary.vnode())
-        .fixed(primary.last())
-        .fixed(version);
-    primary.unit().number(holdings.store.databases().now());
+    RecordKind.UNIT.begin(primary.unit(), primary.vnode()).fixed(primary.last()).fixed(version);
+    primary.unit().number(replicaStore.store.databases().now());
     primary.openUnit(version);
     open.add(primary);
   }
@@ -169,10 +170,10 @@ public final class Units implements Journal {
     commit();
   }
 
-  /** Ends the units that are open; call this after anything that may have changed an entry. */
+  /** Ends the open units. Must be called after anything that may have changed an entry. */
   public void commit() {
     current = null;
-    holdings.store.scope(VNodeStore.OWNED, false);
+    replicaStore.store.scope(VNodeStore.OWNED, false);
     if (!touched.isEmpty()) {
       touched.forEach(Resync::unitEnded);
       touched.clear();
@@ -181,15 +182,15 @@ public final class Units implements Journal {
       commit(open.get(i));
     }
     open.clear();
-    removals = holdings.store.removals();
+    removals = replicaStore.store.removals();
   }
 
   private void commit(Primary primary) {
     Wire unit = primary.unit();
-    primary.commitUnit(holdings.store.removals() != removals);
-    holdings.storage.append(unit.array(), 0, unit.length());
+    primary.commitUnit(replicaStore.store.removals() != removals);
+    replicaStore.storage.append(unit.array(), 0, unit.length());
     if (!primary.replicas().isEmpty() || peers.table().shape().copies() > 1) {
-      holdings.backlog.add(unit.array(), 0, unit.length()); // Else no copy will ask for it.
+      replicaStore.backlog.add(unit.array(), 0, unit.length()); // Otherwise no replica needs it.
     }
     for (int i = 0; i < primary.replicas().size(); i++) {
       ReplicaProgress replica = primary.replicas().get(i);

@@ -1,22 +1,26 @@
 /**
- * Keeps the copies of virtual nodes: streams effects, counts acknowledgements, resyncs, and changes
+ * Replicates virtual nodes: streams effects, counts acknowledgements, resyncs replicas, and changes
  * in-sync sets.
  *
  * <pre>{@code
- * engine --effects--> Primaries --units--> Link --> Copies --> Holdings --> engine
- *                      |   |  ^                       |           |
- *        Reconfiguration Resync +--acknowledgements---+       Backlog, the append log
+ * engine --> Units --> Link ----------> ReplicaReceiver --> ReplicaStore --> engine
+ *              |        ^                      |                 |
+ *          Primaries--Resync             ReplicaReports    Backlog, append-only log
+ *              ^                               |
+ *              +-------acknowledgements--------+
  * }</pre>
  *
- * <p>All that one request does to a virtual node is a <i>unit</i>. It has one version, names the
- * version before it, and a copy applies it only on top of that. Each version has one author, so two
- * holders with the same last version have the same entries.
+ * <p>All the effects of one request on a virtual node form a <i>unit</i>. A unit has a version and
+ * names the previous version, and a replica applies it only on top of that version. Each version is
+ * written by exactly one primary, so two complete replicas with the same last version have the same
+ * entries.
  *
- * <p>A copy that is behind gets the missing units from the {@link
- * dev.trimaran.cache.cluster.replication.Backlog}. Any other leaves the in-sync set, and then gets
- * a {@link dev.trimaran.cache.cluster.replication.Resync}: that is also how data moves.
+ * <p>A replica that has fallen behind receives the missing units from the {@link
+ * dev.trimaran.cache.cluster.replication.Backlog}. If the backlog no longer has them, the replica
+ * leaves the in-sync set and is rebuilt by a {@link dev.trimaran.cache.cluster.replication.Resync}.
+ * Data moves between nodes in the same way.
  *
- * <p>More in docs/internals/cache-cluster.md.
+ * <p>See docs/internals/cache-cluster.md.
  */
 @NullMarked
 package dev.trimaran.cache.cluster.replication;

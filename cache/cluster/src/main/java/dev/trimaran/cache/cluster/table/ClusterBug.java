@@ -26,6 +26,10 @@ public enum ClusterBug {
   REPLACEMENT_NEVER_RELEASED,
   /** A resync sends an effect without the entry that it changes. */
   EFFECT_WITHOUT_ITS_ENTRY,
+  /** A replica starts a resync that does not belong to its current comparison. */
+  LATE_RESYNC,
+  /** A replica applies units between computing its checksums and the start of its resync. */
+  UNIT_AFTER_CHECKSUMS,
   /** Every slice of a large value has the value's version, so a partial value looks complete. */
   SLICE_HAS_FINAL_VERSION,
   /** A resync sends the effects on a key whose value it has not sent yet. */

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.persistence;
 
 import dev.trimaran.cache.cluster.ClusterNode;
 import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.replication.SnapshotRecords;
 import dev.trimaran.cache.cluster.replication.StoredRecords;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.store.VNodeStore;
@@ -20,12 +21,14 @@ public final class ClusterSource implements SnapshotSource {
   private final StoreSource standalone;
   private final ClusterNode node;
   private final VNodeStore store;
+  private final SnapshotRecords records;
   private final View key = new View();
 
   public ClusterSource(StoreSource standalone, ClusterNode node, VNodeStore store) {
     this.standalone = standalone;
     this.node = node;
     this.store = store;
+    records = new SnapshotRecords(node.replicaStore());
   }
 
   @Override
@@ -51,9 +54,9 @@ public final class ClusterSource implements SnapshotSource {
   @Override
   public Moment begin(EntryRequests.Sink sink) {
     node.primaries().units().commit();
-    long[] versions = node.holdings().beginSnapshot(record -> write(record, sink));
+    long[] versions = records.begin(record -> write(record, sink));
     standalone.begin(sink);
-    return (keys, place) -> keys.version(place) <= versions[node.holdings().vnode(keys, place)];
+    return (keys, place) -> keys.version(place) <= versions[records.vnode(keys, place)];
   }
 
   @Override
@@ -63,7 +66,7 @@ public final class ClusterSource implements SnapshotSource {
 
   @Override
   public void describe(Keyspace keys, long place, EntryRequests.Sink sink) {
-    write(node.holdings().describe(keys, place), sink);
+    write(records.describe(keys, place), sink);
   }
 
   @Override
@@ -73,7 +76,7 @@ public final class ClusterSource implements SnapshotSource {
       Consumer<EntryRequests.Sink> requests,
       EntryRequests.Sink sink) {
     int vnode = store.slots().vnode(entry.bytes(), 0, entry.bytes().length);
-    Wire record = node.holdings().entryRecord(vnode, version);
+    Wire record = records.entryRecord(vnode, version);
     requests.accept(record);
     write(record, sink);
   }
@@ -85,7 +88,7 @@ public final class ClusterSource implements SnapshotSource {
    */
   @Override
   public boolean postponesSnapshots() {
-    return node.holdings().isBeingResynced();
+    return records.wouldInterruptResync();
   }
 
   private static void write(Wire record, EntryRequests.Sink sink) {

@@ -94,7 +94,7 @@ final class SnapshotWalk {
       write(keys, place);
       return;
     }
-    DatabaseKey name = name(keys, place);
+    DatabaseKey name = DatabaseKey.of(keys, place);
     if (!writtenLargeKeys.contains(name)) {
       write(keys, place);
       writtenLargeKeys.add(name);
@@ -102,11 +102,6 @@ final class SnapshotWalk {
     while (unfinished.containsKey(name)) {
       writeSlice(name);
     }
-  }
-
-  private static DatabaseKey name(Keyspace keys, long place) {
-    return DatabaseKey.of(
-        keys.number(), keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
   }
 
   private void write(Keyspace keys, long place) {
@@ -117,8 +112,8 @@ final class SnapshotWalk {
       source.describe(keys, place, file.batch());
       file.writeFrameIfFull();
       entries++;
-    } else if (writtenLargeKeys.add(name(keys, place))) {
-      unfinished.put(name(keys, place), new ValueSlices(keys, place));
+    } else if (writtenLargeKeys.add(DatabaseKey.of(keys, place))) {
+      unfinished.put(DatabaseKey.of(keys, place), new ValueSlices(keys, place));
       entries++;
     }
   }

@@ -187,7 +187,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     return (timeMs, database, request) -> {
       check.run();
       try {
-        node.holdings().replay(timeMs, database, request);
+        node.replicaStore().replay(timeMs, database, request);
       } catch (CommandException e) {
         throw new IllegalStateException("cannot replay a stored request: " + e.text(), e);
       }

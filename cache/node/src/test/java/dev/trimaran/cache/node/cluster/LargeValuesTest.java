@@ -135,7 +135,7 @@ final class LargeValuesTest {
   }
 
   private static long resyncBytes(Scenario story, String node) {
-    return story.cluster.cache(node).node.holdings().counts().resyncBytes;
+    return story.cluster.cache(node).node.replicaStore().counts().resyncBytes;
   }
 
   private static String absentNode(Scenario story) {
@@ -222,7 +222,7 @@ final class LargeValuesTest {
     fill(story, LIST);
     String target = startTransfer(story, "l");
     story.run(20);
-    assertThat(story.cluster.cache(target).node.holdings().of(0).isWhole()).isFalse();
+    assertThat(story.cluster.cache(target).node.replicaStore().of(0).isComplete()).isFalse();
     story.cluster.kill(target);
     story.cluster.start(target, 0);
     await(story, () -> isInSync(story, target));
@@ -242,7 +242,7 @@ final class LargeValuesTest {
     story.cluster.kill(primary);
     story.cluster.start(primary, 0);
     await(story, () -> story.cluster.cache(primary).isServing());
-    assertThat(story.cluster.cache(primary).node.holdings().of(0).isWhole()).isTrue();
+    assertThat(story.cluster.cache(primary).node.replicaStore().of(0).isComplete()).isTrue();
     story.cluster.checkCopies();
     story.cluster.settle();
     assertThat(story.ask(story.at(primary), "XPENDING s g")).isEqualTo(stream);

@@ -125,9 +125,9 @@ final class PrimaryRulesTest {
         3,
         story -> {
           SimulatedCache primary = story.cluster.cache(promoteWithPeerBehind(story));
-          long before = primary.node.holdings().counts().resyncs;
+          long before = primary.node.replicaStore().counts().resyncs;
           story.run(1000);
-          return primary.node.holdings().counts().resyncs == before;
+          return primary.node.replicaStore().counts().resyncs == before;
         });
   }
 

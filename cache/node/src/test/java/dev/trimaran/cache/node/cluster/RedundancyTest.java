@@ -81,7 +81,7 @@ final class RedundancyTest {
 
     long resyncs() {
       return cluster.running.values().stream()
-          .mapToLong(cache -> cache.node.holdings().counts().resyncs)
+          .mapToLong(cache -> cache.node.replicaStore().counts().resyncs)
           .sum();
     }
 

@@ -9,8 +9,8 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.RingView;
-import dev.trimaran.cache.cluster.replication.Holding;
 import dev.trimaran.cache.cluster.replication.Primary;
+import dev.trimaran.cache.cluster.replication.Replica;
 import dev.trimaran.cache.cluster.replication.ReplicationCounts;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Member;
@@ -339,7 +339,7 @@ final class SimulatedCluster {
         Checks.that(first == null || first.equals(self), "one primary acknowledges in an epoch");
       }
     }
-    ReplicationCounts counts = cache.node.holdings().counts();
+    ReplicationCounts counts = cache.node.replicaStore().counts();
     Checks.that(counts.alarms() == 0, "no copy fails an effect, or differs from its primary");
   }
 
@@ -348,10 +348,10 @@ final class SimulatedCluster {
     Map<State, String> seen = new HashMap<>();
     for (SimulatedCache cache : running.values()) {
       for (int vnode = 0; vnode < shape.vnodes(); vnode++) {
-        Holding holding = cache.node.holdings().of(vnode);
-        if (holding.isWhole()) {
+        Replica replica = cache.node.replicaStore().of(vnode);
+        if (replica.isComplete()) {
           String entries = entries(cache.store, vnode);
-          assertThat(seen.computeIfAbsent(new State(vnode, holding.last()), _ -> entries))
+          assertThat(seen.computeIfAbsent(new State(vnode, replica.last()), _ -> entries))
               .as("copies at equal positions are equal: %d on %s", vnode, cache.name)
               .isEqualTo(entries);
         }

@@ -10,6 +10,11 @@ public record DatabaseKey(int database, byte[] bytes) {
     return new DatabaseKey(database, Arrays.copyOfRange(array, offset, offset + length));
   }
 
+  /** Creates an instance for a stored entry. */
+  public static DatabaseKey of(Keyspace keys, long handle) {
+    return of(keys.number(), keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof DatabaseKey key

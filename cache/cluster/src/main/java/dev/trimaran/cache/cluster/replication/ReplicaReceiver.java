@@ -1,0 +1,266 @@
+package dev.trimaran.cache.cluster.replication;
+
+import dev.trimaran.cache.cluster.link.Link;
+import dev.trimaran.cache.cluster.link.Peer;
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Acknowledgement;
+import dev.trimaran.cache.cluster.model.Message;
+import dev.trimaran.cache.cluster.model.Notices;
+import dev.trimaran.cache.cluster.model.RecordKind;
+import dev.trimaran.cache.cluster.model.StreamCodec;
+import dev.trimaran.cache.cluster.model.StreamMessage;
+import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.packed.View;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+
+/**
+ * Applies the replication streams of other nodes to this node's replicas, and answers fences.
+ *
+ * <ol>
+ *   <li><b>A replica accepts nothing from an epoch before the one that it has promised.</b>
+ *       Otherwise the old primary could acknowledge a write that the new primary lacks.
+ *   <li><b>A replica accepts no unit between computing its checksums and the start of the
+ *       resync.</b> Otherwise a range could be skipped as equal although it has changed since.
+ *   <li><b>A resync starts only with the token of the current comparison.</b> Otherwise a late
+ *       message could take a complete replica back to an earlier version.
+ *   <li><b>A replica becomes complete only at the version that ends the resync.</b> A replica that
+ *       has skipped a unit or an entry would otherwise join the in-sync set.
+ *   <li><b>A node that is far above its memory limit accepts no data.</b> A replica cannot evict,
+ *       so it would run out of memory. It falls behind and leaves the in-sync set instead.
+ * </ol>
+ */
+public final class ReplicaReceiver implements Link.Listener {
+
+  /** The number of entries whose checksums are computed in one turn of the event loop. */
+  private static final int MAX_CHECKSUM_ENTRIES = 50_000;
+
+  private final Peers peers;
+  private final ReplicaStore replicas;
+  private final Primaries primaries;
+  private final Notices notices;
+  private final VNodeStore store;
+  private final ReplicaReports reports;
+  private final SequencedSet<Replica> comparing = new LinkedHashSet<>();
+  private boolean loading = true;
+
+  public ReplicaReceiver(Peers peers, ReplicaStore replicas, Primaries primaries, Notices notices) {
+    this.peers = peers;
+    this.replicas = replicas;
+    this.primaries = primaries;
+    this.notices = notices;
+    store = replicas.store;
+    reports = new ReplicaReports(peers, replicas);
+  }
+
+  /** Starts to accept streams and to report replicas, after the files have been read. */
+  public void loaded() {
+    loading = false;
+  }
+
+  @Override
+  public void received(Peer from, WireReader message) {
+    if (loading) {
+      return;
+    }
+    int code = message.small();
+    if (code == RecordKind.UNIT.code() || code == RecordKind.ENTRY.code()) {
+      Replica replica = replicas.of(message.small());
+      if (follows(replica, from)) {
+        apply(replica, code == RecordKind.UNIT.code(), message);
+        reports.acknowledge(from, replica);
+      }
+      return;
+    }
+    switch (StreamCodec.read(code, message)) {
+      case StreamMessage.Probe probe ->
+          probe.replicas().forEach(each -> probed(from, probe.stamp(), each));
+      case StreamMessage.Checksums checksums -> primaries.compared(from, checksums);
+      case StreamMessage.FromPrimary control -> {
+        Replica replica = replicas.of(control.vnode());
+        if (follows(replica, from)) {
+          handle(replica, control);
+          reports.acknowledge(from, replica);
+        }
+      }
+    }
+  }
+
+  private boolean follows(Replica replica, Peer sender) {
+    return replica.primary() == sender && keepsPromise(replica, replica.epoch());
+  }
+
+  /** Rule 1. */
+  private boolean keepsPromise(Replica replica, int epoch) {
+    return epoch >= replica.promised() || peers.rules().has(ClusterBug.FENCED_ACKNOWLEDGES);
+  }
+
+  private void probed(Peer from, long stamp, StreamMessage.Expectation expected) {
+    Replica replica = replicas.of(expected.vnode());
+    int epoch = expected.epoch();
+    if (epoch < replica.epoch() || !keepsPromise(replica, epoch)) {
+      Acknowledgement rejection =
+          new Acknowledgement(replica.vnode(), epoch, replica.promised(), 0, false, 0, false);
+      from.send(new Message.Acknowledgements(0, false, List.of(rejection)));
+      return;
+    }
+    if (replica.primary() != from || replica.epoch() != epoch) {
+      primaries.replaced(replica.vnode());
+      replica.follow(from, epoch);
+    }
+    replica.probed(stamp, expected.token(), peers.now());
+    reports.acknowledge(from, replica);
+  }
+
+  private void apply(Replica replica, boolean isUnit, WireReader record) {
+    if (store.isFarOverLimit()) { // Rule 5.
+      if (replica.isResyncing()) {
+        replica.interrupt();
+      }
+    } else if (isUnit ? acceptsUnits(replica) : replica.isResyncing()) {
+      try {
+        replicas.applyAndLog(record);
+      } catch (CommandException failure) {
+        replicas.counts.failedEffects++;
+        notices.warn(
+            "dropping the local replica of virtual node "
+                + replica.vnode()
+                + " for a resync, because a replicated write failed: "
+                + failure.text());
+        replicas.drop(replica);
+      }
+    }
+  }
+
+  /** Rule 2. */
+  private boolean acceptsUnits(Replica replica) {
+    return replica.acceptsUnits()
+        || (replica.checksums() != null && peers.rules().has(ClusterBug.UNIT_AFTER_CHECKSUMS));
+  }
+
+  private void handle(Replica replica, StreamMessage.FromPrimary message) {
+    switch (message) {
+      case StreamMessage.Compare compare -> {
+        replica.interrupt();
+        if (!replicas.storage.isTakingSnapshot() && !store.isFarOverLimit()) {
+          replica.startComparing(new RangeChecksums(store, replica.vnode(), compare.token()));
+          comparing.add(replica);
+        }
+      }
+      case StreamMessage.Begin begin -> { // Rule 3.
+        if (replica.isComparing(begin.token()) || peers.rules().has(ClusterBug.LATE_RESYNC)) {
+          replicas.begin(replica, begin.version());
+          replica.startResync();
+        }
+      }
+      case StreamMessage.Clear clear -> {
+        if (replica.isResyncing()) {
+          replicas.remove(replica, clear.range(), each -> !replica.isWrittenDuringResync(each));
+        }
+      }
+      case StreamMessage.End end -> { // Rule 4.
+        if (replica.isResyncing() && end.version() == replica.last()) {
+          replicas.end(replica);
+        }
+        replica.interrupt();
+      }
+      case StreamMessage.Drop _ -> {
+        if (!replicas.storage.isTakingSnapshot()) {
+          replicas.drop(replica);
+        }
+      }
+      case StreamMessage.Check check -> check(replica, check);
+      case StreamMessage.Verify verify -> verify(replica, verify);
+    }
+  }
+
+  // Anti-entropy and read repair. Neither finds anything unless memory or code is faulty.
+
+  private void check(Replica replica, StreamMessage.Check check) {
+    if (replica.isComplete() && check.version() == replica.last()) {
+      replicas.counts.rangesChecked++;
+      if (check.checksum() != RangeChecksums.ofValues(store, replica.vnode(), check.range())) {
+        replicas.counts.differences++;
+        repair(replica, check.range());
+      }
+    }
+  }
+
+  private void verify(Replica replica, StreamMessage.Verify verify) {
+    View key = new View().of(verify.key().bytes());
+    if (replica.isComplete()
+        && verify.version() == replica.last()
+        && verify.keyVersion() != store.version(verify.key().database(), key)) {
+      replicas.counts.readRepairs++;
+      repair(replica, store.range(key));
+    }
+  }
+
+  /** Empties a range, because a resync compares only versions and would find it equal. */
+  private void repair(Replica replica, int range) {
+    notices.warn(
+        "the replica of virtual node "
+            + replica.vnode()
+            + " differs from the primary at the same version and will be resynced");
+    replicas.begin(replica, replica.last());
+    replicas.remove(replica, range, _ -> true);
+  }
+
+  @Override
+  public void reset(Peer peer) {
+    primaries.reset(peer);
+    for (Replica replica : replicas.all()) {
+      if (replica.primary() == peer) {
+        replica.interrupt();
+      }
+    }
+  }
+
+  /** Promises to accept nothing from earlier epochs, and reports each replica's last version. */
+  public void fenced(Peer controller, Message.Fence fence) {
+    List<Message.FencedReplica> states = new ArrayList<>();
+    for (Message.NextEpoch next : fence.epochs()) {
+      Replica replica = replicas.of(next.vnode());
+      replica.promise(next.epoch());
+      primaries.fenced(replica.vnode());
+      states.add(
+          new Message.FencedReplica(
+              replica.vnode(), next.rowVersion(), replica.isComplete(), replica.last()));
+    }
+    controller.send(new Message.Fenced(loading, states));
+  }
+
+  /** Returns whether {@link #flush} has more work to do. */
+  public boolean isBusy() {
+    return !comparing.isEmpty();
+  }
+
+  /** Sends checksums and acknowledgements. */
+  public void flush() {
+    long left = MAX_CHECKSUM_ENTRIES;
+    while (left > 0 && !comparing.isEmpty()) {
+      RangeChecksums checksums = comparing.getFirst().checksums();
+      Peer primary = comparing.getFirst().primary();
+      if (checksums != null && primary != null) {
+        left = checksums.advance(left);
+        if (!checksums.isComplete()) {
+          break;
+        }
+        primary.stream().send(checksums.toMessage());
+      }
+      comparing.removeFirst();
+    }
+    reports.sendAcknowledgements();
+  }
+
+  public void tick() {
+    if (!loading) {
+      reports.tick();
+    }
+  }
+}

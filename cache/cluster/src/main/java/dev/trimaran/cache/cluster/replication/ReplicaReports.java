@@ -1,0 +1,127 @@
+package dev.trimaran.cache.cluster.replication;
+
+import dev.trimaran.cache.cluster.link.Peer;
+import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Acknowledgement;
+import dev.trimaran.cache.cluster.model.Bus;
+import dev.trimaran.cache.cluster.model.Message;
+import dev.trimaran.cache.cluster.table.Row;
+import dev.trimaran.cache.core.store.VNodeStore;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Sends the reports of this node's replicas: their progress and excess memory to the primaries,
+ * unreachable primaries to the controller, and offers to drop replicas that are no longer used.
+ */
+final class ReplicaReports {
+
+  /** Dropping a replica blocks the event loop briefly, so only a few are offered at a time. */
+  private static final int MAX_OFFERS = 16;
+
+  private static final int MISSING_REPORTS_PER_HEARTBEAT = 5;
+
+  private final Peers peers;
+  private final ReplicaStore replicas;
+  private final VNodeStore store;
+  private final Map<Peer, BitSet> toAcknowledge = new LinkedHashMap<>();
+  private long reportedMissingMs;
+  private long offeredMs;
+
+  ReplicaReports(Peers peers, ReplicaStore replicas) {
+    this.peers = peers;
+    this.replicas = replicas;
+    store = replicas.store;
+  }
+
+  /** Includes a replica in the next acknowledgement to its primary. */
+  void acknowledge(Peer primary, Replica replica) {
+    toAcknowledge.computeIfAbsent(primary, _ -> new BitSet()).set(replica.vnode());
+  }
+
+  /**
+   * Sends the acknowledgements. A replica never evicts, so if this node is above its memory limit,
+   * each primary, including this node, evicts in proportion to its number of keys here.
+   */
+  void sendAcknowledgements() {
+    if (toAcknowledge.isEmpty()) {
+      return;
+    }
+    long excess = store.excessBytes();
+    long keys = excess == 0 ? 1 : Math.max(1, store.count());
+    toAcknowledge.forEach((primary, vnodes) -> {
+      long share = excess == 0 ? 0 : (long) Math.ceil((double) excess * keysOf(primary) / keys);
+      List<Acknowledgement> progress =
+          vnodes.stream()
+              .mapToObj(replicas::of)
+              .filter(replica -> replica.primary() == primary)
+              .map(Replica::acknowledgement)
+              .toList();
+      primary.send(
+          Bus.Channel.ACKNOWLEDGEMENTS,
+          new Message.Acknowledgements(share, store.isFarOverLimit(), progress));
+    });
+    toAcknowledge.clear();
+    if (excess > 0) {
+      store.evictBytes((long) ((double) excess * store.ownedCount() / keys));
+    }
+  }
+
+  private long keysOf(Peer primary) {
+    return replicas.all().stream()
+        .filter(replica -> replica.primary() == primary)
+        .mapToLong(replica -> store.count(replica.vnode()))
+        .sum();
+  }
+
+  void tick() {
+    List<Row> rows = peers.table().rows();
+    reportMissing(rows);
+    if (peers.hasJoined() && peers.now() - offeredMs >= peers.rules().timeoutMs()) {
+      offeredMs = peers.now();
+      offerUnused(rows);
+    }
+  }
+
+  /** Asks for a failover where the primary is unreachable, or is this node and is incomplete. */
+  private void reportMissing(List<Row> rows) {
+    List<Message.MissingPrimary> missing = new ArrayList<>();
+    for (int vnode = 0; vnode < rows.size(); vnode++) {
+      Row row = rows.get(vnode);
+      Peer primary = row.inSync().contains(peers.self()) ? peers.of(row.primary()) : null;
+      if (primary != null) {
+        primary.need();
+        if (primary.isSelf() ? !replicas.of(vnode).isComplete() : primary.isLost()) {
+          missing.add(new Message.MissingPrimary(vnode, row.version()));
+        }
+      }
+    }
+    long intervalMs = peers.rules().heartbeatMs() / MISSING_REPORTS_PER_HEARTBEAT;
+    if (!missing.isEmpty() && peers.now() - reportedMissingMs >= intervalMs) {
+      reportedMissingMs = peers.now();
+      for (Peer voter : peers.all()) {
+        if (voter.facts().voter()) {
+          voter.send(new Message.Missing(missing));
+        }
+      }
+    }
+  }
+
+  private void offerUnused(List<Row> rows) {
+    int left = MAX_OFFERS;
+    for (Replica replica : replicas.all()) {
+      Row row = rows.get(replica.vnode());
+      Peer primary = peers.of(row.primary());
+      boolean isUnused =
+          replica.last() != 0
+              && !row.inSync().contains(peers.self())
+              && peers.now() - replica.probedMs() > peers.rules().patienceMs();
+      if (isUnused && primary != null && !primary.isLost() && left-- > 0) {
+        primary.send(new Message.Unused(replica.vnode()));
+      }
+    }
+  }
+}

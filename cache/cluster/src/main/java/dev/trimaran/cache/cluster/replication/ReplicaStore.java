@@ -1,0 +1,213 @@
+package dev.trimaran.cache.cluster.replication;
+
+import dev.trimaran.cache.cluster.model.RecordKind;
+import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.Version;
+import dev.trimaran.cache.core.commands.dump.EntryRequests;
+import dev.trimaran.cache.core.engine.RoutedEngine;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * This node's replicas of all virtual nodes, and the records that change them. A record is applied
+ * in the same way whether it comes from a primary or from the disk.
+ */
+public final class ReplicaStore {
+
+  /** The version of all entries that a node had before it joined this cluster. */
+  public static final long OWN_DATA = Version.of(0, 1);
+
+  /** The time at which entry records are applied, so that nothing in them has expired. */
+  private static final long BEFORE_ALL_EXPIRY = 0;
+
+  final VNodeStore store;
+  final RoutedEngine engine;
+  final Storage storage;
+  final Backlog backlog;
+  final ReplicationCounts counts = new ReplicationCounts();
+  private final List<Replica> all;
+  private final Arguments effect = new Arguments();
+  private final Wire record = new Wire();
+  private final ReplicaLoader loader = new ReplicaLoader(this);
+  private long stamp = OWN_DATA;
+  private boolean applying;
+
+  /** The cluster that the directory belongs to, or 0 if there is none. */
+  private long clusterId;
+
+  public ReplicaStore(VNodeStore store, RoutedEngine engine, Storage storage, long backlogBytes) {
+    this.store = store;
+    this.engine = engine;
+    this.storage = storage;
+    all = IntStream.range(0, store.slots().vnodes()).mapToObj(Replica::new).toList();
+    backlog = new Backlog(backlogBytes, all.size());
+  }
+
+  public Replica of(int vnode) {
+    return all.get(vnode);
+  }
+
+  List<Replica> all() {
+    return all;
+  }
+
+  public ReplicationCounts counts() {
+    return counts;
+  }
+
+  public long backlogBytes() {
+    return backlog.bytes();
+  }
+
+  /** Returns the version that the store gives to an entry that changes now. */
+  public long stamp() {
+    return stamp;
+  }
+
+  void stamp(long version) {
+    stamp = version;
+  }
+
+  /** Returns whether the running command is an effect of a record, not a client's request. */
+  boolean isApplying() {
+    return applying;
+  }
+
+  // Changes, each of which is applied and logged.
+
+  /**
+   * Applies a record and logs it.
+   *
+   * @throws CommandException if an effect cannot be applied to the entries
+   */
+  void applyAndLog(WireReader message) {
+    apply(new WireReader(message.array(), message.offset(), message.length()));
+    storage.append(message.array(), message.offset(), message.length());
+  }
+
+  private void applyAndLog(Wire built) {
+    applyAndLog(new WireReader(built.array(), 0, built.length()));
+  }
+
+  /** Makes a replica incomplete. The next unit must follow {@code version}. */
+  void begin(Replica replica, long version) {
+    applyAndLog(RecordKind.BEGIN.begin(record.clear(), replica.vnode()).fixed(version));
+  }
+
+  /** Marks a replica as complete. */
+  void end(Replica replica) {
+    applyAndLog(RecordKind.END.begin(record.clear(), replica.vnode()));
+  }
+
+  /** Deletes all entries of a replica. */
+  void drop(Replica replica) {
+    applyAndLog(RecordKind.DROP.begin(record.clear(), replica.vnode()));
+    storage.replaced();
+  }
+
+  /** Deletes all replicas. */
+  public void discard() {
+    all.forEach(this::drop);
+  }
+
+  /**
+   * Deletes the entries of a range whose versions match. The log names each key, because ranges
+   * depend on the cluster's hash secret, which is unknown while the log is being read.
+   */
+  void remove(Replica replica, int range, LongPredicate versions) {
+    store.remove(
+        replica.vnode(),
+        range,
+        versions,
+        (keys, handle) -> {
+          RecordKind.ENTRY.begin(record.clear(), replica.vnode()).fixed(EntrySlices.PARTIAL);
+          EntryRequests.delete(DatabaseKey.of(keys, handle), record);
+          storage.append(record.array(), 0, record.length());
+        });
+    storage.replaced();
+  }
+
+  /** Applies a record without logging it. */
+  void apply(WireReader in) {
+    RecordKind kind = RecordKind.read(in);
+    Replica replica = all.get(in.small());
+    switch (kind) {
+      case UNIT -> {
+        if (in.fixed() == replica.last()) {
+          long version = in.fixed();
+          effects(in, replica.vnode(), version, in.number());
+          replica.advanceTo(version);
+          backlog.add(in.array(), in.offset(), in.length());
+        }
+      }
+      case ENTRY -> effects(in, replica.vnode(), in.fixed(), BEFORE_ALL_EXPIRY);
+      case BEGIN -> restart(replica, in.fixed());
+      case END -> {
+        replica.markComplete();
+        // The units of a resync may lack effects, so no other replica may catch up from them.
+        backlog.forget(replica.vnode());
+      }
+      case DROP -> {
+        store.clear(replica.vnode());
+        restart(replica, 0);
+      }
+      case CLUSTER -> throw new CommandException("ERR a cluster record does not change a replica");
+    }
+  }
+
+  private void restart(Replica replica, long version) {
+    replica.restartAt(version);
+    backlog.forget(replica.vnode());
+  }
+
+  /** Runs effects at the primary's time, so that expiry and idle times give the same results. */
+  void effects(WireReader in, int vnode, long version, long timeMs) {
+    stamp = version;
+    store.scope(vnode, false);
+    long now = store.overrideTime(timeMs);
+    applying = true;
+    try {
+      while (in.hasMore()) {
+        engine.apply(in.request(effect), effect);
+      }
+    } finally {
+      applying = false;
+      store.overrideTime(now);
+      store.scope(VNodeStore.OWNED, false);
+    }
+  }
+
+  // The directory.
+
+  /** Sets the cluster that the directory belongs to. Must be called before the files are read. */
+  public void belongsTo(long id) {
+    clusterId = id;
+  }
+
+  /** Applies a record or request from this node's files. */
+  public void replay(long timeMs, int database, Arguments request) {
+    loader.replay(clusterId, timeMs, database, request);
+  }
+
+  /** Returns the reader of this node's files, which knows about data from outside the cluster. */
+  public ReplicaLoader loader() {
+    return loader;
+  }
+
+  /** Logs that all following records belong to this cluster. */
+  public void join(long id) {
+    clusterId = id;
+    Wire mark = clusterRecord();
+    storage.append(mark.array(), 0, mark.length());
+  }
+
+  Wire clusterRecord() {
+    return RecordKind.CLUSTER.begin(record.clear(), 0).fixed(clusterId).number(all.size());
+  }
+}
