@@ -424,8 +424,9 @@ public final class Persistence {
     long changes = source.changes() - saved.changes();
     if (isFailing()
         || isSnapshotRequested
-        || schedule.isDue(durability.savePoints(), saved, now, changes)
-        || log.isOpen() && schedule.isLogTooLarge(saved, log().bytes())) {
+        || !source.postponesSnapshots()
+            && (schedule.isDue(durability.savePoints(), saved, now, changes)
+                || log.isOpen() && schedule.isLogTooLarge(saved, log().bytes()))) {
       snapshot();
     }
   }
