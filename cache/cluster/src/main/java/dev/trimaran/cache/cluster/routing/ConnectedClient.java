@@ -1,5 +1,6 @@
 package dev.trimaran.cache.cluster.routing;
 
+import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.engine.Outcome;
@@ -7,6 +8,7 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.protocol.session.Session;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,9 @@ public final class ConnectedClient extends RoutedClient {
 
   /** Whether the connection closes as soon as the queued replies have been sent. */
   private boolean closing;
+
+  /** Whether the client has sent {@code READONLY}. */
+  private boolean readOnly;
 
   ConnectedClient(Router router, Outbox connection, Session.Port port) {
     this.connection = connection;
@@ -152,8 +157,34 @@ public final class ConnectedClient extends RoutedClient {
     if (unwatches || (wasQueueing && !isInTransaction())) {
       transaction.end();
     }
+    if (redirects && spec != null && outcome == Outcome.SUCCEEDED) {
+      readOnly =
+          switch (spec.name()) {
+            case "readonly" -> true;
+            case "readwrite", "reset" -> false;
+            default -> readOnly;
+          };
+    }
     forwarding.sessionChanged();
     return outcome;
+  }
+
+  /**
+   * Returns whether a request is limited to the slots of this node, as it normally is on the
+   * cluster port.
+   *
+   * <p>If one node is the primary of all slots, {@code CLUSTER SLOTS} lists the other nodes as its
+   * replicas, and clients send them reads after {@code READONLY}. Such reads are forwarded as on
+   * the plain port, because a client that is redirected would only try a replica again.
+   */
+  boolean isLimitedToOwnSlots(boolean writes) {
+    if (!redirects || !readOnly || writes) {
+      return redirects;
+    }
+    List<Row> rows = peers.table().rows();
+    String first = rows.getFirst().primary().node();
+    return first.equals(peers.self().node())
+        || rows.stream().anyMatch(row -> !row.primary().node().equals(first));
   }
 
   /** Answers a request with an error, without running it. Always returns true. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.model.Word;
@@ -68,9 +69,9 @@ final class DatabaseCommands {
   /** Returns all virtual nodes, or on the cluster port those of which this node is the primary. */
   private List<Integer> vnodes() {
     Peers peers = client.peers;
+    boolean onlyOwn = client.isLimitedToOwnSlots(spec.is(Flag.WRITE));
     return IntStream.range(0, slots.vnodes())
-        .filter(
-            vnode -> !client.redirects || peers.table().row(vnode).primary().equals(peers.self()))
+        .filter(vnode -> !onlyOwn || peers.table().row(vnode).primary().equals(peers.self()))
         .boxed()
         .toList();
   }

@@ -61,7 +61,7 @@ final class KeyedCommands {
     if (client.redirects) {
       slot = spec.name().equals("spublish") ? RequestSlots.of(request, 1) : slot(spec, request);
     }
-    CommandException error = misdirection(slot);
+    CommandException error = misdirection(slot, spec.name().equals("spublish"));
     return error == null
         ? keyless.local(spec, request, Route.LOCAL)
         : client.reject(request, error);
@@ -81,7 +81,9 @@ final class KeyedCommands {
             : transaction.slot();
     boolean needsConnection = transaction.needsConnection() || Route.needsConnection(spec);
     CommandException error =
-        needsConnection && slot != RequestSlots.NONE ? ClusterErrors.MIXED : misdirection(slot);
+        needsConnection && slot != RequestSlots.NONE
+            ? ClusterErrors.MIXED
+            : misdirection(slot, Route.mayWrite(spec));
     if (error != null) {
       return client.reject(request, error);
     }
@@ -113,10 +115,11 @@ final class KeyedCommands {
       return client.rejectIfDown(vnode, request);
     }
     router.markUp(vnode);
-    if (client.redirects && !owner.isSelf()) {
+    boolean isExec = client.isInTransaction();
+    if (!owner.isSelf()
+        && client.isLimitedToOwnSlots(isExec ? transaction.writes() : spec.is(Flag.WRITE))) {
       return client.reject(request, ClusterErrors.moved(slot, owner.facts()));
     }
-    boolean isExec = client.isInTransaction();
     boolean isWatch = Route.of(spec, request) == Route.WATCH;
     boolean writes = isExec ? transaction.writes() : Route.mayWrite(spec);
     if (!forwarding.isInOrder()) {
@@ -213,11 +216,14 @@ final class KeyedCommands {
   }
 
   /** Returns the error for a slot that this connection cannot use, or null. */
-  private @Nullable CommandException misdirection(int slot) {
+  private @Nullable CommandException misdirection(int slot, boolean writes) {
     if (slot == RequestSlots.SEVERAL) {
       return ClusterErrors.CROSS_SLOT;
     }
-    Peer owner = client.redirects && slot >= 0 ? router.owner(router.slots.vnode(slot)) : null;
+    Peer owner =
+        slot >= 0 && client.isLimitedToOwnSlots(writes)
+            ? router.owner(router.slots.vnode(slot))
+            : null;
     return owner == null || owner.isSelf() ? null : ClusterErrors.moved(slot, owner.facts());
   }
 

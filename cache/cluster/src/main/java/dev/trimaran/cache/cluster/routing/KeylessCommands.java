@@ -34,7 +34,9 @@ final class KeylessCommands {
 
   /** Starts a request of an authenticated client, outside a transaction. */
   boolean begin(CommandSpec spec, Arguments request, Route route) {
-    boolean isPerNode = router.slots.isSpread() || client.redirects;
+    boolean isPerNode =
+        router.slots.isSpread()
+            || client.isLimitedToOwnSlots(route != Route.DATABASE || spec.is(Flag.WRITE));
     return switch (route) {
       case DATABASE -> isPerNode ? scatter(spec, request, route) : client.atSlot(0, spec, request);
       case NODE_DATA -> isPerNode ? onThisNode(spec, request) : client.atSlot(0, spec, request);

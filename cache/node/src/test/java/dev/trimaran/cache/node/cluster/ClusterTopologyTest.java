@@ -58,6 +58,22 @@ final class ClusterTopologyTest {
   }
 
   @Test
+  void aListedReplicaServesReadsAfterReadonly() {
+    Scenario story = new Scenario(1);
+    story.ask(story.at("n1"), "SET k v");
+    SimulatedClient client = clusterClient(story, story.other("k"));
+    assertThat(story.ask(client, "GET k")).contains("MOVED");
+    assertThat(story.ask(client, "READONLY", "GET k")).isEqualTo("v");
+    assertThat(story.ask(client, "DBSIZE")).isEqualTo("1");
+    assertThat(story.ask(client, "SCAN 0")).contains("k");
+    assertThat(story.ask(client, "MULTI", "GET k", "EXEC")).isEqualTo("[v]");
+    assertThat(story.ask(client, "SET k w")).contains("MOVED");
+    assertThat(story.ask(client, "FLUSHALL", "GET k")).isEqualTo("v");
+    assertThat(story.ask(client, "READWRITE", "GET k")).contains("MOVED");
+    assertThat(story.ask(client, "READONLY", "RESET", "GET k")).contains("MOVED");
+  }
+
+  @Test
   void aShardedClusterListsANodeWithoutSlotsAsAnEmptyMaster() {
     Scenario story = new Scenario(2);
     for (String node : story.cluster.running.keySet()) {
