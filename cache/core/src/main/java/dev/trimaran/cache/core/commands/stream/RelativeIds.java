@@ -52,7 +52,12 @@ public final class RelativeIds {
         : StreamId.MIN;
   }
 
+  /** As in {@link IdArguments#isSymbol}, the argument ends at its first zero byte. */
   private static boolean isDollar(Arguments request, int index) {
-    return request.length(index) == 1 && request.array()[request.offset(index)] == '$';
+    int length = request.length(index);
+    int at = request.offset(index);
+    return length > 0
+        && request.array()[at] == '$'
+        && (length == 1 || request.array()[at + 1] == 0);
   }
 }
