@@ -127,6 +127,7 @@ class ClusterSettingsTest {
     send("n1", "FUNCTION", "LOAD", LIBRARY);
     assertThat(ask("n1", "ACL SETUSER ann on >pw", "ACL SAVE")).isEqualTo("OK");
     assertThat(story.cluster.disk("n3").paths()).contains("users.acl");
+    assertThat(ask("n3", "SAVE")).isEqualTo("OK");
     story.cluster.kill("n3");
     ask("n1", "ACL DELUSER ann", "FUNCTION DELETE lib");
     restart("n3");
