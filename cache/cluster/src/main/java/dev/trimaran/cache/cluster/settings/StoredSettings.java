@@ -55,10 +55,11 @@ public record StoredSettings(SortedMap<String, String> definitions, Set<String> 
     return read(CONFIGURATION + node);
   }
 
-  /** Returns the latest time in any entry. */
+  /** Returns the latest time of any setting. Other classes store entries in the same way. */
   public long latestMs() {
     return definitions.keySet().stream()
-        .filter(entry -> entry.startsWith(USER) && !isUser(entry))
+        .filter(entry ->
+            entry.equals(SAVED) || entry.equals(DEFAULT_CHANGED) || entry.startsWith(CONFIGURATION))
         .flatMap(entry -> read(entry).values().stream())
         .mapToLong(Setting::timeMs)
         .max()
