@@ -1,0 +1,78 @@
+package dev.trimaran.cache.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.cache.node.clients.PlainClient;
+import dev.trimaran.cache.node.clients.RunningCache;
+import dev.trimaran.cache.node.model.CacheConfig;
+import dev.trimaran.cache.node.model.CacheConfig.Durability;
+import dev.trimaran.cache.node.model.SavePoint;
+import dev.trimaran.cache.node.model.SyncPolicy;
+import dev.trimaran.io.SystemClock;
+import dev.trimaran.io.SystemRandomness;
+import dev.trimaran.io.disk.FileDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A standalone node writes large values to its snapshot in slices, and reads them again. */
+@Timeout(60)
+final class LargeValueSnapshotTest {
+
+  private static final String PAD = "x".repeat(4000);
+
+  @TempDir Path directory;
+
+  /** Starts a node, sends requests, and returns the digest of its data. */
+  private String digestAfter(List<String> requests) throws IOException {
+    Durability durability =
+        new Durability(false, SyncPolicy.ALWAYS, List.of(new SavePoint(3600, 1)));
+    CacheConfig defaults = RunningCache.config(Optional.empty());
+    CacheConfig config =
+        new CacheConfig(
+            defaults.listeners(), defaults.memory(), durability, Optional.empty(), "", "yes");
+    try (FileDisk disk = FileDisk.open(directory, "test");
+        CacheNode node =
+            CacheNode.start(
+                config, new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk));
+        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+      for (String request : requests) {
+        String reply = client.ask(request);
+        assertThat(reply).doesNotStartWith("-");
+        if (reply.startsWith("$")) {
+          client.bulk(reply);
+        }
+      }
+      return client.ask("DEBUG DIGEST");
+    }
+  }
+
+  @Test
+  void everyTypeSurvivesARestart() throws IOException {
+    List<String> requests = new ArrayList<>();
+    for (int i = 1; i <= 40; i++) {
+      requests.add("RPUSH l " + i + PAD);
+      requests.add("SADD set " + i + PAD);
+      requests.add("ZADD z 0." + i + " " + i + PAD);
+      requests.add("HSET h " + i + " " + PAD);
+      requests.add("XADD s " + i + "-1 f " + PAD);
+    }
+    requests.addAll(
+        List.of(
+            "SETRANGE string 700000 end",
+            "SETRANGE string 65530 boundary",
+            "EXPIRE z 9000",
+            "XGROUP CREATE s g 0",
+            "XGROUP CREATECONSUMER s g c",
+            "XDEL s 40-1",
+            "SAVE"));
+    String digest = digestAfter(requests);
+    assertThat(digest).matches("\\+[0-9a-f]{40}").doesNotContain("00000000");
+    assertThat(digestAfter(List.of())).isEqualTo(digest);
+  }
+}
