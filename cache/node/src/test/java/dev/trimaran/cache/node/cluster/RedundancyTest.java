@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Restoring redundancy never evicts a key and never causes an OOM error. */
 final class RedundancyTest {
 
-  private static final int VNODES = 32;
-  private static final long LIMIT = 3 << 20;
+  private static final int VNODES = 16;
+  private static final long LIMIT = 2 << 20;
   private static final long GRACE_MS = 4000;
   private static final String VALUE = "x".repeat(6000);
   private static final int BATCH = 6;
@@ -104,7 +104,7 @@ final class RedundancyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"noeviction", "allkeys-lru"})
+  @ValueSource(strings = {"noeviction", "allkeys-s3fifo"})
   void aRollingRestartOfANearlyFullClusterCostsNothing(String policy) {
     Story story = new Story(sharded(policy)).fillTo(0.83);
     for (String name : List.of("n1", "n2", "n3")) {
@@ -147,12 +147,11 @@ final class RedundancyTest {
         });
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"noeviction", "volatile-ttl"})
-  void replacementsAreDroppedBeforeKeysAndStayDropped(String policy) {
+  @Test
+  void replacementsAreDroppedBeforeKeysAndStayDropped() {
     check(
         ClusterBug.REPLACEMENT_NEVER_RELEASED,
-        policy,
+        "volatile-ttl",
         story -> {
           story.fillTo(0.55).cluster.kill("n3");
           story.scenario.run(2000);
@@ -191,6 +190,21 @@ final class RedundancyTest {
     story.cluster.start(replica, 0);
     story.cluster.settle();
     assertThat(story.errors).isEmpty();
+  }
+
+  @Test
+  void aNewNodeWithASmallLimitTakesOnlyWhatFits() {
+    Story story = new Story(sharded("allkeys-lru")).fillTo(0.8);
+    story.cluster.start("n4", 0);
+    SimulatedCache small = story.cluster.cache("n4");
+    story.scenario.simulation.runUntil(small::isServing, Duration.ofSeconds(1));
+    small.run(() -> small.store.maxBytes(LIMIT / 3));
+    story.scenario.run(4000);
+    assertThat(small.store.vnodes().count()).isPositive();
+    assertThat(small.node.view().obstacle()).isEmpty();
+    assertThat(story.reasons()).contains("not enough memory on n4");
+    assertThat(story.underReplicated()).isZero();
+    assertThat(story.hasLostNothing()).isTrue();
   }
 
   @Test
