@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * writes have reached which replicas.
  *
  * <pre>{@code
- *             barrier on a quorum           successor chosen                successor has all writes
+ *             barrier on a quorum           successor chosen                it has every write
  * RECOVERING --------------------> SERVING <----------------> HANDING_OVER -----------> HANDED_OVER
  *     ^  |                            |     timeout, or no         |                        |
  *     |  |                            v     longer wanted          |                        |
