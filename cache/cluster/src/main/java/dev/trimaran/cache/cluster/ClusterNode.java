@@ -103,17 +103,17 @@ public final class ClusterNode {
     engine.counters().addInfoSection("ring", view::info);
   }
 
-  /** Makes the engine of a node. */
+  /** Creates the engine of a node. */
   public interface EngineFactory {
 
-    /**
-     * @param versions for the entries of its store
-     */
+    /** Creates an engine whose store takes the versions of its entries from {@code versions}. */
     EngineParts make(LongSupplier versions, Journal journal);
   }
 
   /**
-   * @param snapshots hears what is about to change
+   * An engine and its store.
+   *
+   * @param snapshots is notified before each change, so that a running snapshot stays consistent
    */
   public record EngineParts(CacheEngine engine, Store store, Journal snapshots) {}
 

@@ -34,6 +34,9 @@ public final class Link {
 
   private static final int FRAME_BYTES = 128 << 10;
 
+  /** A batch that grows to this size is sent before its end, so that the buffer stays small. */
+  private static final int MAX_BUFFERED_BYTES = 4 * FRAME_BYTES;
+
   /** The receiver sends an acknowledgement without being asked after this many bytes. */
   private static final int ACKNOWLEDGE_BYTES = 512 << 10;
 
@@ -85,6 +88,9 @@ public final class Link {
 
   public void end() {
     out.endMessage(messageBegin);
+    if (out.length() >= MAX_BUFFERED_BYTES) {
+      sendFrames();
+    }
   }
 
   /** Sends a message that is already encoded. */
@@ -122,6 +128,11 @@ public final class Link {
 
   /** Sends the messages that were written since the last flush. */
   void flush() {
+    sendFrames();
+    sendStatus();
+  }
+
+  private void sendFrames() {
     for (int at = 0; at < out.length(); at += FRAME_BYTES) {
       int size = Math.min(FRAME_BYTES, out.length() - at);
       lastSent++;
@@ -131,6 +142,9 @@ public final class Link {
       transmit(frame);
     }
     out.clear();
+  }
+
+  private void sendStatus() {
     if (asks || owesStatus) {
       boolean gap = owesStatus && lastKnown > lastReceived;
       transmit(header((asks ? ASKS : 0) | (gap ? GAP : 0)).copy());

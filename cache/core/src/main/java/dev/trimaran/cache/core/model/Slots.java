@@ -5,13 +5,14 @@ import dev.trimaran.base.Checks;
 /**
  * The slots of Redis Cluster, and their division into virtual nodes of equal size.
  *
- * @param vnodes 1 for a whole cluster, {@link #SPREAD} for a spread one; simulations take fewer
+ * @param vnodes 1 for an unsharded cluster, or {@link #SPREAD} for a sharded one; simulations use
+ *     fewer
  */
 public record Slots(int vnodes) {
 
   public static final int COUNT = 16_384;
 
-  /** The number of virtual nodes of a cluster that spreads its data. */
+  /** The number of virtual nodes of a sharded cluster. */
   public static final int SPREAD = 256;
 
   private static final int POLYNOMIAL = 0x1021;
@@ -35,7 +36,7 @@ public record Slots(int vnodes) {
     return table;
   }
 
-  /** The slot of a key: CRC16 (XMODEM) of its hash tag, or of all of it where it has none. */
+  /** Returns a key's slot: the CRC16 (XMODEM) of its hash tag, or of the key if it has no tag. */
   public static int of(byte[] key, int offset, int length) {
     int from = offset;
     int to = offset + length;
@@ -64,7 +65,7 @@ public record Slots(int vnodes) {
     return vnodes > 1;
   }
 
-  /** How many slots a virtual node has. */
+  /** Returns the number of slots in each virtual node. */
   public int width() {
     return COUNT / vnodes;
   }
