@@ -9,7 +9,6 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * The simulated {@link Disk} of one {@link Incarnation}, which is one process of a node from its
@@ -97,16 +96,12 @@ final class SimulatedDisk implements Disk {
             completion);
   }
 
-  /** Runs the queued operations at once, because virtual time cannot pass while a caller blocks. */
   @Override
-  public void await(Consumer<Completion> operation) throws IOException {
+  public void beforeBlocking() {
     requireAlive();
-    Disk.super.await(completion -> {
-      operation.accept(completion);
-      for (DiskQueue queue : queues) {
-        queue.drain();
-      }
-    });
+    for (DiskQueue queue : queues) {
+      queue.drain();
+    }
   }
 
   @Override

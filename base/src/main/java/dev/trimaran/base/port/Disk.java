@@ -2,9 +2,6 @@ package dev.trimaran.base.port;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A directory tree that belongs to one node. Paths are relative, use {@code /} as the separator,
@@ -62,19 +59,11 @@ public interface Disk {
   void syncDirectory(String directory, IoQueue queue, Completion completion);
 
   /**
-   * Starts an operation on this disk or one of its files, and blocks until it has finished. Use
-   * this only for rare, small operations.
-   *
-   * @throws IOException if the operation fails
+   * Tells the disk that the caller is about to block until its pending operations have finished. A
+   * real disk ignores this. A simulated disk finishes them at once, because virtual time cannot
+   * pass while a caller blocks.
    */
-  default void await(Consumer<Completion> operation) throws IOException {
-    CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
-    operation.accept(outcome::complete);
-    IOException failure = outcome.join();
-    if (failure != null) {
-      throw failure;
-    }
-  }
+  default void beforeBlocking() {}
 
   /** Returns the path of the root directory, for use in messages only. */
   default String place() {

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.shell;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.cache.core.commands.acl.Users;
@@ -15,6 +16,8 @@ import dev.trimaran.cache.core.protocol.resp.RequestLimits;
 import dev.trimaran.cache.core.protocol.resp.RequestParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,12 +62,12 @@ final class TextFiles {
     String temporary = name + ".tmp";
     try {
       DiskFile file = disk.open(temporary, Disk.IoQueue.LOG);
-      disk.await(done -> file.truncate(0, done));
-      disk.await(done -> file.write(0, UTF_8.encode(text), done));
-      disk.await(file::sync);
+      await(done -> file.truncate(0, done));
+      await(done -> file.write(0, UTF_8.encode(text), done));
+      await(file::sync);
       file.close();
-      disk.await(done -> disk.rename(temporary, name, Disk.IoQueue.LOG, done));
-      disk.await(done -> disk.syncDirectory("", Disk.IoQueue.LOG, done));
+      await(done -> disk.rename(temporary, name, Disk.IoQueue.LOG, done));
+      await(done -> disk.syncDirectory("", Disk.IoQueue.LOG, done));
     } catch (IOException e) {
       throw new CommandException("ERR %s cannot be written: %s".formatted(name, e.getMessage()));
     }
@@ -121,6 +124,17 @@ final class TextFiles {
                   location.equals(Users.FILE)
                       ? "the users and passwords in it"
                       : "the settings in it"));
+    }
+  }
+
+  /** Starts a disk operation, and blocks until it has finished. */
+  private void await(Consumer<Completion> operation) throws IOException {
+    CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
+    operation.accept(outcome::complete);
+    disk.beforeBlocking();
+    IOException failure = outcome.join();
+    if (failure != null) {
+      throw failure;
     }
   }
 }
