@@ -53,7 +53,8 @@ class ClassTreeTest {
 
   @Test
   void coresImportNothingThatActs() {
-    CORES.forEach(core -> Purity.ofImports(core, BASE).check(classes));
+    CORES.forEach(
+        core -> Purity.ofImports(core, BASE, CORES.toArray(String[]::new)).check(classes));
   }
 
   @Test

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A core decides and does nothing else: no IO, thread, lock, clock, logger, unseeded randomness or
@@ -70,9 +71,10 @@ final class Purity {
 
   /**
    * Classes below {@code core} use the JDK above, themselves and of {@code base} the words, the
-   * codec, and randomness that is handed in: the one port that acts on nothing.
+   * codec, and randomness that is handed in: the one port that acts on nothing. They may also use
+   * {@code otherCores}, which this rule checks separately.
    */
-  static ArchRule ofImports(String core, String base) {
+  static ArchRule ofImports(String core, String base, String... otherCores) {
     return ArchRuleDefinition.noClasses()
         .that()
         .resideInAPackage(core + "..")
@@ -88,7 +90,8 @@ final class Purity {
                         || name.equals(base + ".codec")
                         || name.equals(base + ".random")
                         || element.getName().equals(base + ".port.Randomness")
-                        || (name + ".").startsWith(core + ".");
+                        || (name + ".").startsWith(core + ".")
+                        || Stream.of(otherCores).anyMatch(other -> name.startsWith(other + "."));
                 boolean allowed = element.isPrimitive() || own || PACKAGES.contains(name);
                 return !allowed || CLASSES.contains(element.getName());
               }
