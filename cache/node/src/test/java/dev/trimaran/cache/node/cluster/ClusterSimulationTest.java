@@ -2,12 +2,13 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -16,53 +17,44 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Whole runs of a cluster under faults, each twice. {@code -Dsim.seeds=N -Dsim.firstSeed=S} chooses
- * the seeds, and {@code -Dcluster.print=true} prints what happens.
+ * Random runs of a cluster; see {@link SeededRun}. {@code -Dsim.seeds=N -Dsim.firstSeed=S} selects
+ * the seeds, {@code -Dsim.kind=OUTAGE} only those of one kind, and {@code -Dcluster.print=true}
+ * prints the faults and the nodes' logs.
  */
 final class ClusterSimulationTest {
 
   private static final long FIRST_SEED = Long.getLong("sim.firstSeed", 1);
   private static final int SEEDS = Integer.getInteger("sim.seeds", 8);
-  private static final int MOST_SEEDS_FOR_A_BUG = 1000;
+  private static final String KIND = System.getProperty("sim.kind", "");
+  private static final int MAX_SEEDS_PER_BUG = 1000;
 
-  private static SimulatedCluster.Shape draw(Randomness random) {
-    RingRules rules =
-        new RingRules(
-            random.nextInt(5) == 0 ? 2 : 1,
-            1000,
-            20_000L << 4 * random.nextInt(3),
-            4096L << 5 * random.nextInt(3),
-            Set.of());
-    return new SimulatedCluster.Shape(
-        1 << 2 * random.nextInt(3), 2 + random.nextInt(2), random.nextInt(2) == 0, 0, rules);
-  }
-
-  private static Workload underFaults(SimulatedCluster cluster, String level) {
-    Workload workload = new Workload(cluster, level, 6);
-    Faults faults = new Faults(cluster);
-    for (int i = 0; i < 30; i++) {
-      cluster.simulation.run(Duration.ofMillis(500));
-      cluster.checkCopies();
+  @Test
+  void allInvariantsHold() {
+    List<AssertionError> failures = new ArrayList<>();
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+      if (!SeededRun.Kind.of(seed).name().startsWith(KIND)) {
+        continue;
+      }
+      Simulation simulation = new Simulation(seed);
+      try {
+        SeededRun.run(simulation, Set.of());
+      } catch (AssertionError | RuntimeException e) {
+        String text =
+            "seed %s (%s) after %s ms: %s"
+                .formatted(seed, SeededRun.Kind.of(seed), simulation.nowNanos() / 1_000_000, e);
+        System.out.println(text.replace('\n', ' '));
+        failures.add(new AssertionError(text, e));
+      }
     }
-    workload.stop();
-    faults.end();
-    cluster.settle();
-    return workload;
-  }
-
-  private static void run(Simulation simulation, Set<ClusterBug> bugs) {
-    Randomness random = simulation.randomness();
-    SimulatedCluster cluster =
-        new SimulatedCluster(simulation, draw(random).with(bugs), 3 + random.nextInt(2));
-    Workload workload = underFaults(cluster, random.nextInt(4) == 0 ? "ALL" : "QUORUM");
-    workload.check(cluster.connect("n1"));
-    assertThat(workload.acknowledged()).isPositive();
+    if (!failures.isEmpty()) {
+      throw new AssertionError(
+          failures.size() + " of " + SEEDS + " seeds failed", failures.getFirst());
+    }
   }
 
   @Test
-  void nothingThatWasAcknowledgedIsLostAndReadsAreAsFreshAsTheirLevel() {
-    SeedRunner.run(
-        FIRST_SEED, Integer.getInteger("sim.seeds", 3), simulation -> run(simulation, Set.of()));
+  void aRunDependsOnlyOnItsSeed() {
+    SeedRunner.twice(FIRST_SEED, simulation -> SeededRun.run(simulation, Set.of()));
   }
 
   /** The only replica of a key crashes, restarts, and is removed while it still reads its files. */
@@ -107,7 +99,7 @@ final class ClusterSimulationTest {
       SimulatedCluster cluster =
           new SimulatedCluster(
               new Simulation(seed), new SimulatedCluster.Shape(16, 2, true, 0, RingRules.USUAL), 3);
-      Workload workload = underFaults(cluster, "ONE");
+      Workload workload = SeededRun.underFaults(cluster, SeededRun.Kind.FAULTS, "ONE");
       acknowledged += workload.acknowledged();
       lost += workload.lost(cluster.connect("n1"));
     }
@@ -120,11 +112,12 @@ final class ClusterSimulationTest {
   @EnumSource(names = {"EFFECT_WITHOUT_ITS_ENTRY", "COPY_REMOVES"})
   @Tag("slow")
   void aPlantedBugIsFound(ClusterBug bug) {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + MOST_SEEDS_FOR_A_BUG; seed++) {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + MAX_SEEDS_PER_BUG; seed++) {
       try {
-        run(new Simulation(seed), Set.of(bug));
+        SeededRun.run(new Simulation(seed), Set.of(bug));
       } catch (AssertionError found) {
-        assertThat(found.getMessage()).containsAnyOf("copies at equal positions", "no copy fails");
+        assertThat(found.getMessage())
+            .containsAnyOf("replicas at the same version", "no replica fails");
         return;
       }
     }

@@ -2,23 +2,28 @@ package dev.trimaran.cache.node.cluster;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.NetworkFaults;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Draws faults, one after the other; each ends by itself, and they overlap. */
+/** Injects random faults. Each fault ends after a random time, and faults may overlap. */
 final class Faults {
 
-  private static final int MOST_NODES = 6;
+  private static final int MAX_NODES = 6;
 
   private final SimulatedCluster cluster;
   private final Simulation simulation;
   private final Randomness random;
   private final Set<String> busy = new TreeSet<>();
   private int nodes;
+  private int active;
   private boolean over;
 
   Faults(SimulatedCluster cluster) {
@@ -26,7 +31,11 @@ final class Faults {
     simulation = cluster.simulation;
     random = simulation.randomness();
     nodes = cluster.running.size();
-    next(100 + random.nextInt(2500));
+    DiskSettings disks = DiskSettings.HEALTHY.slower(random.nextInt(3) == 0 ? 30 : 1);
+    for (int number = 1; number <= MAX_NODES; number++) {
+      cluster.disk("n" + number).settings(disks);
+    }
+    next(60 + random.nextInt(900));
   }
 
   private void next(int paceMs) {
@@ -52,7 +61,7 @@ final class Faults {
     NodeId id = SimulatedCluster.id(name);
     NodeId other = SimulatedCluster.id(anyNode());
     NetworkFaults network = simulation.network();
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(19)) {
       case 0, 1 -> lasting(name, "kill", () -> cluster.kill(name), () -> restart(name));
       case 2 -> lasting(name, "stop", () -> cluster.cache(name).stop(), () -> restart(name));
       case 3, 4 -> away(name, "pause", () -> simulation.pause(id), () -> simulation.resume(id));
@@ -70,8 +79,90 @@ final class Faults {
       case 8 -> lasting("", "weather", this::weather, this::calm);
       case 9 -> simulation.clockJump(id, Duration.ofMillis(random.nextInt(4000) - 2000));
       case 10 -> grow();
-      default -> shrink(name);
+      case 11 -> shrink(name);
+      case 12, 13 ->
+          lasting(name, "power loss", () -> cluster.powerLoss(name), () -> restart(name));
+      case 14 ->
+          lasting(name, "lose directory", () -> cluster.loseDirectory(name), () -> restart(name));
+      case 15 -> declareLost(name);
+      case 16 -> operate(name, "CONFIG SET auto-aof-rewrite-min-size 8192");
+      default -> snapshot(name);
     }
+  }
+
+  /** Sends a command to one node's cluster port, where it applies only to that node. */
+  private void operate(String name, String command) {
+    cluster.note(command + " on " + name);
+    SimulatedClient operator = new SimulatedClient(cluster.cache(name), Session.Port.CLUSTER);
+    operator.ask(command, _ -> operator.close());
+  }
+
+  /** Starts a snapshot, and sometimes cuts the power while it is being written. */
+  private void snapshot(String name) {
+    operate(name, random.nextInt(2) == 0 ? "BGSAVE" : "BGREWRITEAOF");
+    if (random.nextInt(3) == 0) {
+      busy.add(name);
+      after(
+          random.nextInt(40),
+          () -> lasting(name, "power loss", () -> cluster.powerLoss(name), () -> restart(name)));
+    }
+  }
+
+  /** The operator gives up a node that has crashed. The node returns anyway, with its files. */
+  private void declareLost(String name) {
+    busy.add(name);
+    cluster.kill(name);
+    after(
+        1500,
+        () -> {
+          if (!cluster.running.isEmpty()) {
+            operate(cluster.running.firstKey(), "RING REMOVE " + name + " LOST");
+          }
+          lasting(name, "declared lost", () -> {}, () -> restart(name));
+        });
+  }
+
+  /**
+   * Cuts the power of all nodes. One replica of a virtual node may lose its directory, and another
+   * may return more than a minute later than the rest.
+   */
+  void outage() {
+    List<Member> replicas = cluster.table.now.row(random.nextInt(cluster.shape.vnodes())).inSync();
+    int first = random.nextInt(replicas.size());
+    String wiped = random.nextInt(4) > 0 ? replicas.get(first).node() : "";
+    String late = random.nextInt(3) == 0 ? replicas.get((first + 1) % replicas.size()).node() : "";
+    for (String name : List.copyOf(cluster.running.keySet())) {
+      cluster.powerLoss(name);
+      if (name.equals(wiped)) {
+        cluster.loseDirectory(name);
+      }
+      if (busy.add(name)) {
+        after(
+            name.equals(late) ? 65_000 + random.nextInt(20_000) : random.nextInt(1500),
+            () -> {
+              busy.remove(name);
+              restart(name);
+            });
+      } else {
+        after(random.nextInt(1500), () -> startIfStopped(name));
+      }
+    }
+  }
+
+  private void startIfStopped(String name) {
+    if (!cluster.running.containsKey(name)) {
+      cluster.start(name, 0);
+    }
+  }
+
+  private void after(long ms, Runnable action) {
+    active++;
+    simulation.at(
+        Duration.ofMillis(ms),
+        () -> {
+          active--;
+          action.run();
+        });
   }
 
   private void cut(NodeId from, NodeId to, boolean both) {
@@ -82,7 +173,7 @@ final class Faults {
   }
 
   private void heal(NodeId id) {
-    for (long other = 1; other <= MOST_NODES; other++) {
+    for (long other = 1; other <= MAX_NODES; other++) {
       if (other != id.value()) {
         simulation.network().heal(id, new NodeId(other));
       }
@@ -108,12 +199,12 @@ final class Faults {
   }
 
   private void grow() {
-    if (nodes < MOST_NODES) {
+    if (nodes < MAX_NODES) {
       cluster.start("n" + ++nodes, 0);
     }
   }
 
-  /** A node gives all its data away; a voter gets its share back later. */
+  /** Removes a node from the ring. A voter keeps running, and is added again later. */
   private void shrink(String name) {
     SimulatedClient operator = cluster.connect(name);
     operator.ask("RING REMOVE " + name, _ -> {});
@@ -133,14 +224,16 @@ final class Faults {
   }
 
   /**
-   * @param name of a node that gets no other fault meanwhile; may be empty
+   * Starts a fault, and ends it after a random time.
+   *
+   * @param name a node that gets no other fault in the meantime, or an empty string
    */
   private void lasting(String name, String what, Runnable begin, Runnable end) {
     cluster.note(what + " " + name);
     busy.add(name);
     begin.run();
-    simulation.at(
-        Duration.ofMillis(random.nextInt(1 << (8 + random.nextInt(6)))),
+    after(
+        random.nextInt(1 << (8 + random.nextInt(6))),
         () -> {
           cluster.note("end of " + what + " " + name);
           busy.remove(name);
@@ -151,6 +244,6 @@ final class Faults {
   /** Runs until the last fault has ended. */
   void end() {
     over = true;
-    simulation.run(Duration.ofMillis(1 << 13));
+    simulation.runUntil(() -> active == 0, Duration.ofMinutes(5));
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
@@ -86,7 +87,8 @@ final class OnlyCopyTest {
   @Test
   void withoutThatRuleTheKeyIsLost() {
     Story story = new Story(LOGGED.with(Set.of(ClusterBug.ONLY_COPY_GIVEN_UP)));
-    assertThat(story.withOnlyCopyAbsent(7000).ask(story.other, "GET k")).isEqualTo("nil");
+    assertThatThrownBy(() -> story.withOnlyCopyAbsent(7000))
+        .hasMessageContaining("virtual node 0 opens empty while it is on the disk of");
   }
 
   @Test

@@ -19,13 +19,19 @@ final class SimulatedBus implements BusPort, Network.Receiver {
   private final TcpBus.Receiver receiver;
   private final List<Frame> unflushed = new ArrayList<>();
 
-  /** The largest number of replication bytes that one flush has sent to one node. */
-  long maxBurstBytes;
+  private long maxBurstBytes;
 
   SimulatedBus(Network network, Executor loop, TcpBus.Receiver receiver) {
     this.network = network;
     this.loop = loop;
     this.receiver = receiver;
+  }
+
+  /** Returns the most replication bytes that one flush has sent to a node since the last call. */
+  long takeMaxBurstBytes() {
+    long bytes = maxBurstBytes;
+    maxBurstBytes = 0;
+    return bytes;
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.World;
@@ -78,14 +79,15 @@ final class SimulatedCache {
     log = (level, text) -> cluster.logged(name, level, text);
     world = cluster.simulation.world(SimulatedCluster.id(name));
     scheduled = world.loops().start("cache", this::poll, this::failed);
-    loop = new SimulatedEventLoop(world.clock(), scheduled::wake);
+    Clock clock = new BusyClock();
+    loop = new SimulatedEventLoop(clock, scheduled::wake);
     HeapShare heap = new HeapShare(HEAP_BYTES);
     execution =
         EngineLoop.clustered(
             loop,
             config,
             new EngineLoop.ProcessContext(
-                world.clock(), world.randomness(), heap, this::failed, this::close),
+                clock, world.randomness(), heap, this::failed, this::close),
             new ClusterSetup(
                 settings,
                 SimulatedSocket.address(CLUSTER_PORT),
@@ -102,6 +104,29 @@ final class SimulatedCache {
     bus().listen();
     runIo(() -> execution.start(world.disk(), listener));
     cluster.simulation.at(Duration.ofMillis(loadMs), () -> runIo(this::load));
+  }
+
+  /**
+   * A clock that advances when it is read during a snapshot. The snapshot therefore needs many time
+   * slices, as it would with more data, and writes arrive between them.
+   */
+  private final class BusyClock implements Clock {
+
+    private static final long NANOS_PER_READ = 400_000;
+
+    private long lastNanos = world.clock().nanoTime();
+
+    @Override
+    public long nanoTime() {
+      boolean isBusy = state == State.SERVING && member.isTakingSnapshot();
+      lastNanos = Math.max(lastNanos, world.clock().nanoTime()) + (isBusy ? NANOS_PER_READ : 0);
+      return lastNanos;
+    }
+
+    @Override
+    public long currentTimeMillis() {
+      return world.clock().currentTimeMillis();
+    }
   }
 
   private interface Io {
@@ -171,7 +196,7 @@ final class SimulatedCache {
     while (!readable.isEmpty()) {
       readable.removeFirst().receive();
     }
-    cluster.polled(this);
+    cluster.invariants.polled(this);
     if (state == State.EXITED && cluster.running.get(name) == this) {
       cluster.kill(name);
     }

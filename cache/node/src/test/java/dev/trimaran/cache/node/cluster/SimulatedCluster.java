@@ -1,33 +1,22 @@
 package dev.trimaran.cache.node.cluster;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.RingView;
-import dev.trimaran.cache.cluster.replication.Primary;
-import dev.trimaran.cache.cluster.replication.Replica;
-import dev.trimaran.cache.cluster.replication.ReplicationCounts;
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.cluster.table.Row;
-import dev.trimaran.cache.cluster.table.Version;
-import dev.trimaran.cache.core.commands.digest.Digest;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Session;
-import dev.trimaran.cache.core.store.Store;
 import dev.trimaran.cache.core.store.StoreConfig;
-import dev.trimaran.cache.core.store.VNodeStore;
-import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
@@ -35,13 +24,11 @@ import dev.trimaran.simulation.DiskFaults;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -49,10 +36,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
-/** The nodes of a simulated cluster, and the invariants that hold after each of their steps. */
+/** The nodes of a simulated cluster. {@link Invariants} are checked after each of their steps. */
 final class SimulatedCluster {
 
   static final int VOTERS = 3;
+  private static final int MAX_SETTLE_SECONDS = 90;
   private static final boolean PRINTS = Boolean.getBoolean("cluster.print");
 
   /**
@@ -67,6 +55,7 @@ final class SimulatedCluster {
       Durability durability,
       long maxBytes,
       String policy,
+      int databases,
       RingRules rules) {
 
     static final Durability FSYNC_ALWAYS = new Durability(true, SyncPolicy.ALWAYS, List.of());
@@ -81,6 +70,7 @@ final class SimulatedCluster {
           logs ? FSYNC_ALWAYS : Durability.NONE,
           maxBytes,
           StoreConfig.defaults().policy().text(),
+          StoreConfig.defaults().databases(),
           rules);
     }
 
@@ -88,12 +78,20 @@ final class SimulatedCluster {
       return durability.appendOnly();
     }
 
+    boolean persists() {
+      return logs() || !durability.savePoints().isEmpty();
+    }
+
     Shape with(Durability other) {
-      return new Shape(vnodes, copies, other, maxBytes, policy, rules);
+      return new Shape(vnodes, copies, other, maxBytes, policy, databases, rules);
+    }
+
+    Shape withDatabases(int count) {
+      return new Shape(vnodes, copies, durability, maxBytes, policy, count, rules);
     }
 
     Shape withMemory(long limit, String evictionPolicy) {
-      return new Shape(vnodes, copies, durability, limit, evictionPolicy, rules);
+      return new Shape(vnodes, copies, durability, limit, evictionPolicy, databases, rules);
     }
 
     static Shape usual(int vnodes) {
@@ -107,6 +105,7 @@ final class SimulatedCluster {
           durability,
           maxBytes,
           policy,
+          databases,
           new RingRules(
               rules.minCopies(),
               rules.timeoutMs(),
@@ -118,16 +117,13 @@ final class SimulatedCluster {
 
   record LogLine(String node, Level level, String text) {}
 
-  private record Epoch(int vnode, int number) {}
-
-  private record State(int vnode, long version) {}
-
   final Simulation simulation;
   final Shape shape;
   final SortedMap<String, SimulatedCache> running = new TreeMap<>();
   final SimulatedTable table;
+  final Invariants invariants = new Invariants(this);
 
-  /** The virtual nodes of which a quorum has lost its memory at once: they promise nothing. */
+  /** The virtual nodes that may have lost writes, because a majority of their replicas did. */
   final Set<Integer> excused = new TreeSet<>();
 
   @Nullable Throwable failure;
@@ -141,7 +137,8 @@ final class SimulatedCluster {
   /** The passwords in the nodes' configurations, by node name. They apply from the next start. */
   final Map<String, String> passwords = new TreeMap<>();
 
-  private final Map<Epoch, Member> served = new HashMap<>();
+  /** Memory limits that override the shape's, by node name. They apply from the next start. */
+  final Map<String, Long> memoryLimits = new TreeMap<>();
 
   SimulatedCluster(Simulation simulation, Shape shape, int nodes) {
     this.simulation = simulation;
@@ -210,7 +207,9 @@ final class SimulatedCluster {
         new CacheConfig(
             new CacheConfig.Listeners(List.of(), "nio", Optional.empty(), 10_000, 0),
             new CacheConfig.Memory(
-                shape.maxBytes(), shape.policy(), StoreConfig.defaults().databases()),
+                memoryLimits.getOrDefault(name, shape.maxBytes()),
+                shape.policy(),
+                shape.databases()),
             shape.durability(),
             Optional.ofNullable(passwords.get(name)),
             "",
@@ -225,6 +224,9 @@ final class SimulatedCluster {
 
   /** Simulates a power loss. Whatever the node has not synced to disk may be lost. */
   void powerLoss(String name) {
+    if (shape.durability().sync() != SyncPolicy.ALWAYS) {
+      invariants.mayHaveLostWrites(name);
+    }
     end(name, "power loss of ", simulation::crash);
   }
 
@@ -249,6 +251,7 @@ final class SimulatedCluster {
   void loseDirectory(String name) {
     kill(name);
     note("lost directory of " + name);
+    invariants.mayHaveLostWrites(name);
     disk(name).wipe();
   }
 
@@ -288,12 +291,16 @@ final class SimulatedCluster {
     return table.now.row(vnode(key));
   }
 
-  /** Runs until every virtual node is where the plan wants it, and all its copies are equal. */
+  /**
+   * Runs until every virtual node is where the plan puts it, and checks that its replicas are
+   * equal.
+   */
   void settle() {
     for (int tenths = 0; !unsettled().isEmpty(); tenths++) {
-      assertThat(tenths)
-          .as("all sets are complete again, but: %s in %s", unsettled(), table.now)
-          .isLessThan(600);
+      if (tenths == MAX_SETTLE_SECONDS * 10) {
+        throw new AssertionError(
+            "all in-sync sets become complete again, but: " + unsettled() + " in " + table.now);
+      }
       simulation.run(Duration.ofMillis(100));
     }
     checkCopies();
@@ -311,77 +318,16 @@ final class SimulatedCluster {
   }
 
   void tableChanged(OwnershipTable before, OwnershipTable next) {
-    for (int vnode = 0; vnode < before.rows().size() && before.id() != 0; vnode++) {
-      Row row = before.row(vnode);
-      long ended = row.inSync().stream().filter(member -> !runs(member)).count();
-      if (!shape.logs()
-          && next.row(vnode).epoch() > row.epoch()
-          && ended >= Row.quorum(row.inSync())) {
-        excused.add(vnode);
-      }
-      if (!next.row(vnode).equals(row)) {
+    for (int vnode = 0; PRINTS && vnode < before.rows().size() && before.id() != 0; vnode++) {
+      if (!next.row(vnode).equals(before.row(vnode))) {
         note("virtual node " + vnode + ": " + next.row(vnode));
       }
     }
+    invariants.tableChanged(before, next);
   }
 
-  private boolean runs(Member member) {
-    SimulatedCache cache = running.get(member.node());
-    return cache != null && cache.node.view().self().equals(member);
-  }
-
-  void polled(SimulatedCache cache) {
-    Member self = cache.node.view().self();
-    for (int vnode = 0; vnode < shape.vnodes(); vnode++) {
-      Primary primary = cache.node.primaries().of(vnode);
-      if (primary != null && primary.serves()) {
-        Member first = served.putIfAbsent(new Epoch(vnode, primary.epoch()), self);
-        Checks.that(first == null || first.equals(self), "one primary acknowledges in an epoch");
-      }
-    }
-    ReplicationCounts counts = cache.node.replicaStore().counts();
-    Checks.that(counts.alarms() == 0, "no copy fails an effect, or differs from its primary");
-  }
-
-  /** Whole copies at equal positions are equal. */
+  /** Checks that complete replicas at the same version have the same entries. */
   void checkCopies() {
-    Map<State, String> seen = new HashMap<>();
-    for (SimulatedCache cache : running.values()) {
-      for (int vnode = 0; vnode < shape.vnodes(); vnode++) {
-        Replica replica = cache.node.replicaStore().of(vnode);
-        if (replica.isComplete()) {
-          String entries = entries(cache.store, vnode);
-          assertThat(seen.computeIfAbsent(new State(vnode, replica.last()), _ -> entries))
-              .as("copies at equal positions are equal: %d on %s", vnode, cache.name)
-              .isEqualTo(entries);
-        }
-      }
-    }
-  }
-
-  private String entries(Store store, int vnode) {
-    SortedSet<String> all = new TreeSet<>();
-    for (int database = 0; database < 2; database++) {
-      Keyspace keys = store.database(database);
-      long cursor = shape.vnodes() == 1 ? 0 : VNodeStore.firstCursor(vnode);
-      do {
-        cursor = keys.scanAll(cursor, 1000, place -> all.add(entry(keys, place)));
-      } while (cursor != 0 && (shape.vnodes() == 1 || VNodeStore.vnodeOfCursor(cursor) == vnode));
-    }
-    return all.toString();
-  }
-
-  private static String entry(Keyspace keys, long place) {
-    String key =
-        new String(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place), ISO_8859_1);
-    return keys.number()
-        + " "
-        + key
-        + " "
-        + Version.text(keys.version(place))
-        + " "
-        + keys.expiryTime(place)
-        + " "
-        + new Digest().value(keys, place);
+    invariants.checkReplicas();
   }
 }

@@ -89,6 +89,7 @@ final class Workload {
       return;
     }
     if (client.isClosed() || random.nextInt(50) == 0) {
+      client.close();
       connect(readsQuorum);
       return;
     }
