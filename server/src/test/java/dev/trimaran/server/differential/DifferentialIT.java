@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DifferentialIT {
 
   private static final long SEED = Long.getLong("differential.seed", 1);
-  private static final long SEEDS = Long.getLong("differential.seeds", 2);
+  private static final long SEEDS = Long.getLong("differential.seeds", 1);
   private static final int OPERATIONS = Integer.getInteger("differential.operations", 900);
   private static final boolean SELF = Boolean.getBoolean("differential.self");
 

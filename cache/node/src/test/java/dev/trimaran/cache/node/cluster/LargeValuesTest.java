@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Resyncs and snapshots of values that take many slices. */
+@Tag("slow")
 final class LargeValuesTest {
 
   /** At this rate, a resync of a megabyte takes several batches. */

@@ -11,11 +11,13 @@ import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cluster never gives up or erases the only copy of a key without an operator's command. */
+@Tag("slow")
 final class OnlyCopyTest {
 
   private static final List<String> NODES = List.of("n1", "n2", "n3");

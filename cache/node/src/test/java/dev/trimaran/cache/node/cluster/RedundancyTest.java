@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restoring redundancy never evicts a key and never causes an OOM error. */
+@Tag("slow")
 final class RedundancyTest {
 
   private static final int VNODES = 16;

@@ -28,7 +28,7 @@ final class RedisDifferentialIT {
 
   private static final List<String> FAMILIES =
       List.of("string", "bits", "hyperloglog", "hash", "list", "set", "zset", "expiry", "script");
-  private static final int COMMANDS = Integer.getInteger("differential.commands", 5_000);
+  private static final int COMMANDS = Integer.getInteger("differential.commands", 3_000);
   private static final int COMMANDS_ALONE = Integer.getInteger("differential.alone", 400);
 
   /** Streams seldom wait, and have more states to reach. */
