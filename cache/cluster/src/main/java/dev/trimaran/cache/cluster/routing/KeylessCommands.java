@@ -4,7 +4,6 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +15,6 @@ import org.jspecify.annotations.Nullable;
  * request again later.
  */
 final class KeylessCommands {
-
-  /** Commands that would change only one node if they ran inside {@code EXEC}. */
-  private static final Set<String> CHANGING_EVERY_NODE =
-      Set.of("client|kill", "client|unblock", "client|pause", "client|unpause", "slowlog|reset");
 
   private final ConnectedClient client;
   private final Router router;
@@ -64,12 +59,14 @@ final class KeylessCommands {
         && CommandScopes.of(spec, client.client.session().port()) == CommandScopes.Scope.CLUSTER;
   }
 
-  /** Returns whether a command may be queued in a transaction. */
+  /**
+   * Returns whether a command may be queued in a transaction. {@code EXEC} runs on one node, so a
+   * queued command such as {@code CLIENT KILL} or {@code CONFIG REWRITE} has node scope.
+   */
   boolean isAllowedInTransaction(CommandSpec spec, Route route) {
     return switch (route) {
       case REFUSED, DEFINITION, NODE_DATA -> false;
-      case BROADCAST -> spec.name().equals("script|load");
-      case EVERY_NODE -> !coversCluster(spec) || !CHANGING_EVERY_NODE.contains(spec.name());
+      case BROADCAST -> !spec.name().equals("config|set") && !spec.name().equals("script|flush");
       case DATABASE -> !router.slots.isSpread();
       default -> true;
     };

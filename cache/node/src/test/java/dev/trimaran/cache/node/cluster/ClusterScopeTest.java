@@ -98,7 +98,24 @@ final class ClusterScopeTest {
     assertThat(scenario.ask(scenario.at(other), "CLIENT UNPAUSE")).isEqualTo("OK");
     scenario.run(100);
     assertThat(written).containsExactly("OK");
-    assertThat(ask("MULTI", "CLIENT PAUSE 10")).contains("not allowed inside a transaction");
+  }
+
+  @Test
+  void aTransactionRunsAdministrativeCommandsOnItsOwnNode() {
+    String remote = scenario.ask(scenario.at(primary), "CLIENT ID");
+    assertThat(ask("MULTI", "CLIENT KILL ID " + remote, "CLIENT UNBLOCK " + remote, "EXEC"))
+        .isEqualTo("[0, 0]");
+    for (String request :
+        List.of(
+            "CLIENT PAUSE 0",
+            "CLIENT UNPAUSE",
+            "SLOWLOG RESET",
+            "CONFIG RESETSTAT",
+            "CONFIG REWRITE",
+            "ACL SAVE")) {
+      assertThat(ask("MULTI", request, "EXEC")).as(request).isEqualTo("[OK]");
+    }
+    assertThat(ask("MULTI", "CONFIG SET timeout 1")).contains("not allowed inside a transaction");
   }
 
   @Test
