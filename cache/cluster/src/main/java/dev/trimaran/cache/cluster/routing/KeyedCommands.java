@@ -88,6 +88,9 @@ final class KeyedCommands {
       return client.reject(request, error);
     }
     transaction.queued(slot, Route.mayWrite(spec), needsConnection);
+    if (spec.name().equals("script|load")) {
+      transaction.queuedScriptLoad();
+    }
     client.runLocal(request);
     return true;
   }
@@ -98,7 +101,7 @@ final class KeyedCommands {
     if (transaction.watches() > 0 && transaction.hasWatchesBefore(epoch(slot))) {
       router.routed.invalidateWatch(client.client);
     }
-    if (!router.routed.willAbort(client.client)) {
+    if (transaction.takeUnsharedScripts() && !router.routed.willAbort(client.client)) {
       router.settings.commands().beforeExec(client);
     }
     return slot == RequestSlots.NONE || router.routed.willAbort(client.client)

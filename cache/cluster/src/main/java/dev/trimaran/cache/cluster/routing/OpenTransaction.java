@@ -12,6 +12,7 @@ final class OpenTransaction {
   private int watchEpoch;
   private boolean writes;
   private boolean needsConnection;
+  private boolean hasUnsharedScripts;
 
   /** Returns a number that changes when a transaction ends. A proxy then clears its watches. */
   long number() {
@@ -52,11 +53,26 @@ final class OpenTransaction {
     needsConnection |= onConnection;
   }
 
+  void queuedScriptLoad() {
+    hasUnsharedScripts = true;
+  }
+
+  /**
+   * Returns whether a queued {@code SCRIPT LOAD} has yet to be sent to the other nodes. It returns
+   * true only once, because an {@code EXEC} that must wait is offered again at every flush.
+   */
+  boolean takeUnsharedScripts() {
+    boolean had = hasUnsharedScripts;
+    hasUnsharedScripts = false;
+    return had;
+  }
+
   void end() {
     number++;
     slot = RequestSlots.NONE;
     watches = 0;
     writes = false;
     needsConnection = false;
+    hasUnsharedScripts = false;
   }
 }
