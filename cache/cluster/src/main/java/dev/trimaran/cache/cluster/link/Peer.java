@@ -145,6 +145,18 @@ public final class Peer {
     }
   }
 
+  /**
+   * Called when the peer's run has ended. A lost peer's messages are still delivered, so the
+   * subscribers and proxies that it has registered since it was lost must be released too.
+   */
+  void end() {
+    if (lost) {
+      clients.reset();
+    } else {
+      lose();
+    }
+  }
+
   @Override
   public String toString() {
     return member().toString();

@@ -162,7 +162,7 @@ public final class Peers {
     List<Peer> ended =
         byRun.values().stream().filter(peer -> next.running(peer.member()) == null).toList();
     ended.forEach(peer -> byRun.remove(peer.run()));
-    ended.forEach(Peer::lose);
+    ended.forEach(Peer::end);
     for (RingNode node : next.nodes().values()) {
       if (hasJoined() && next.running(node.member()) != null) {
         byRun.computeIfAbsent(
