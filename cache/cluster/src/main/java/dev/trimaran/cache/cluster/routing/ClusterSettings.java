@@ -19,6 +19,7 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.engine.EngineAccess;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -122,9 +123,9 @@ final class ClusterSettings {
   }
 
   /** Returns whether a client's request must wait because this node is still starting. */
-  boolean holdsBack(CommandSpec spec, Arguments request) {
+  boolean holdsBack(Session session, CommandSpec spec, Arguments request) {
     return state != State.SYNCHRONIZED
-        && !StartupCommands.allows(spec, request, access)
+        && !StartupCommands.allows(session, spec, request, access)
         && !peers.rules().has(ClusterBug.SERVES_BEFORE_USERS_ARE_KNOWN);
   }
 

@@ -125,7 +125,7 @@ public final class ConnectedClient extends RoutedClient {
       answerStaged(); // A push message arrived before this request.
     }
     CommandSpec spec = router.routed.find(request);
-    if (spec != null && router.settings.holdsBack(spec, request)) {
+    if (spec != null && router.settings.holdsBack(client.session(), spec, request)) {
       return rejectIfDown(0, request);
     }
     if (spec == null || !client.session().authenticated()) {

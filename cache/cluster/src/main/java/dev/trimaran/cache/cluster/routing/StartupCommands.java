@@ -3,12 +3,16 @@ package dev.trimaran.cache.cluster.routing;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.engine.EngineAccess;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.Set;
 
 /**
  * The commands that a node runs before it knows the cluster's users. They let a client connect and
  * an operator find out why the node is not ready. None of them reveals a key, changes anything
  * outside its connection, or starts a stream of messages.
+ *
+ * <p>The exception is {@code SHUTDOWN}, so that an operator can stop a node that cannot join. It
+ * needs a local password, because the cluster may not accept anonymous connections.
  */
 final class StartupCommands {
 
@@ -27,7 +31,7 @@ final class StartupCommands {
    * A password that this node does not know may be valid in the cluster, so the attempt waits. A
    * password that it knows is checked again by {@link EngineAccess#reauthenticate}.
    */
-  static boolean allows(CommandSpec spec, Arguments request, EngineAccess access) {
+  static boolean allows(Session session, CommandSpec spec, Arguments request, EngineAccess access) {
     int last = request.count() - 1;
     return switch (spec.name()) {
       case "auth" ->
@@ -41,6 +45,7 @@ final class StartupCommands {
         }
         yield true;
       }
+      case "shutdown" -> access.isAuthenticatedByPassword(session);
       default -> ALLOWED.contains(spec.name());
     };
   }

@@ -52,6 +52,11 @@ public final class EngineAccess {
     return users.hasPassword(user, password);
   }
 
+  /** Returns whether a connection is authenticated as a user that requires a password. */
+  public boolean isAuthenticatedByPassword(Session session) {
+    return session.authenticated() && !users.hashes(session.identity().name()).isEmpty();
+  }
+
   /** Returns the password hashes of every user, for a later call of {@link #reauthenticate}. */
   public Map<String, Set<String>> passwords() {
     Map<String, Set<String>> all = new HashMap<>();
