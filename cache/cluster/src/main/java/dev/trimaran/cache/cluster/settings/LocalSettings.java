@@ -208,11 +208,16 @@ public final class LocalSettings {
   }
 
   /**
-   * Defines users and libraries separately, so that an invalid library cannot affect a password.
+   * Defines the default user, the other users and the libraries separately, so that an invalid user
+   * or library cannot leave this node without its password.
    */
   private void define(SortedMap<String, String> changes) {
+    SortedMap<String, String> others = new TreeMap<>(changes.tailMap(StoredSettings.USER));
+    SortedMap<String, String> defaultUser = new TreeMap<>(others);
+    others.remove(DEFAULT_USER);
+    defaultUser.keySet().retainAll(Set.of(DEFAULT_USER));
     for (SortedMap<String, String> group :
-        List.of(changes.tailMap(StoredSettings.USER), changes.headMap(StoredSettings.USER))) {
+        List.of(defaultUser, others, changes.headMap(StoredSettings.USER))) {
       try {
         if (!group.isEmpty()) {
           engine.define(group);

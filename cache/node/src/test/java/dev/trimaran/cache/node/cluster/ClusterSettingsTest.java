@@ -3,8 +3,12 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.TableCodec;
+import dev.trimaran.cache.cluster.table.TableCommand;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -162,6 +166,49 @@ class ClusterSettingsTest {
     assertThat(read).singleElement().asString().startsWith("-NOAUTH");
     assertThat(login).containsExactly("OK");
     assertThat(ask("n4", "AUTH set", "CONFIG GET requirepass")).isEqualTo("[requirepass, set]");
+  }
+
+  @Test
+  void aNodeThatCannotJoinAcceptsShutdownOnlyWithItsLocalPassword() {
+    story.cluster.table.away.addAll(List.of(ALL));
+    story.cluster.passwords.put("n4", "old");
+    story.cluster.start("n4", 0);
+    story.cluster.start("n5", 0);
+    story.run(100);
+    story.begin(story.at("n4"), "SHUTDOWN");
+    story.begin(story.at("n5"), "SHUTDOWN");
+    story.run(200);
+    assertThat(story.cluster.running).containsKeys("n4", "n5");
+    SimulatedClient operator = story.at("n4");
+    assertThat(story.ask(operator, "AUTH old")).isEqualTo("OK");
+    story.begin(operator, "SHUTDOWN");
+    story.run(1000);
+    assertThat(story.cluster.running).containsKey("n5").doesNotContainKey("n4");
+  }
+
+  @Test
+  void aUserThatCouldNotBeReadBackIsRejected() {
+    for (String space : List.of(" ", "\t", "\n", "\r")) {
+      assertThat(send("n1", "ACL", "SETUSER", "a" + space + "b")).contains("can't contain spaces");
+      for (String rule : List.of("~a", "%R~a", "&a", "+select|a")) {
+        assertThat(send("n1", "ACL", "SETUSER", "ann", rule + space + "b"))
+            .endsWith("Syntax error");
+      }
+    }
+  }
+
+  @Test
+  void anInvalidUserInTheTableDoesNotLeaveANewNodeWithoutThePassword() {
+    ask("n1", "CONFIG SET requirepass set");
+    TableCommand fromEarlierRelease =
+        new TableCommand.Define(
+            story.cluster.table.now.definitions().number(),
+            new TreeMap<>(Map.of("user ann", "user ann on ~a b")));
+    story.cluster.table.propose("n1", TableCodec.encode(fromEarlierRelease));
+    story.run(200);
+    assertThat(story.cluster.table.now.definitions().value()).containsKey("user ann");
+    restart("n4");
+    assertThat(accepted("n4")).containsExactly("set");
   }
 
   @Test

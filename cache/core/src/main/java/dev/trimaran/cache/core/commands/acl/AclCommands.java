@@ -169,7 +169,7 @@ public final class AclCommands {
 
   private void set(Call call) {
     String name = call.arguments().text(2);
-    if (name.isEmpty() || name.contains(" ") || name.contains("\0")) {
+    if (name.isEmpty() || Rules.hasSpaces(name)) {
       throw new CommandException("ERR Usernames can't contain spaces or null characters");
     }
     List<String> rules = new ArrayList<>();

@@ -9,6 +9,15 @@ final class Rules {
   private Rules() {}
 
   /**
+   * Returns whether a name or a rule contains whitespace or a null character. Such a word could not
+   * be read back from the user's line in an ACL file or in the table of a cluster.
+   */
+  static boolean hasSpaces(String word) {
+    return word.chars()
+        .anyMatch(each -> each == 0 || each == ' ' || (each >= '\t' && each <= '\r'));
+  }
+
+  /**
    * Groups the space-separated words of a user definition into rules. Each word is one rule, except
    * that all words between a pair of parentheses form a single rule, which defines a selector.
    */

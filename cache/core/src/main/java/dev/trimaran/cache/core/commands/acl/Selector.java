@@ -139,6 +139,9 @@ final class Selector {
   }
 
   private void applyPrefixed(String rule, String lower) {
+    if (Rules.hasSpaces(rule)) {
+      throw new IllegalArgumentException("Syntax error");
+    }
     if (rule.startsWith("~")) {
       key(new KeyPattern(rule.substring(1), true, true));
     } else if (rule.startsWith("%")) {
