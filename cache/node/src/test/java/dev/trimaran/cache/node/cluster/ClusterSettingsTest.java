@@ -264,4 +264,20 @@ class ClusterSettingsTest {
         .contains("user default")
         .doesNotContain("hunter");
   }
+
+  @Test
+  void aChangedFlagOverridesAnOlderCommandAndLosesToANewerOne() {
+    ask("n1", "CONFIG SET maxmemory 50000000", "CONFIG REWRITE");
+    restart("n3");
+    assertThat(ask("n3", "CONFIG GET maxmemory")).isEqualTo("[maxmemory, 50000000]");
+    story.cluster.memoryLimits.put("n3", 60_000_000L);
+    for (int i = 0; i < 2; i++) {
+      restart("n3");
+      assertThat(ask("n3", "CONFIG GET maxmemory")).isEqualTo("[maxmemory, 60000000]");
+    }
+    assertThat(ask("n1", "CONFIG GET maxmemory")).isEqualTo("[maxmemory, 50000000]");
+    ask("n1", "CONFIG SET maxmemory 70000000");
+    restart("n3");
+    assertThat(ask("n3", "CONFIG GET maxmemory")).isEqualTo("[maxmemory, 70000000]");
+  }
 }
