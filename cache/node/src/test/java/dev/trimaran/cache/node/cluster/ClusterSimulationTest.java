@@ -95,7 +95,8 @@ final class ClusterSimulationTest {
   void theLevelOneLosesWrites() {
     long acknowledged = 0;
     long lost = 0;
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (int run = 0; run < SEEDS || (lost == 0 && run < MAX_SEEDS_PER_BUG); run++) {
+      long seed = FIRST_SEED + run;
       SimulatedCluster cluster =
           new SimulatedCluster(
               new Simulation(seed), new SimulatedCluster.Shape(16, 2, true, 0, RingRules.USUAL), 3);
@@ -107,7 +108,7 @@ final class ClusterSimulationTest {
     assertThat(lost).isPositive();
   }
 
-  /** {@link PlantedBugsTest} has a story for each of the others. */
+  /** Each of the other bugs has a {@link Scenario} of its own. */
   @ParameterizedTest
   @EnumSource(names = {"EFFECT_WITHOUT_ITS_ENTRY", "COPY_REMOVES"})
   @Tag("slow")
@@ -117,7 +118,9 @@ final class ClusterSimulationTest {
         SeededRun.run(new Simulation(seed), Set.of(bug));
       } catch (AssertionError found) {
         assertThat(found.getMessage())
-            .containsAnyOf("replicas at the same version", "no replica fails");
+            .containsAnyOf(
+                "replicas at the same version", "no replica fails", "an acknowledged write lasts");
+        SeededRun.run(new Simulation(seed), Set.of()); // The bug must be the cause.
         return;
       }
     }

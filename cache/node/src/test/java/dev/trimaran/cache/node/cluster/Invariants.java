@@ -12,7 +12,7 @@ import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.Version;
-import dev.trimaran.cache.core.commands.dump.EntryRequests;
+import dev.trimaran.cache.core.commands.dump.ValueSlices;
 import dev.trimaran.cache.core.commands.hash.HashValue;
 import dev.trimaran.cache.core.commands.list.ListValue;
 import dev.trimaran.cache.core.commands.set.SetValue;
@@ -207,8 +207,11 @@ final class Invariants {
           hash.forEach((field, value) ->
               sum[0] += checksum(field) * (2 * (checksum(value) + hash.expiryTime(field)) + 1));
       default -> {
+        // Unlike a stream's DUMP payload, its slices do not depend on its layout in memory.
         Wire requests = new Wire();
-        new EntryRequests().describe(keys, place, requests);
+        for (ValueSlices slices = new ValueSlices(keys, place); !slices.isDone(); ) {
+          slices.write(keys, place, requests);
+        }
         return checksum(view.of(requests.array(), 0, requests.length()));
       }
     }

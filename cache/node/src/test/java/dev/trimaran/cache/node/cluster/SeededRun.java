@@ -102,6 +102,7 @@ final class SeededRun {
     workload.stop();
     faults.end();
     cluster.settle();
+    workload.awaitReplies();
     return workload;
   }
 }

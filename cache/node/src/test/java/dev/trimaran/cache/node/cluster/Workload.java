@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Clients that record what they were told, and the check of it. Each write appends a word of its
- * own to a string, so a value shows all writes to its key in their order.
+ * Clients that record their replies, and the checks of that history. Each write appends a unique
+ * word to a string, so a value shows all writes to its key in order.
  */
 final class Workload {
 
@@ -27,7 +27,9 @@ final class Workload {
       List.of("-CLUSTERDOWN", "-NOREPLICAS", "-MOVED");
 
   /**
-   * @param word that it appends; empty for a read
+   * A request and its reply.
+   *
+   * @param word the word that the request appends, or an empty string for a read
    * @param staleMs how old its result may be
    */
   private record Operation(
@@ -37,7 +39,7 @@ final class Workload {
       return reply.startsWith("-");
     }
 
-    /** The length of the value that it has made or seen. */
+    /** Returns the length of the value that the request wrote or read. */
     int length() {
       return word.isEmpty() ? reply.length() : Integer.parseInt(reply);
     }
@@ -52,12 +54,13 @@ final class Workload {
   private final SortedMap<String, Set<String>> members = new TreeMap<>();
 
   /** Keys that were set once, and when a reply first showed each to be gone. */
-  private final List<String> mortal = new ArrayList<>();
+  private final List<String> expiring = new ArrayList<>();
 
   private final Map<String, Long> goneNanos = new HashMap<>();
   private final List<String> returned = new ArrayList<>();
   private boolean over;
   private int words;
+  private int unanswered;
 
   Workload(SimulatedCluster cluster, String writeLevel, int clients) {
     this.cluster = cluster;
@@ -66,8 +69,8 @@ final class Workload {
     IntStream.range(0, clients).forEach(number -> connect(number % 2 == 0));
   }
 
-  private void later(int mostMs, Runnable action) {
-    cluster.simulation.at(Duration.ofNanos(random.nextInt(mostMs * 1_000_000)), action);
+  private void later(int maxMs, Runnable action) {
+    cluster.simulation.at(Duration.ofNanos(random.nextInt(maxMs * 1_000_000)), action);
   }
 
   private void connect(boolean readsQuorum) {
@@ -98,11 +101,17 @@ final class Workload {
         case 0, 1, 2 -> record(client, "w" + words++ + ",", 0);
         case 3, 4 -> record(client, "", readsQuorum ? 0 : STALE_MS);
         case 5 -> addMember(client);
-        case 6 -> mortal(client, readsQuorum);
+        case 6 -> expiring(client, readsQuorum);
         default -> other(client);
       }
     }
-    client.ask("PING", _ -> later(60, () -> next(client, readsQuorum)));
+    unanswered++;
+    client.ask(
+        "PING",
+        _ -> {
+          unanswered--;
+          later(60, () -> next(client, readsQuorum));
+        });
   }
 
   private void record(SimulatedClient client, String word, long staleMs) {
@@ -121,7 +130,7 @@ final class Workload {
                     reply.equals("nil") ? "" : reply)));
   }
 
-  /** Clients add the same members, so that some are told that theirs is there already. */
+  /** Clients add the same members, so that some of the writes change nothing. */
   private void addMember(SimulatedClient client) {
     String key = "set" + random.nextInt(2);
     String member = "m" + cluster.nowMs() / 300;
@@ -134,18 +143,18 @@ final class Workload {
         });
   }
 
-  private void mortal(SimulatedClient client, boolean readsQuorum) {
-    if (mortal.isEmpty() || random.nextInt(4) == 0) {
-      String key = "mortal" + words++;
+  private void expiring(SimulatedClient client, boolean readsQuorum) {
+    if (expiring.isEmpty() || random.nextInt(4) == 0) {
+      String key = "expiring" + words++;
       client.ask(
           "SET " + key + " x PX " + (100 + random.nextInt(2000)),
           reply -> {
             if (reply.equals("OK")) {
-              mortal.add(key);
+              expiring.add(key);
             }
           });
     } else if (readsQuorum) {
-      String key = mortal.get(Math.max(0, mortal.size() - 1 - random.nextInt(6)));
+      String key = expiring.get(Math.max(0, expiring.size() - 1 - random.nextInt(6)));
       long begun = cluster.simulation.nowNanos();
       client.ask(
           (random.nextInt(5) == 0 ? "GETDEL " : "GET ") + key,
@@ -159,7 +168,7 @@ final class Workload {
     }
   }
 
-  /** Writes whose effects depend on what is there; the copies must agree on them. */
+  /** Sends writes whose effects depend on the existing data; all replicas must agree on them. */
   private void other(SimulatedClient client) {
     String a = "{" + random.nextInt(6) + "}";
     int n = random.nextInt(8);
@@ -205,15 +214,23 @@ final class Workload {
     over = true;
   }
 
+  /** Runs until all requests have been answered. Call this after {@link #stop}. */
+  void awaitReplies() {
+    assertThat(cluster.simulation.runUntil(() -> unanswered == 0, Duration.ofSeconds(30)))
+        .as("every request is answered")
+        .isTrue();
+  }
+
   long acknowledged() {
     return history.stream().filter(each -> !each.word().isEmpty() && !each.hasFailed()).count();
   }
 
-  /** How many acknowledged writes are missing now. */
+  /** Returns how many acknowledged writes are missing, although a replica kept its data. */
   long lost(SimulatedClient reader) {
     Map<String, String> values = new HashMap<>();
     return history.stream()
         .filter(each -> !each.word().isEmpty() && !each.hasFailed())
+        .filter(each -> counts(each.key()))
         .filter(each ->
             !values
                 .computeIfAbsent(each.key(), key -> cluster.ask(reader, "GET " + key))
@@ -241,7 +258,7 @@ final class Workload {
       String all = cluster.ask(reader, "SMEMBERS " + key);
       if (counts(key)) {
         assertThat(all.split("[\\[\\], ]+"))
-            .as("what a reply rests on lasts: %s", key)
+            .as("a member that a reply has confirmed stays in its set: %s", key)
             .containsAll(added);
       }
     });
@@ -253,7 +270,7 @@ final class Workload {
     boolean holds;
     String rule;
     if (!one.hasFailed() && one.word().isEmpty()) {
-      rule = "nobody reads what a takeover takes back";
+      rule = "no read returns a write that a failover undoes";
       holds = value.startsWith(one.reply());
     } else if (!one.hasFailed()) {
       rule = "an acknowledged write lasts, once and in its place";
