@@ -2,8 +2,7 @@ package dev.trimaran.cache.cluster.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.URLDecoder;
-import java.net.URLEncoder;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,7 +20,7 @@ import java.util.TreeMap;
  * user configuration NODE    the configured values that NODE last started with
  * </pre>
  *
- * <p>Their value is {@code #} followed by a name, a time and a URL-encoded value for each setting.
+ * <p>Their value is {@code #} followed by a name, a time and a hex-encoded value for each setting.
  * Release 0.2.0 reads every entry that starts with {@code user} as a line of an ACL file, where
  * {@code #} starts a comment. It therefore ignores these entries, both during a rolling upgrade and
  * after a downgrade. They cannot collide with a user, because user names contain no spaces.
@@ -80,7 +79,9 @@ public record StoredSettings(SortedMap<String, String> definitions, Set<String> 
     for (int i = 0; i + 2 < words.length; i += 3) {
       settings.put(
           words[i],
-          new Setting(Long.parseLong(words[i + 1]), URLDecoder.decode(words[i + 2], UTF_8)));
+          new Setting(
+              Long.parseLong(words[i + 1]),
+              new String(HexFormat.of().parseHex(words[i + 2]), UTF_8)));
     }
     return settings;
   }
@@ -91,7 +92,7 @@ public record StoredSettings(SortedMap<String, String> definitions, Set<String> 
         .forEach((name, setting) ->
             text.add(name)
                 .add(Long.toString(setting.timeMs()))
-                .add(URLEncoder.encode(setting.value(), UTF_8)));
+                .add(HexFormat.of().formatHex(setting.value().getBytes(UTF_8))));
     return text.toString();
   }
 }
