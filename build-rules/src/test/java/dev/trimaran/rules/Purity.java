@@ -28,6 +28,7 @@ final class Purity {
           "java.nio.charset",
           "java.util",
           "java.util.function",
+          "java.util.regex",
           "java.util.stream",
           "org.jspecify.annotations");
 
