@@ -26,10 +26,19 @@ final class LargeValueSnapshotTest {
 
   private static final String PAD = "x".repeat(4000);
 
+  /** Returns the last-seen time of the first consumer in the first group. */
+  private static final String SEEN_TIME =
+      "EVAL \"return(function(s)return(s[#s][1][#s[#s][1]][1][4])end)"
+          + "(redis.call('XINFO','STREAM','s','FULL'))\" 0";
+
   @TempDir Path directory;
 
   /** Starts a node, sends requests, and returns the digest of its data. */
   private String digestAfter(List<String> requests) throws IOException {
+    return replyAfter(requests, "DEBUG DIGEST");
+  }
+
+  private String replyAfter(List<String> requests, String question) throws IOException {
     Durability durability =
         new Durability(false, SyncPolicy.ALWAYS, List.of(new SavePoint(3600, 1)));
     CacheConfig defaults = RunningCache.config(Optional.empty());
@@ -44,11 +53,11 @@ final class LargeValueSnapshotTest {
       for (String request : requests) {
         String reply = client.ask(request);
         assertThat(reply).doesNotStartWith("-");
-        if (reply.startsWith("$")) {
+        if (reply.startsWith("$") && !reply.equals("$-1")) {
           client.bulk(reply);
         }
       }
-      return client.ask("DEBUG DIGEST");
+      return client.ask(question);
     }
   }
 
@@ -74,5 +83,20 @@ final class LargeValueSnapshotTest {
     String digest = digestAfter(requests);
     assertThat(digest).matches("\\+[0-9a-f]{40}").doesNotContain("00000000");
     assertThat(digestAfter(List.of())).isEqualTo(digest);
+  }
+
+  @Test
+  void aConsumerKeepsTheTimeAtWhichItWasLastSeen() throws IOException {
+    List<String> requests = new ArrayList<>();
+    for (int i = 1; i <= 40; i++) {
+      requests.add("XADD s " + i + "-1 f " + PAD);
+    }
+    requests.add("XGROUP CREATE s g 0");
+    requests.add("EVAL \"redis.call('XREADGROUP','GROUP','g','c','STREAMS','s','>')\" 0");
+    requests.add("SAVE");
+    String seen = replyAfter(requests, SEEN_TIME);
+    assertThat(seen).matches(":[0-9]{13}");
+    assertThat(replyAfter(List.of("SAVE"), SEEN_TIME)).isEqualTo(seen);
+    assertThat(replyAfter(List.of(), SEEN_TIME)).isEqualTo(seen);
   }
 }

@@ -67,6 +67,11 @@ record ClaimOptions(
     return new ClaimOptions(deliveredMs, deliveries, force, idsOnly, lastId);
   }
 
+  /** Returns whether the options that start at {@code first} begin with {@code DELIVEREDAT}. */
+  static boolean startWithExactTime(Call call, int first) {
+    return first < call.count() && call.arguments().is(first, DELIVEREDAT);
+  }
+
   private static long pastOrNow(long ms, Call call) {
     return ms < 0 || ms > call.now() ? call.now() : ms;
   }

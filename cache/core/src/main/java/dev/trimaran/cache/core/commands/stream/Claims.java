@@ -50,6 +50,9 @@ final class Claims {
     // A resync or a snapshot restores a consumer at time 0, and passes the real time this way.
     long seenMs = Math.max(call.now(), options.deliveredMs());
     update.consumer().markSeen(seenMs);
+    if (ClaimOptions.startWithExactTime(call, 6) && ids.equals(List.of(StreamId.MIN))) {
+      update.consumer().restoreSeen(options.deliveredMs()); // Written by StreamSlices.
+    }
     if (options.lastId().isAfter(group.lastId())) {
       group.moveTo(options.lastId(), group.entriesRead());
     }

@@ -47,6 +47,12 @@ final class GroupConsumer {
     seenMs = Math.max(seenMs, nowMs);
   }
 
+  /** Sets the last-seen time, also to an earlier time than that of the replay. */
+  void restoreSeen(long atMs) {
+    seenMs = atMs;
+    activeMs = Math.min(activeMs, atMs);
+  }
+
   /**
    * Returns the time at which the consumer last received a new or claimed entry, or {@link #NEVER}.
    * This time is not persisted.

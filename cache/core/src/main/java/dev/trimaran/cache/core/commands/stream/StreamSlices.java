@@ -24,6 +24,7 @@ public final class StreamSlices {
     PENDING_WITHOUT_ENTRY,
     ENTRIES,
     PENDING_WITH_ENTRY,
+    SEEN_TIMES,
     METADATA,
     DONE
   }
@@ -63,7 +64,7 @@ public final class StreamSlices {
       boolean continues =
           switch (phase) {
             case CREATE -> create(out);
-            case GROUPS -> nextGroupOrConsumer(out);
+            case GROUPS, SEEN_TIMES -> nextGroupOrConsumer(out);
             case PENDING_WITHOUT_ENTRY, PENDING_WITH_ENTRY -> nextPending(out);
             case ENTRIES -> nextEntry(out);
             case METADATA -> metadata(out);
@@ -84,6 +85,7 @@ public final class StreamSlices {
     return false;
   }
 
+  /** Visits the consumers twice, because restoring a pending entry marks its consumer as seen. */
   private boolean nextGroupOrConsumer(RequestBuilder out) {
     if (consumers.hasNext()) {
       // No entry has the ID 0-0, so this creates the consumer and only sets the time it was seen.
@@ -97,8 +99,10 @@ public final class StreamSlices {
     ConsumerGroup next = groups.next();
     group = next;
     consumers = next.consumers().iterator();
-    out.begin("XGROUP", "CREATE").add(next.name().bytes()).add(next.lastId().text());
-    out.word("ENTRIESREAD").number(next.entriesRead()).end();
+    if (phase == Phase.GROUPS) {
+      out.begin("XGROUP", "CREATE").add(next.name().bytes()).add(next.lastId().text());
+      out.word("ENTRIESREAD").number(next.entriesRead()).end();
+    }
     return true;
   }
 
