@@ -270,7 +270,9 @@ final class ReplicaBudget {
         long backoff = FIRST_BACKOFF_TIMEOUTS * peers.rules().timeoutMs();
         entry.declinedUntilMs = peers.now() + (backoff << entry.releases);
         entry.releases = Math.min(entry.releases + 1, MAX_BACKOFF_DOUBLINGS);
-        released.add(entry.vnode);
+        if (isInSync(entry)) { // Dropping any other replica does not reduce redundancy.
+          released.add(entry.vnode);
+        }
       }
       any |= entry.status != Status.RELEASING;
       entry.status = Status.RELEASING;
