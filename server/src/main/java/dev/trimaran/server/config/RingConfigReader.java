@@ -63,7 +63,7 @@ final class RingConfigReader {
               .formatted(settings.sourceName(Setting.CACHE_SEEDS)));
     }
     int vnodes = Integer.parseInt(parser.oneOf(Setting.CACHE_VNODES, Set.of("1", "256")));
-    int copies = (int) parser.number(Setting.CACHE_COPIES, 1, RingShape.MOST_COPIES);
+    int copies = (int) parser.number(Setting.CACHE_COPIES, 1, RingShape.MAX_COPIES);
     RingAddresses addresses = new RingAddresses(settings, parser, name, voters);
     NodeSettings node =
         new NodeSettings(
@@ -73,7 +73,7 @@ final class RingConfigReader {
                     addresses.cluster().toString(),
                     addresses.bus().toString(),
                     settings.text(Setting.CACHE_ZONE),
-                    (int) parser.number(Setting.CACHE_WEIGHT, 1, NodeFacts.MOST_WEIGHT),
+                    (int) parser.number(Setting.CACHE_WEIGHT, 1, NodeFacts.MAX_WEIGHT),
                     !voters.isEmpty(),
                     NodeFacts.RELEASE),
                 new RingShape(new Slots(vnodes), copies, Math.max(1, voters.size())),
@@ -112,7 +112,7 @@ final class RingConfigReader {
   }
 
   private RingRules rules(int copies) {
-    int min = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MOST_COPIES);
+    int min = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MAX_COPIES);
     if (min > copies) {
       throw new ConfigException(
           ("%s is %s, more than the %s replicas set by %s, so every write would be rejected;"
@@ -139,7 +139,7 @@ final class RingConfigReader {
   private long backlogBytes() {
     long heap = Runtime.getRuntime().maxMemory();
     if (settings.text(Setting.CACHE_BACKLOG).equalsIgnoreCase("auto")) {
-      return Math.min(RingRules.USUAL.backlogBytes(), heap / DEFAULT_HEAP_DIVISOR);
+      return Math.min(RingRules.DEFAULT.backlogBytes(), heap / DEFAULT_HEAP_DIVISOR);
     }
     long bytes = bytes(Setting.CACHE_BACKLOG);
     if (bytes > heap / MIN_HEAP_DIVISOR) {

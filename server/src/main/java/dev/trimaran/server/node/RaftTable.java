@@ -66,7 +66,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
    * timeout suggests a slow network, so the interval grows in proportion to that timeout.
    */
   static Duration heartbeat(RingRules rules) {
-    long timeoutMs = Math.max(rules.timeoutMs(), RingRules.USUAL.timeoutMs());
+    long timeoutMs = Math.max(rules.timeoutMs(), RingRules.DEFAULT.timeoutMs());
     return Duration.ofMillis(timeoutMs / HEARTBEATS_IN_FAILURE_TIMEOUT);
   }
 

@@ -70,7 +70,7 @@ class RingConfigTest {
                 1,
                 true,
                 NodeFacts.RELEASE));
-    assertThat(node.usual()).isEqualTo(Consistency.DEFAULT);
+    assertThat(node.defaultConsistency()).isEqualTo(Consistency.DEFAULT);
     assertThat(node.rules().timeoutMs()).isEqualTo(1000);
     assertThat(node.rules().backlogBytes()).isBetween(1L, 64L << 20);
     assertThat(ring(NODE + THREE + "--cache-seeds 127.0.0.1:9").node().facts().voter()).isTrue();
@@ -116,7 +116,7 @@ class RingConfigTest {
     assertThat(ring.node().shape()).isEqualTo(new RingShape(new Slots(256), 3, 1));
     assertThat(ring.node().rules())
         .isEqualTo(new RingRules(2, 2000, 1 << 20, 2 << 20, 300_000, Set.of()));
-    assertThat(ring.node().usual())
+    assertThat(ring.node().defaultConsistency())
         .isEqualTo(new Consistency(Consistency.Level.ALL, Consistency.Level.QUORUM));
     assertThat(ring.node().discardsData()).isTrue();
     assertThat(ring.node().facts())

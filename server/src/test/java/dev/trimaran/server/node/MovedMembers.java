@@ -44,7 +44,7 @@ public final class MovedMembers {
   /** Starts the Raft group of the cache's ownership table alone; the host closes it. */
   public static void followTable(RaftHost host, Consumer<OwnershipTable> tables)
       throws IOException {
-    new RaftTable(host, RingRules.USUAL)
+    new RaftTable(host, RingRules.DEFAULT)
         .listen(
             new TableGroup.Listener() {
               @Override

@@ -298,7 +298,7 @@ public final class ClusterCommands {
     Keyspace keys = call.keys();
     View key = new View();
     long first =
-        view.store().vnodes().slots().isSpread()
+        view.store().vnodes().slots().isSharded()
             ? VNodeStore.firstCursor(view.store().vnodes().slots().vnode((int) slot))
             : 0;
     keys.scan(

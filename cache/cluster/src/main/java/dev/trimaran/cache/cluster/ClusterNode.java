@@ -92,7 +92,11 @@ public final class ClusterNode {
             peers,
             primaries,
             new Router.Context(
-                settings.usual(), randomness, host::newReply, membership::propose, effects));
+                settings.defaultConsistency(),
+                randomness,
+                host::newReply,
+                membership::propose,
+                effects));
     controller = new Controller(peers, membership::propose, this::isDead, effects);
     waits = new WaitReports(peers, effects);
     view = new RingView(this, peers, store, waits);

@@ -12,7 +12,7 @@ import java.util.List;
  * @param shape the shape of a new cluster; a joining node must match only its number of virtual
  *     nodes
  * @param seeds the bus addresses of other nodes; a voter needs none
- * @param usual the default consistency levels of a client connection
+ * @param defaultConsistency the default consistency levels of a client connection
  * @param discardsData whether to delete data that does not belong to the cluster, instead of
  *     failing to join
  * @param allowsPartialRestore whether to restore a backup that lacks some virtual nodes
@@ -22,7 +22,7 @@ public record NodeSettings(
     RingShape shape,
     List<String> seeds,
     RingRules rules,
-    Consistency usual,
+    Consistency defaultConsistency,
     boolean discardsData,
     boolean allowsPartialRestore) {
 
@@ -32,13 +32,13 @@ public record NodeSettings(
       RingShape shape,
       List<String> seeds,
       RingRules rules,
-      Consistency usual,
+      Consistency defaultConsistency,
       boolean discardsData) {
-    this(facts, shape, seeds, rules, usual, discardsData, false);
+    this(facts, shape, seeds, rules, defaultConsistency, discardsData, false);
   }
 
   /** Returns these settings with another value of {@link #allowsPartialRestore}. */
   public NodeSettings withPartialRestore(boolean allowed) {
-    return new NodeSettings(facts, shape, seeds, rules, usual, discardsData, allowed);
+    return new NodeSettings(facts, shape, seeds, rules, defaultConsistency, discardsData, allowed);
   }
 }

@@ -256,8 +256,8 @@ final class RingCommands {
   }
 
   private static NodeFacts proposedNode(String name, String zone, long weight) {
-    if (weight < 1 || weight > NodeFacts.MOST_WEIGHT) {
-      throw new CommandException("ERR the weight must be between 1 and " + NodeFacts.MOST_WEIGHT);
+    if (weight < 1 || weight > NodeFacts.MAX_WEIGHT) {
+      throw new CommandException("ERR the weight must be between 1 and " + NodeFacts.MAX_WEIGHT);
     }
     return new NodeFacts(name, "", "", "", zone, (int) weight, false, NodeFacts.RELEASE);
   }

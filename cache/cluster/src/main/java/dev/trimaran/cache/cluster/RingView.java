@@ -262,7 +262,7 @@ public final class RingView {
     all.put("ring_backlog_bytes", node.replicaStore().backlogBytes());
     all.put(
         "ring_unacknowledged_bytes",
-        peers.all().stream().mapToLong(peer -> peer.stream().underWay()).sum());
+        peers.all().stream().mapToLong(peer -> peer.stream().inFlightBytes()).sum());
     all.put("ring_proxy_clients", (long) node.router().proxies());
     all.put(
         "ring_clock_difference_ms",

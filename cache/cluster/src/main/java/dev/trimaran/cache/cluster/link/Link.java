@@ -117,7 +117,7 @@ public final class Link {
     return acknowledgedBytes;
   }
 
-  public long underWay() {
+  public long inFlightBytes() {
     return written() - acknowledgedBytes;
   }
 

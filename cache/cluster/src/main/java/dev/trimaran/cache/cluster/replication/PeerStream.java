@@ -114,7 +114,7 @@ final class PeerStream {
     if (allowance <= 0 && !isUrgent) {
       return 0;
     }
-    long batch = Math.clamp(link.underWay(), (isUrgent ? 2 : 1) * MIN_BATCH, MAX_BATCH);
+    long batch = Math.clamp(link.inFlightBytes(), (isUrgent ? 2 : 1) * MIN_BATCH, MAX_BATCH);
     long before = link.written();
     long left = batch;
     int running = 0;

@@ -115,7 +115,7 @@ public final class Primaries {
       } else if (primary.row().version() != row.version()) {
         primary.rowChanged(row);
       }
-      if (peers.rules().has(ClusterBug.COPY_REMOVES) && byVnode[replica.vnode()] == null) {
+      if (peers.rules().has(ClusterBug.REPLICA_REMOVES) && byVnode[replica.vnode()] == null) {
         replicaStore.store.setOwned(replica.vnode(), true);
       }
     }

@@ -151,7 +151,7 @@ public final class Primary {
   }
 
   /** Returns whether the in-sync set is smaller than {@code min-copies}. */
-  public boolean lacksCopies() {
+  public boolean lacksReplicas() {
     return row.inSync().size() < peers.rules().minCopies();
   }
 
@@ -170,7 +170,7 @@ public final class Primary {
   }
 
   /** Returns the number of replicas, not counting this node, that have a version. */
-  public int copiesWith(long version) {
+  public int replicasWith(long version) {
     return (int) replicas.stream().filter(replica -> replica.matched() >= version).count();
   }
 
@@ -192,7 +192,7 @@ public final class Primary {
         return true;
       }
       if (replica.receivesWrites()
-          && replica.peer().stream().underWay() > peers.rules().backlogBytes()) {
+          && replica.peer().stream().inFlightBytes() > peers.rules().backlogBytes()) {
         return true;
       }
     }

@@ -118,7 +118,7 @@ final class ReplicaReports {
       boolean isUnused =
           replica.last() != 0
               && !row.inSync().contains(peers.self())
-              && peers.now() - replica.probedMs() > peers.rules().patienceMs();
+              && peers.now() - replica.probedMs() > peers.rules().requestTimeoutMs();
       if (isUnused && primary != null && !primary.isLost() && left-- > 0) {
         primary.send(new Message.Unused(replica.vnode()));
       }

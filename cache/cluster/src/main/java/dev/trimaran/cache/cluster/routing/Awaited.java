@@ -33,7 +33,7 @@ record Awaited(
       request.release();
     } else if (primary.hasEnded() && !request.writes()) {
       request.interrupt();
-    } else if (primary.hasEnded() || peers.now() - sinceMs >= peers.rules().patienceMs()) {
+    } else if (primary.hasEnded() || peers.now() - sinceMs >= peers.rules().requestTimeoutMs()) {
       request.fail(request.writes() ? ClusterErrors.UNSURE : ClusterErrors.DOWN);
     }
     return request.state() != PendingRequest.State.AWAITING;

@@ -268,7 +268,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
 
   @Override
   public boolean isSharded() {
-    return router.slots.isSpread();
+    return router.slots.isSharded();
   }
 
   @Override

@@ -79,7 +79,7 @@ final class DatabaseCommands {
   /** Continues with the next virtual node until it has found the requested number of keys. */
   private void scan(String cursor, List<byte[]> found) {
     boolean isNumber = cursor.matches("[0-9]{1,18}");
-    int from = isNumber && slots.isSpread() ? VNodeStore.vnodeOfCursor(Long.parseLong(cursor)) : 0;
+    int from = isNumber && slots.isSharded() ? VNodeStore.vnodeOfCursor(Long.parseLong(cursor)) : 0;
     Integer vnode = vnodes().stream().filter(each -> each >= from).findFirst().orElse(null);
     if (vnode == null) {
       scatter.merge(_ -> writeScanReply("0", found), true);
@@ -97,7 +97,7 @@ final class DatabaseCommands {
           String next = ReplyBytes.text(answer.getFirst());
           found.addAll(ReplyBytes.elements(answer.getLast()));
           boolean isAtNext =
-              slots.isSpread() && VNodeStore.vnodeOfCursor(Long.parseLong(next)) > vnode;
+              slots.isSharded() && VNodeStore.vnodeOfCursor(Long.parseLong(next)) > vnode;
           if (isAtNext && found.size() < scanCount()) {
             scan(next, found);
           } else {

@@ -232,7 +232,7 @@ final class KeyedCommands {
 
   /** In an unsharded cluster all slots have one primary, so only {@code MOVED} needs the slot. */
   private int slot(CommandSpec spec, Arguments request) {
-    if (router.slots.isSpread()) {
+    if (router.slots.isSharded()) {
       return RequestSlots.of(spec, request);
     }
     int first = client.redirects ? KeyPositions.first(spec, request) : 0;
@@ -240,7 +240,7 @@ final class KeyedCommands {
   }
 
   private int withTransaction(int slot) {
-    boolean keepsSlot = !router.slots.isSpread() && transaction.slot() != RequestSlots.NONE;
+    boolean keepsSlot = !router.slots.isSharded() && transaction.slot() != RequestSlots.NONE;
     return keepsSlot ? transaction.slot() : RequestSlots.join(transaction.slot(), slot);
   }
 

@@ -30,7 +30,7 @@ final class KeylessCommands {
   /** Starts a request of an authenticated client, outside a transaction. */
   boolean begin(CommandSpec spec, Arguments request, Route route) {
     boolean isPerNode =
-        router.slots.isSpread()
+        router.slots.isSharded()
             || client.isLimitedToOwnSlots(route != Route.DATABASE || spec.is(Flag.WRITE));
     return switch (route) {
       case DATABASE -> isPerNode ? scatter(spec, request, route) : client.atSlot(0, spec, request);
@@ -67,7 +67,7 @@ final class KeylessCommands {
     return switch (route) {
       case REFUSED, DEFINITION, NODE_DATA -> false;
       case BROADCAST -> !spec.name().equals("config|set") && !spec.name().equals("script|flush");
-      case DATABASE -> !router.slots.isSpread();
+      case DATABASE -> !router.slots.isSharded();
       default -> true;
     };
   }

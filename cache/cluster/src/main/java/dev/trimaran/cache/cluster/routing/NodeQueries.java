@@ -55,7 +55,7 @@ public final class NodeQueries {
       this.query = query;
       unanswered = new ArrayList<>(asked);
       // A node that has just started a script answers only when the script becomes busy.
-      deadlineMs = peers.now() + peers.rules().patienceMs() + 2 * peers.rules().timeoutMs();
+      deadlineMs = peers.now() + peers.rules().requestTimeoutMs() + 2 * peers.rules().timeoutMs();
     }
 
     /** Returns the answers so far, in the order of their arrival. */

@@ -57,7 +57,7 @@ final class ProxyClient extends RoutedClient {
   private boolean mayBegin() {
     return !isClosed()
         && !isExclusive()
-        && origin.clients().underWay() <= peers.rules().backlogBytes();
+        && origin.clients().inFlightBytes() <= peers.rules().backlogBytes();
   }
 
   @Override
@@ -148,7 +148,7 @@ final class ProxyClient extends RoutedClient {
     long version = primary.last();
     PendingRequest.Condition replicated =
         waiting -> {
-          int replicas = primary.copiesWith(version);
+          int replicas = primary.replicasWith(version);
           if (replicas >= wanted || (timeoutMs > 0 && peers.now() - startedMs >= timeoutMs)) {
             waiting.done((":" + replicas + "\r\n").getBytes(US_ASCII));
           } else if (primary.hasEnded()) {

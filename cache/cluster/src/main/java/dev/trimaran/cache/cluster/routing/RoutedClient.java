@@ -104,7 +104,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
 
   /** Returns whether a primary has too few in-sync replicas for this client's writes. */
   final boolean lacksReplicas(Primary primary) {
-    return primary.lacksCopies() && consistency().write() != Consistency.Level.ONE;
+    return primary.lacksReplicas() && consistency().write() != Consistency.Level.ONE;
   }
 
   final long queuedBytes() {

@@ -185,7 +185,7 @@ public final class Router implements Link.Listener {
       downSinceMs[vnode] = now;
     }
     downSeenMs[vnode] = now;
-    return now - downSinceMs[vnode] >= peers.rules().patienceMs();
+    return now - downSinceMs[vnode] >= peers.rules().requestTimeoutMs();
   }
 
   void markUp(int vnode) {

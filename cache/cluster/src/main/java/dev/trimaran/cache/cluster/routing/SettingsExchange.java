@@ -144,7 +144,7 @@ final class SettingsExchange {
     }
 
     boolean hasTimedOut() {
-      return peers.now() - startedMs >= peers.rules().patienceMs();
+      return peers.now() - startedMs >= peers.rules().requestTimeoutMs();
     }
 
     /** A node that has become unreachable receives the change when it returns. */

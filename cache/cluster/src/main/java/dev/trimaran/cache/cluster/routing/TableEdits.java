@@ -106,7 +106,7 @@ public final class TableEdits {
       if (next != null) {
         return next.isMet(request);
       }
-      if (peers.now() - startedMs >= peers.rules().patienceMs()) {
+      if (peers.now() - startedMs >= peers.rules().requestTimeoutMs()) {
         undo.run();
         request.fail(ClusterErrors.NO_TABLE);
         return true;

@@ -49,7 +49,7 @@ public enum ClusterBug {
   /** A returning node lets a resync overwrite data that the cluster has given up. */
   ABANDONED_DATA_ERASED,
   /** A replica expires keys by its own clock, and evicts keys. */
-  COPY_REMOVES,
+  REPLICA_REMOVES,
   /** A restore keeps outdated replicas along with the newest ones. */
   RESTORE_KEEPS_OUTDATED,
   /** A restore does not wait for the snapshots of other nodes. */

@@ -33,12 +33,12 @@ public record NodeFacts(
   /** The version of the protocol between nodes that this release speaks. */
   public static final int RELEASE = RELEASE_WITH_SERVER_NAME;
 
-  public static final int MOST_WEIGHT = 100;
+  public static final int MAX_WEIGHT = 100;
 
   public NodeFacts {
     Checks.argument(!name.isEmpty(), "the node name must not be empty");
     Checks.argument(
-        weight >= 1 && weight <= MOST_WEIGHT,
+        weight >= 1 && weight <= MAX_WEIGHT,
         "the weight must be between 1 and 100, but is " + weight);
   }
 }

@@ -24,7 +24,7 @@ public record RingRules(
 
   public static final long DEFAULT_RESTART_GRACE_MS = 60_000;
 
-  public static final RingRules USUAL = new RingRules(1, 1000, 64L << 20, 64L << 20, Set.of());
+  public static final RingRules DEFAULT = new RingRules(1, 1000, 64L << 20, 64L << 20, Set.of());
 
   /** Creates settings with the default restart grace period. */
   public RingRules(
@@ -42,7 +42,7 @@ public record RingRules(
   }
 
   /** How long a request waits for a primary, and a reply for its replicas. */
-  public long patienceMs() {
+  public long requestTimeoutMs() {
     return 5 * timeoutMs;
   }
 

@@ -12,11 +12,11 @@ import dev.trimaran.cache.core.model.Slots;
  */
 public record RingShape(Slots slots, int copies, int founders) {
 
-  public static final int MOST_COPIES = 7;
+  public static final int MAX_COPIES = 7;
 
   public RingShape {
     Checks.argument(
-        copies >= 1 && copies <= MOST_COPIES,
+        copies >= 1 && copies <= MAX_COPIES,
         "the replication factor must be between 1 and 7, but is " + copies);
   }
 

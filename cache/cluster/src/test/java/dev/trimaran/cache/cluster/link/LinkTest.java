@@ -39,7 +39,7 @@ class LinkTest implements Link.Listener {
         new Peers(
             (_, _, bytes) -> inFlight.add(new Frame(self.node(), bytes)),
             self.node(),
-            RingRules.USUAL);
+            RingRules.DEFAULT);
     peers.listen(this, this, (_, _) -> {});
     peers.table(table, self);
     return peers;
@@ -78,6 +78,6 @@ class LinkTest implements Link.Listener {
       }
     }
     assertThat(delivered).isEqualTo(IntStream.range(0, 100).boxed().toList());
-    assertThat(link.underWay()).isZero();
+    assertThat(link.inFlightBytes()).isZero();
   }
 }

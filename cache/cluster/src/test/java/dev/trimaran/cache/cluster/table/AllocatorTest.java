@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class AllocatorTest {
 
-  private static final List<List<String>> NEW_RING = Collections.nCopies(Slots.SPREAD, List.of());
+  private static final List<List<String>> NEW_RING = Collections.nCopies(Slots.SHARDED, List.of());
 
   private static NodeFacts node(String name, String zone, int weight) {
     return new NodeFacts(name, "", "", "", zone, weight, false, NodeFacts.RELEASE);
@@ -96,7 +96,7 @@ class AllocatorTest {
           Collections.max(copies(plan, nodes)) * count / 512.0,
           Collections.max(primaries(plan, nodes)) * count / 256.0,
           transfers(before, plan).size(),
-          IntStream.range(0, Slots.SPREAD)
+          IntStream.range(0, Slots.SHARDED)
               .filter(i -> !plan.get(i).getFirst().equals(before.get(i).getFirst()))
               .count(),
           ranges(plan));
@@ -257,7 +257,7 @@ class AllocatorTest {
 
   private static void changeAtRandom(Randomness random) {
     int zones = random.nextInt(2) * random.nextInt(6);
-    int mostWeight = List.of(1, 1, 4, NodeFacts.MOST_WEIGHT).get(random.nextInt(4));
+    int mostWeight = List.of(1, 1, 4, NodeFacts.MAX_WEIGHT).get(random.nextInt(4));
     int copies = 1 + random.nextInt(4);
     List<NodeFacts> nodes = new ArrayList<>();
     List<List<String>> plan = random.nextInt(8) == 0 ? List.of(List.of()) : NEW_RING;

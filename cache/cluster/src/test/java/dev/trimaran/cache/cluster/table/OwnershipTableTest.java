@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnershipTableTest {
 
-  private static final RingShape SHAPE = new RingShape(new Slots(Slots.SPREAD), 2, 3);
+  private static final RingShape SHAPE = new RingShape(new Slots(Slots.SHARDED), 2, 3);
   private static final Member A = new Member("a", 1);
   private static final Member B = new Member("b", 2);
   private static final Row OWNED = new Row(1, 1, A, List.of(A, B));
@@ -61,7 +61,7 @@ class OwnershipTableTest {
   void theFirstNodeGivesTheClusterItsShapeAndId() {
     assertThat(table.id()).isNotZero();
     assertThat(table.shape()).isEqualTo(SHAPE);
-    assertThat(table.rows()).hasSize(Slots.SPREAD).containsOnly(Row.FIRST);
+    assertThat(table.rows()).hasSize(Slots.SHARDED).containsOnly(Row.FIRST);
     assertThat(table.planned(255)).isEmpty();
 
     long id = table.id();
@@ -134,7 +134,7 @@ class OwnershipTableTest {
   void eachRowOfACommandSucceedsOrFailsByItself() {
     changes(rows(Map.of(0, OWNED)));
     Row takenOver = OWNED.withPrimary(B);
-    changes(rows(Map.of(0, takenOver, 1, takenOver, 2, OWNED, Slots.SPREAD, OWNED)));
+    changes(rows(Map.of(0, takenOver, 1, takenOver, 2, OWNED, Slots.SHARDED, OWNED)));
     assertThat(table.rows().subList(0, 3)).containsExactly(takenOver, Row.FIRST, OWNED);
   }
 
@@ -162,7 +162,7 @@ class OwnershipTableTest {
 
   @Test
   void aPlanReplacesTheOneThatItNames() {
-    List<List<String>> plan = Collections.nCopies(Slots.SPREAD, List.of("b", "a"));
+    List<List<String>> plan = Collections.nCopies(Slots.SHARDED, List.of("b", "a"));
     changesNothing(new SetPlan(1, plan));
     changesNothing(new SetPlan(0, plan.subList(0, 1)));
     changes(new SetPlan(0, plan));

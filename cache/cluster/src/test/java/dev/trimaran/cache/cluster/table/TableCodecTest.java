@@ -78,7 +78,7 @@ class TableCodecTest {
 
   @Test
   void aShardedTableComesBackAsItWas() throws DecodeException {
-    RingShape shape = new RingShape(new Slots(Slots.SPREAD), 2, 3);
+    RingShape shape = new RingShape(new Slots(Slots.SHARDED), 2, 3);
     OwnershipTable table = OwnershipTable.EMPTY;
     for (String name : List.of("a", "b", "c")) {
       NodeFacts facts = new NodeFacts(name, "", "", "", "", 1, true, 1);

@@ -5,7 +5,7 @@ import dev.trimaran.base.Checks;
 /**
  * The slots of Redis Cluster, and their division into virtual nodes of equal size.
  *
- * @param vnodes 1 for an unsharded cluster, or {@link #SPREAD} for a sharded one; simulations use
+ * @param vnodes 1 for an unsharded cluster, or {@link #SHARDED} for a sharded one; simulations use
  *     fewer
  */
 public record Slots(int vnodes) {
@@ -13,14 +13,14 @@ public record Slots(int vnodes) {
   public static final int COUNT = 16_384;
 
   /** The number of virtual nodes of a sharded cluster. */
-  public static final int SPREAD = 256;
+  public static final int SHARDED = 256;
 
   private static final int POLYNOMIAL = 0x1021;
   private static final char[] CRC = table();
 
   public Slots {
     Checks.argument(
-        Integer.bitCount(vnodes) == 1 && vnodes > 0 && vnodes <= SPREAD,
+        Integer.bitCount(vnodes) == 1 && vnodes > 0 && vnodes <= SHARDED,
         "the number of virtual nodes must be a power of two up to 256, but is " + vnodes);
   }
 
@@ -61,7 +61,7 @@ public record Slots(int vnodes) {
     return at;
   }
 
-  public boolean isSpread() {
+  public boolean isSharded() {
     return vnodes > 1;
   }
 

@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.model.Slots;
  */
 final class Hasher {
 
-  private static final long SPREAD = 0x9E3779B97F4A7C15L;
+  private static final long SHARDED = 0x9E3779B97F4A7C15L;
 
   private final long seed;
   private final long secret1;
@@ -61,7 +61,7 @@ final class Hasher {
       one = 0;
       other = 0;
     }
-    long hash = fold(fold(one ^ secret1, other ^ state) ^ SPREAD, secret2 ^ length);
+    long hash = fold(fold(one ^ secret1, other ^ state) ^ SHARDED, secret2 ^ length);
     return vnodeBits == 0 ? hash : hash & ~vnodeBits | slots.vnode(array, offset, length);
   }
 

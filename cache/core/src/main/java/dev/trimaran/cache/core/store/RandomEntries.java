@@ -29,7 +29,7 @@ final class RandomEntries {
         return handle;
       }
     }
-    return scanFrom(state.slots.isSpread() ? 0 : state.randomness.nextLong() >>> 16);
+    return scanFrom(state.slots.isSharded() ? 0 : state.randomness.nextLong() >>> 16);
   }
 
   /**

@@ -41,7 +41,7 @@ class SlotsTest {
 
     byte[] request = ("{x}{" + key + "y}{z}").getBytes(UTF_8);
     assertThat(Slots.of(request, 4, alone.length)).as("between other bytes").isEqualTo(slot);
-    assertThat(new Slots(Slots.SPREAD).vnode(request, 4, alone.length)).isEqualTo(slot / 64);
+    assertThat(new Slots(Slots.SHARDED).vnode(request, 4, alone.length)).isEqualTo(slot / 64);
     assertThat(new Slots(1).vnode(request, 4, alone.length)).isZero();
   }
 
@@ -51,7 +51,7 @@ class SlotsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, Slots.SPREAD})
+  @ValueSource(ints = {1, Slots.SHARDED})
   void virtualNodesCoverEachSlotOnce(int vnodes) {
     Slots slots = new Slots(vnodes);
     int next = 0;

@@ -57,7 +57,7 @@ class StorePropertyTest {
   @Test
   void aStoreOfManyVirtualNodesIsAMap() {
     live(
-        RandomStoreRun.config().withSharing(new StoreConfig.Sharing(new Slots(Slots.SPREAD), 7)),
+        RandomStoreRun.config().withSharing(new StoreConfig.Sharing(new Slots(Slots.SHARDED), 7)),
         500,
         SEEDS / 2);
   }

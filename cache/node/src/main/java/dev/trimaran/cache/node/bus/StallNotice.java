@@ -46,7 +46,7 @@ public final class StallNotice implements TcpBus.Receiver {
   private void check() {
     Beat beat = last;
     long stalledMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beat.nanos());
-    if (stalledMs > rules.heartbeatMs() && stalledMs < rules.patienceMs()) {
+    if (stalledMs > rules.heartbeatMs() && stalledMs < rules.requestTimeoutMs()) {
       beat.addresses().forEach(address -> bus.send(address, Bus.Channel.CONTROL, beat.frame()));
       bus.flush();
     }

@@ -319,7 +319,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   public Optional<RingStatus> status() {
     RingStatus last = status;
     long ageMs = monotonicMs() - statusMs;
-    if (last.obstacle().isEmpty() && ageMs > setup.node().rules().patienceMs()) {
+    if (last.obstacle().isEmpty() && ageMs > setup.node().rules().requestTimeoutMs()) {
       String obstacle = "the cache has been busy with one command or script for " + ageMs + " ms";
       return Optional.of(new RingStatus(obstacle, last.numbers()));
     }
@@ -338,7 +338,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   /** Returns how long a planned shutdown waits for the handover. */
   public long leaveTimeoutMs() {
-    return 5 * setup.node().rules().patienceMs();
+    return 5 * setup.node().rules().requestTimeoutMs();
   }
 
   /** Returns a future that completes when this node has handed over its shards. */

@@ -102,7 +102,7 @@ final class ClusterDiskTest {
   }
 
   @Test
-  void aSnapshotOfAWholeClusterIsABackupForANodeAlone() throws IOException {
+  void aSnapshotOfAnUnshardedClusterRestoresAStandaloneNode() throws IOException {
     try (RunningCluster cluster =
             new RunningCluster(1, directory, durability(true)).start(1, 2, 3);
         PlainClient copy =

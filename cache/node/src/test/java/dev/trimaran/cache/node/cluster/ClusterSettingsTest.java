@@ -145,7 +145,7 @@ class ClusterSettingsTest {
     if (isBugPlanted) {
       story =
           new Scenario(
-              SimulatedCluster.Shape.usual(1)
+              SimulatedCluster.Shape.defaults(1)
                   .with(Set.of(ClusterBug.SERVES_BEFORE_USERS_ARE_KNOWN)));
     }
     ask("n1", "SET k secret", "CONFIG SET requirepass set");

@@ -64,7 +64,7 @@ final class ClusterSimulationTest {
         1,
         2,
         simulation -> {
-          var shape = new SimulatedCluster.Shape(16, 1, true, 0, RingRules.USUAL);
+          var shape = new SimulatedCluster.Shape(16, 1, true, 0, RingRules.DEFAULT);
           SimulatedCluster cluster = new SimulatedCluster(simulation, shape, 4);
           simulation.run(Duration.ofSeconds(2));
           cluster.settle();
@@ -99,7 +99,9 @@ final class ClusterSimulationTest {
       long seed = FIRST_SEED + run;
       SimulatedCluster cluster =
           new SimulatedCluster(
-              new Simulation(seed), new SimulatedCluster.Shape(16, 2, true, 0, RingRules.USUAL), 3);
+              new Simulation(seed),
+              new SimulatedCluster.Shape(16, 2, true, 0, RingRules.DEFAULT),
+              3);
       Workload workload = SeededRun.underFaults(cluster, SeededRun.Kind.FAULTS, "ONE");
       acknowledged += workload.acknowledged();
       lost += workload.lost(cluster.connect("n1"));
@@ -110,7 +112,7 @@ final class ClusterSimulationTest {
 
   /** Each of the other bugs has a {@link Scenario} of its own. */
   @ParameterizedTest
-  @EnumSource(names = {"EFFECT_WITHOUT_ITS_ENTRY", "COPY_REMOVES"})
+  @EnumSource(names = {"EFFECT_WITHOUT_ITS_ENTRY", "REPLICA_REMOVES"})
   @Tag("slow")
   void aPlantedBugIsFound(ClusterBug bug) {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + MAX_SEEDS_PER_BUG; seed++) {

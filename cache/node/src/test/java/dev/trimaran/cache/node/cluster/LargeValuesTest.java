@@ -120,7 +120,7 @@ final class LargeValuesTest {
           sent[0] = resyncBytes(story, primary);
           return isInSync(story, target);
         });
-    story.cluster.checkCopies();
+    story.cluster.checkReplicas();
     story.cluster.start(absentNode(story), 0);
     story.cluster.kill(primary);
     SimulatedClient survivor = story.at(target);
@@ -164,7 +164,7 @@ final class LargeValuesTest {
     await(story, () -> replies.size() == expected);
     assertThat(replies)
         .allMatch(reply -> !reply.startsWith("-") || reply.equals("-ERR no such key"));
-    story.cluster.checkCopies();
+    story.cluster.checkReplicas();
     return arrived;
   }
 
@@ -188,7 +188,7 @@ final class LargeValuesTest {
     String target = startTransfer(story, "l");
     story.ask(client, "LMOVE l small RIGHT RIGHT");
     await(story, () -> isInSync(story, target));
-    story.cluster.checkCopies();
+    story.cluster.checkReplicas();
   }
 
   @Test
@@ -228,7 +228,7 @@ final class LargeValuesTest {
     story.cluster.kill(target);
     story.cluster.start(target, 0);
     await(story, () -> isInSync(story, target));
-    story.cluster.checkCopies();
+    story.cluster.checkReplicas();
   }
 
   @Test
@@ -245,7 +245,7 @@ final class LargeValuesTest {
     story.cluster.start(primary, 0);
     await(story, () -> story.cluster.cache(primary).isServing());
     assertThat(story.cluster.cache(primary).node.replicaStore().of(0).isComplete()).isTrue();
-    story.cluster.checkCopies();
+    story.cluster.checkReplicas();
     story.cluster.settle();
     assertThat(story.ask(story.at(primary), "XPENDING s g")).isEqualTo(stream);
   }

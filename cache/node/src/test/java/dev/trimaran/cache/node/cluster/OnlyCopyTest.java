@@ -24,7 +24,7 @@ final class OnlyCopyTest {
   private static final Durability SNAPSHOTS =
       new Durability(false, SyncPolicy.ALWAYS, List.of(new SavePoint(3600, 1)));
   private static final SimulatedCluster.Shape LOGGED =
-      new SimulatedCluster.Shape(1, 2, true, 0, RingRules.USUAL);
+      new SimulatedCluster.Shape(1, 2, true, 0, RingRules.DEFAULT);
 
   /** A cluster with the key {@code k}, and the roles that its nodes had when it was written. */
   private static final class Story {
@@ -186,7 +186,7 @@ final class OnlyCopyTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aCleanRestartOfTheWholeClusterLogsNoWarning(boolean allAtOnce) {
-    Story story = new Story(SimulatedCluster.Shape.usual(16).with(SNAPSHOTS));
+    Story story = new Story(SimulatedCluster.Shape.defaults(16).with(SNAPSHOTS));
     if (allAtOnce) {
       NODES.forEach(node -> story.cluster.cache(node).stop());
       story.scenario.run(25_000);

@@ -32,7 +32,7 @@ final class PlantedBugsTest {
   }
 
   private static SimulatedCluster.Shape copies(int copies) {
-    return new SimulatedCluster.Shape(1, copies, false, 0, RingRules.USUAL);
+    return new SimulatedCluster.Shape(1, copies, false, 0, RingRules.DEFAULT);
   }
 
   @Test
@@ -112,9 +112,9 @@ final class PlantedBugsTest {
         });
   }
 
-  /** The copy is fenced by a controller whose takeover the table takes late. */
+  /** The replica is fenced by a controller whose decision reaches the table late. */
   @Test
-  void aFencedCopyAcknowledgesNothing() {
+  void aFencedReplicaAcknowledgesNothing() {
     check(
         ClusterBug.FENCED_ACKNOWLEDGES,
         copies(2),
@@ -136,9 +136,9 @@ final class PlantedBugsTest {
   }
 
   @Test
-  void aCopyRemovesNothingByItsOwnClock() {
+  void aReplicaRemovesNothingByItsOwnClock() {
     check(
-        ClusterBug.COPY_REMOVES,
+        ClusterBug.REPLICA_REMOVES,
         copies(2),
         story -> {
           story.simulation.clockJump(SimulatedCluster.id(story.copy("k")), Duration.ofHours(1));

@@ -241,7 +241,7 @@ final class RedundancyTest {
 
   @Test
   void theOomErrorNamesAFullReplicaAsItsCause() {
-    Scenario story = new Scenario(Shape.usual(1).withMemory(0, "noeviction"));
+    Scenario story = new Scenario(Shape.defaults(1).withMemory(0, "noeviction"));
     SimulatedClient client = story.at(story.primary("k"));
     SimulatedCache replica = story.cluster.cache(story.copy("k"));
     story.ask(client, "SET k v");

@@ -25,7 +25,7 @@ final class ReplicaRulesTest {
 
   private static void check(ClusterBug bug, Predicate<Scenario> keepsRule) {
     assertThat(keepsRule.test(new Scenario(1))).as("without the bug").isTrue();
-    Scenario buggy = new Scenario(SimulatedCluster.Shape.usual(1).with(Set.of(bug)));
+    Scenario buggy = new Scenario(SimulatedCluster.Shape.defaults(1).with(Set.of(bug)));
     assertThat(keepsRule.test(buggy)).as("with the bug").isFalse();
   }
 

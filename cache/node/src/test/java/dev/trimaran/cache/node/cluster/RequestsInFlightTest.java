@@ -20,7 +20,7 @@ final class RequestsInFlightTest {
   private static final String READ = "return(redis.call('get',KEYS[1]))";
 
   private static Scenario started(int vnodes, ClusterBug... bugs) {
-    Scenario story = new Scenario(SimulatedCluster.Shape.usual(vnodes).with(Set.of(bugs)));
+    Scenario story = new Scenario(SimulatedCluster.Shape.defaults(vnodes).with(Set.of(bugs)));
     story.run(2000);
     story.cluster.settle();
     return story;

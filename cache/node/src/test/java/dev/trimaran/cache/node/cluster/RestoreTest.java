@@ -38,7 +38,7 @@ final class RestoreTest {
 
   private static final int VNODES = 8;
   private static final int KEYS = 48;
-  private static final Shape SHARDED = Shape.usual(VNODES);
+  private static final Shape SHARDED = Shape.defaults(VNODES);
 
   /** The snapshots of n1, n2 and n3, and an older snapshot of n1 from before many changes. */
   private static final Map<String, byte[]> SNAPSHOTS = new TreeMap<>();
@@ -143,7 +143,7 @@ final class RestoreTest {
   @ParameterizedTest
   @ValueSource(ints = {1, VNODES, 2 * VNODES})
   void oneNodeCanBringAllSnapshotsToAClusterOfAnyKind(int vnodes) {
-    SimulatedCluster cluster = newCluster(Shape.usual(vnodes));
+    SimulatedCluster cluster = newCluster(Shape.defaults(vnodes));
     start(cluster, "n1");
     start(cluster, "n2");
     run(cluster, 1);
@@ -231,7 +231,7 @@ final class RestoreTest {
 
   @Test
   void anUnshardedClusterAsksForAllSnapshotsOnOneNode() {
-    SimulatedCluster cluster = newCluster(Shape.usual(1));
+    SimulatedCluster cluster = newCluster(Shape.defaults(1));
     List.of("n1", "n2", "n3").forEach(node -> start(cluster, node, node));
     run(cluster, 10);
     assertThat(cluster.table.now.row(0).epoch()).isZero();

@@ -49,7 +49,7 @@ public final class RunningCluster implements AutoCloseable {
   private static final int VOTERS = 3;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** A busy test machine must not cause takeovers. */
+  /** A busy test machine must not cause failovers. */
   private static final RingRules RULES = new RingRules(1, 3000, 64L << 20, 8L << 20, Set.of());
 
   private record Running(CacheNode node, @Nullable FileDisk disk) {}

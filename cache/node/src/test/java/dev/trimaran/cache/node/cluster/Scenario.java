@@ -18,7 +18,7 @@ final class Scenario {
   }
 
   Scenario(int vnodes) {
-    this(SimulatedCluster.Shape.usual(vnodes));
+    this(SimulatedCluster.Shape.defaults(vnodes));
   }
 
   String primary(String key) {

@@ -97,7 +97,7 @@ final class SeededRun {
         faults.outage();
       }
       cluster.simulation.run(Duration.ofSeconds(1));
-      cluster.checkCopies();
+      cluster.checkReplicas();
     }
     workload.stop();
     faults.end();

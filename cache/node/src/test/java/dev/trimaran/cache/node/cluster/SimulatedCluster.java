@@ -94,8 +94,8 @@ final class SimulatedCluster {
       return new Shape(vnodes, copies, durability, limit, evictionPolicy, databases, rules);
     }
 
-    static Shape usual(int vnodes) {
-      return new Shape(vnodes, 2, false, 0, RingRules.USUAL);
+    static Shape defaults(int vnodes) {
+      return new Shape(vnodes, 2, false, 0, RingRules.DEFAULT);
     }
 
     Shape with(Set<ClusterBug> bugs) {
@@ -303,7 +303,7 @@ final class SimulatedCluster {
       }
       simulation.run(Duration.ofMillis(100));
     }
-    checkCopies();
+    checkReplicas();
   }
 
   private List<String> unsettled() {
@@ -327,7 +327,7 @@ final class SimulatedCluster {
   }
 
   /** Checks that complete replicas at the same version have the same entries. */
-  void checkCopies() {
+  void checkReplicas() {
     invariants.checkReplicas();
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster of one virtual node is one Redis that outlives a node. */
-final class WholeClusterTest {
+final class UnshardedClusterTest {
 
   private final Scenario story = new Scenario(1);
   private final String primary = story.primary("");
@@ -57,7 +57,7 @@ final class WholeClusterTest {
   }
 
   @Test
-  void aTakeoverCountsAsAChangeOfWatchedKeys() {
+  void aFailoverCountsAsAChangeOfWatchedKeys() {
     assertThat(story.ask(client, "WATCH k", "MULTI", "SET k 1", "EXEC")).isEqualTo("[OK]");
     story.ask(client, "WATCH k");
     story.ask(story.at(primary), "SET k 2");
@@ -86,7 +86,7 @@ final class WholeClusterTest {
   }
 
   @Test
-  void tooFewCopiesRefuseAWriteBeforeItRuns() {
+  void tooFewReplicasRefuseAWriteBeforeItRuns() {
     Scenario strict =
         new Scenario(
             new SimulatedCluster.Shape(

@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Commands where data is spread over 256 virtual nodes. */
-final class SpreadClusterTest {
+/** Commands in a sharded cluster. */
+final class ShardedClusterTest {
 
-  private final Scenario story = new Scenario(Slots.SPREAD);
+  private final Scenario story = new Scenario(Slots.SHARDED);
   private final SimulatedClient client = story.at("n1");
 
   private void fill(int keys) {
@@ -59,7 +59,7 @@ final class SpreadClusterTest {
   }
 
   @Test
-  void aScanOutlivesATakeover() {
+  void aScanOutlivesAFailover() {
     fill(1000);
     Set<String> seen = new HashSet<>();
     String cursor = "0";
@@ -135,7 +135,7 @@ final class SpreadClusterTest {
 
   @Test
   void aNodeThatIsGivenUpLetsItsVirtualNodesOpenEmpty() {
-    Scenario single = new Scenario(new SimulatedCluster.Shape(16, 1, false, 0, RingRules.USUAL));
+    Scenario single = new Scenario(new SimulatedCluster.Shape(16, 1, false, 0, RingRules.DEFAULT));
     String lost = single.primary("k");
     SimulatedClient operator = single.at(single.other("k"));
     assertThat(single.ask(operator, "SET k v", "RING REMOVE " + lost + " LOST"))
@@ -165,10 +165,10 @@ final class SpreadClusterTest {
 
   @Test
   @Tag("slow")
-  void primariesEvictForTheirCopiesAndNoNodePassesItsReserve() {
+  void primariesEvictForTheirReplicasAndNoNodePassesItsReserve() {
     long limit = 8 << 20;
     Scenario small =
-        new Scenario(new SimulatedCluster.Shape(Slots.SPREAD, 2, false, limit, RingRules.USUAL));
+        new Scenario(new SimulatedCluster.Shape(Slots.SHARDED, 2, false, limit, RingRules.DEFAULT));
     SimulatedClient writer = small.at("n1");
     String value = "v".repeat(2000);
     for (int i = 0; i < 20_000; i++) {
