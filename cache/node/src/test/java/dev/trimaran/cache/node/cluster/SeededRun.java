@@ -99,8 +99,12 @@ final class SeededRun {
       cluster.simulation.run(Duration.ofSeconds(1));
       cluster.checkReplicas();
     }
-    workload.stop();
     faults.end();
+    // Faults can keep the cluster down for the whole run. It must then accept writes afterwards.
+    if (workload.acknowledged() == 0) {
+      cluster.simulation.runUntil(() -> workload.acknowledged() > 0, Duration.ofSeconds(60));
+    }
+    workload.stop();
     cluster.settle();
     workload.awaitReplies();
     return workload;
