@@ -192,16 +192,20 @@ class CliTest {
     Files.writeString(
         launcher, "#!/bin/sh\nmkdir \"$5\" && echo >\"$5/log\"\necho no such flag\nexit 2\n");
     assertThat(launcher.toFile().setExecutable(true)).isTrue();
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      port = free.getLocalPort();
-    }
+    // A cluster needs several adjacent ports, which connections may occupy in the ephemeral range.
+    int port = 10_000;
     Path cluster = temporary.resolve("c");
     System.setProperty("trimaran.launcher", launcher.toString());
     try {
       for (String nodes : new String[] {"1", "2"}) {
-        String up = "up --no-cache --no-events --port-base " + port + " --dir " + cluster;
-        assertThat(run((up + " --nodes " + nodes).split(" "))).isEqualTo(1);
+        String up = "up --no-cache --no-events --nodes " + nodes + " --dir " + cluster;
+        int exit;
+        do {
+          port += 100;
+          err.reset();
+          exit = run((up + " --port-base " + port).split(" "));
+        } while (err().contains("cannot be opened"));
+        assertThat(exit).isEqualTo(1);
         assertThat(err()).contains("n1 exited with code 2", "no such flag");
       }
     } finally {
