@@ -2,6 +2,7 @@ package dev.trimaran.raft.kv.machine;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
+import dev.trimaran.base.Checks;
 import dev.trimaran.raft.client.etcd.AlarmRequest;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
@@ -31,6 +32,16 @@ public final class KvCommand {
   static final byte LEASE_CHECKPOINT = 8;
   static final byte ALARM = 9;
   static final byte PUBLISH_MEMBER = 10;
+  static final byte RAISE_REVISION = 11;
+
+  /**
+   * The default amount for {@link #raiseRevision}. A cluster that makes 1,000 changes per second
+   * needs more than eleven days for as many revisions.
+   */
+  public static final long DEFAULT_REVISION_BUMP = 1_000_000_000L;
+
+  /** The maximum amount for {@link #raiseRevision}, which keeps revisions far from overflowing. */
+  public static final long MAX_REVISION_BUMP = 1_000_000_000_000_000L;
 
   private KvCommand() {}
 
@@ -79,6 +90,25 @@ public final class KvCommand {
   /** Encodes a command that records a member's name and URLs in the store. */
   public static byte[] publishMember(Member member) {
     return encode(PUBLISH_MEMBER, member);
+  }
+
+  /**
+   * Encodes a command that raises the store's revision by {@code amount} and compacts the store at
+   * the new revision. Keys and leases do not change.
+   *
+   * <p>A store that has lost its latest changes needs this command. Otherwise it would issue
+   * revisions that clients have already seen, so fencing tokens would repeat and resumed watches
+   * would miss changes.
+   *
+   * <p>Releases before 0.3.0 stop at this command. It is therefore written only offline, into the
+   * log of a node that is the only member of its cluster.
+   *
+   * @param amount between 1 and {@link #MAX_REVISION_BUMP}
+   */
+  public static byte[] raiseRevision(long amount) {
+    Checks.argument(
+        amount > 0 && amount <= MAX_REVISION_BUMP, "amount must be in 1..MAX_REVISION_BUMP");
+    return ByteBuffer.allocate(9).put(RAISE_REVISION).putLong(amount).array();
   }
 
   private static byte[] encode(byte kind, MessageLite request) {

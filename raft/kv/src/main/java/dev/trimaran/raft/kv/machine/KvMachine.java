@@ -46,6 +46,9 @@ public final class KvMachine implements StateMachine {
   private final WatchHub watches = new WatchHub(store);
   private final KvReader reader;
 
+  /** Whether the current batch of commands has raised the revision. */
+  private boolean revisionRaised;
+
   public KvMachine(KvLimits limits) {
     this.limits = limits;
     this.reader = new KvReader(store, leases, membersAndAlarms, limits);
@@ -86,6 +89,7 @@ public final class KvMachine implements StateMachine {
           result(kind, writes.deleteRange(DeleteRangeRequest.parseFrom(in)));
       case KvCommand.TXN -> txn(TxnRequest.parseFrom(in));
       case KvCommand.COMPACT -> compact(CompactionRequest.parseFrom(in).getRevision());
+      case KvCommand.RAISE_REVISION -> raiseRevision(ByteBuffer.wrap(command).getLong(1));
       case KvCommand.LEASE_GRANT -> grant(LeaseGrantRequest.parseFrom(in));
       case KvCommand.LEASE_REVOKE -> revoke(kind, LeaseRevokeRequest.parseFrom(in).getID());
       case KvCommand.LEASE_EXPIRE -> expire(term, ByteBuffer.wrap(command, 1, 16));
@@ -135,6 +139,12 @@ public final class KvMachine implements StateMachine {
     }
     store.compact(revision);
     return ok(KvCommand.COMPACT, CompactionResponse.getDefaultInstance());
+  }
+
+  private KvResult raiseRevision(long amount) {
+    store.raiseRevision(amount);
+    revisionRaised = true;
+    return ok(KvCommand.RAISE_REVISION, CompactionResponse.getDefaultInstance());
   }
 
   // ---- leases
@@ -227,7 +237,7 @@ public final class KvMachine implements StateMachine {
         case KvCommand.PUT -> PutResponse.parseFrom(body);
         case KvCommand.DELETE_RANGE -> DeleteRangeResponse.parseFrom(body);
         case KvCommand.TXN -> txnResponse(body);
-        case KvCommand.COMPACT -> CompactionResponse.parseFrom(body);
+        case KvCommand.COMPACT, KvCommand.RAISE_REVISION -> CompactionResponse.parseFrom(body);
         case KvCommand.LEASE_GRANT -> LeaseGrantResponse.parseFrom(body);
         case KvCommand.LEASE_REVOKE, KvCommand.LEASE_EXPIRE -> LeaseRevokeResponse.parseFrom(body);
         case KvCommand.LEASE_CHECKPOINT -> LeaseCheckpointResponse.parseFrom(body);
@@ -254,7 +264,14 @@ public final class KvMachine implements StateMachine {
   @Override
   public void batchApplied(long index) {
     store.publish();
-    watches.onPublished();
+    if (revisionRaised) {
+      // A watch may have been opened during the replay, at a revision that the store has lost. Each
+      // watch therefore looks up its position again, and finds that it has been compacted.
+      revisionRaised = false;
+      watches.onRestored();
+    } else {
+      watches.onPublished();
+    }
     store.compactSome(limits.compactedPerBatch());
   }
 

@@ -228,6 +228,12 @@ public final class MvccStore {
     compacted = revision;
   }
 
+  /** Skips {@code amount} revisions, and compacts the store at the new revision. */
+  public void raiseRevision(long amount) {
+    current = Math.addExact(current, amount);
+    compact(current);
+  }
+
   /**
    * Frees up to {@code limit} changes that compaction made unreachable. Changes that a reader or a
    * pin still needs are not freed.

@@ -1,0 +1,73 @@
+package dev.trimaran.raft.kv.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.raft.client.etcd.RangeResponse;
+import dev.trimaran.raft.client.mvcc.Event;
+import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.kv.mvcc.KeySpan;
+import dev.trimaran.raft.kv.watch.WatchSink;
+import dev.trimaran.raft.kv.watch.WatchSpec;
+import dev.trimaran.raft.kv.watch.Watcher;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RaiseRevisionTest {
+
+  private final KvMachine machine = new KvMachine(KvLimits.DEFAULT);
+
+  private KvResult apply(byte[] command) {
+    KvResult result = machine.apply(1, 1, command);
+    machine.batchApplied(1);
+    return result;
+  }
+
+  @Test
+  void keysAndLeasesStayWhileTheHistoryIsCompacted() {
+    apply(Commands.grant(7));
+    apply(Commands.putCommand("a", "old", 0));
+    apply(Commands.putCommand("a", "new", 7));
+
+    KvResult raised = apply(KvCommand.raiseRevision(1000));
+
+    assertThat(machine.decodeResult(raised.encode()).revision()).isEqualTo(1003);
+    assertThat(machine.reader().range(Commands.range("a", "b", 3)).error())
+        .isEqualTo(KvError.COMPACTED);
+    assertThat(machine.reader().range(Commands.range("a", "b", 0)).response())
+        .isInstanceOfSatisfying(
+            RangeResponse.class,
+            range -> assertThat(range.getKvs(0).getModRevision()).isEqualTo(3));
+    assertThat(machine.reader().leaseKeys(7)).hasSize(1);
+    assertThat(apply(Commands.putCommand("b", "", 0)).revision()).isEqualTo(1004);
+  }
+
+  @Test
+  void aWatchThatResumesAtALostRevisionIsCompacted() {
+    List<Long> compactedAt = new ArrayList<>();
+    var sink =
+        new WatchSink() {
+          @Override
+          public boolean ready() {
+            return true;
+          }
+
+          @Override
+          public void events(Watcher watch, List<Event> events, long revision) {}
+
+          @Override
+          public void compacted(Watcher watch, long compactRevision, long revision) {
+            compactedAt.add(compactRevision);
+          }
+        };
+    machine
+        .watches()
+        .register(
+            new WatchSpec(KeySpan.of(new byte[] {1}, new byte[0]), 50, false, false, false), sink);
+
+    apply(KvCommand.raiseRevision(1000));
+    machine.watches().catchUp(10);
+
+    assertThat(compactedAt).containsExactly(1001L);
+  }
+}
