@@ -5,6 +5,7 @@ import dev.trimaran.base.random.SeededRandomness;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The simulated network: the links between the nodes, and the faults injected into those links. */
@@ -12,6 +13,9 @@ final class Fabric {
 
   /** How long a node takes to notice a refused or reset connection. */
   private static final long UNREACHABLE_DELAY_NANOS = 300_000;
+
+  /** The interval at which a removed node tries to connect to the nodes that reject it. */
+  private static final long REDIAL_NANOS = 500_000_000;
 
   /** The state of the link from one node to another, in one direction only. */
   static final class Link {
@@ -28,6 +32,10 @@ final class Fabric {
   private final Map<NodeId, SimulatedNode> nodes;
 
   private final Map<Long, Link> links = new HashMap<>();
+
+  /** For each removed node, the nodes that have rejected it in any of their incarnations. */
+  private final Map<NodeId, Map<NodeId, SimulatedNode>> rejections = new HashMap<>();
+
   private final Scheduler scheduler;
   private final Trace trace;
   private final SeededRandomness random;
@@ -113,6 +121,42 @@ final class Fabric {
           return true;
         };
     scheduler.schedule(UNREACHABLE_DELAY_NANOS, event, 0);
+  }
+
+  /** Records that {@code reporter} rejects the node {@code removed} from now on. */
+  void reject(SimulatedNode reporter, NodeId removed) {
+    boolean isFirst = !rejections.containsKey(removed);
+    rejections.computeIfAbsent(removed, _ -> new TreeMap<>()).put(reporter.id, reporter);
+    SimulatedNode node = nodes.get(removed);
+    if (isFirst && node != null && node.incarnation != null) {
+      redial(node.incarnation);
+    }
+  }
+
+  /** Lets a removed node that has restarted find out about its removal. */
+  void opened(Incarnation incarnation) {
+    if (rejections.containsKey(incarnation.node.id)) {
+      redial(incarnation);
+    }
+  }
+
+  /**
+   * Models the connection attempts of a removed node. The notification cannot depend on a frame,
+   * because a follower sends none once the leader has stopped sending to it.
+   */
+  private void redial(Incarnation removed) {
+    ScheduledEvent event =
+        token -> {
+          SimulatedNode node = removed.node;
+          rejections.getOrDefault(node.id, Map.of()).values().stream()
+              .filter(peer -> peer.incarnation != null && peer.incarnation.network.rejects(node.id))
+              .filter(peer -> !link(node, peer).cut && !link(peer, node).cut)
+              .findFirst()
+              .ifPresent(peer -> removed.network.removed(peer.id));
+          redial(removed);
+          return true;
+        };
+    removed.schedule(REDIAL_NANOS, event, 0);
   }
 
   private boolean occurs(double probability) {

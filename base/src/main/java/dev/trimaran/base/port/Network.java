@@ -2,6 +2,9 @@ package dev.trimaran.base.port;
 
 import dev.trimaran.base.NodeId;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Sends frames between the nodes of a cluster. A frame is a sequence of bytes that is delivered as
@@ -21,6 +24,14 @@ public interface Network {
 
     /** Reports that a connection to a peer could not be established or has been lost. */
     void unreachable(NodeId peer);
+
+    /**
+     * Reports that a peer rejects this node because this node has been removed from the cluster. A
+     * removal is final, so one report is enough; it may be repeated while this node keeps running.
+     *
+     * @param reporter the peer that passed this node's ID to {@link Network#updatePeers} as removed
+     */
+    default void removed(NodeId reporter) {}
   }
 
   /** Starts receiving. Must be called once, before the first send. */
@@ -44,6 +55,25 @@ public interface Network {
   default boolean sendLater(NodeId to, ByteBuffer frame) {
     return send(to, frame);
   }
+
+  /**
+   * Adds peers, changes their addresses, and rejects removed nodes. May be called from any thread,
+   * before or after {@link #open}, and does not block. This node's own ID is ignored in both
+   * arguments, so the caller can pass the whole member list.
+   *
+   * <p>A node of the same cluster that is in neither argument may still connect and is answered,
+   * because this node's member list may be out of date. The default implementation does nothing,
+   * which suits a network that routes frames by ID.
+   *
+   * @param addresses the candidate addresses of each peer, as {@code host:port} or {@code
+   *     [v6]:port}, in order of preference. They replace the peer's earlier addresses. A peer that
+   *     is absent from the map keeps its addresses.
+   * @param removed the nodes that have left the cluster, in addition to those of earlier calls. No
+   *     more frames are exchanged with these nodes, and each one that is running is notified
+   *     through {@link Receiver#removed}.
+   * @throws IllegalArgumentException if an address is malformed; nothing is changed in that case
+   */
+  default void updatePeers(Map<NodeId, List<String>> addresses, Set<NodeId> removed) {}
 
   /** Stops sending and receiving. */
   void close();

@@ -5,9 +5,10 @@ import dev.trimaran.base.port.Network;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -19,14 +20,23 @@ public final class PeerMetrics implements Network, MultiCollector {
   private record Counts(LongAdder sent, LongAdder received, LongAdder failures) {}
 
   private final Network network;
-  private final Map<NodeId, Counts> peers = new HashMap<>();
+  private final Map<NodeId, Counts> peers = new ConcurrentHashMap<>();
 
-  /** Counts the traffic to and from the given peers. */
+  /** Counts the traffic to and from the given peers, and later those of {@link #updatePeers}. */
   public PeerMetrics(Network network, Set<NodeId> peers) {
     this.network = network;
-    for (NodeId peer : peers) {
-      this.peers.put(peer, new Counts(new LongAdder(), new LongAdder(), new LongAdder()));
-    }
+    peers.forEach(this::add);
+  }
+
+  private void add(NodeId peer) {
+    peers.computeIfAbsent(peer, _ -> new Counts(new LongAdder(), new LongAdder(), new LongAdder()));
+  }
+
+  @Override
+  public void updatePeers(Map<NodeId, List<String>> addresses, Set<NodeId> removed) {
+    network.updatePeers(addresses, removed);
+    addresses.keySet().forEach(this::add);
+    peers.keySet().removeAll(removed);
   }
 
   @Override
@@ -45,6 +55,11 @@ public final class PeerMetrics implements Network, MultiCollector {
           @Override
           public void unreachable(NodeId peer) {
             receiver.unreachable(peer);
+          }
+
+          @Override
+          public void removed(NodeId reporter) {
+            receiver.removed(reporter);
           }
         });
   }

@@ -4,6 +4,9 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.port.Network;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -28,6 +31,11 @@ record FaultyNetwork(Network network, LinkFaults faults, Function<NodeId, String
           .execute(() -> network.send(to, parts));
     }
     return delayMs != 0 || network.send(to, parts);
+  }
+
+  @Override
+  public void updatePeers(Map<NodeId, List<String>> addresses, Set<NodeId> removed) {
+    network.updatePeers(addresses, removed);
   }
 
   @Override

@@ -4,6 +4,9 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +44,11 @@ public final class AssertingNetwork implements Network {
     Checks.that(!closed, "a closed network must not be used");
     remember(parts);
     return network.send(to, parts);
+  }
+
+  @Override
+  public void updatePeers(Map<NodeId, List<String>> addresses, Set<NodeId> removed) {
+    network.updatePeers(addresses, removed);
   }
 
   @Override

@@ -4,6 +4,9 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Randomness;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** A network that rejects, loses or duplicates frames, each with the same probability. */
 public final class CrankyNetwork implements Network {
@@ -40,6 +43,11 @@ public final class CrankyNetwork implements Network {
       network.send(to, parts);
     }
     return network.send(to, parts);
+  }
+
+  @Override
+  public void updatePeers(Map<NodeId, List<String>> addresses, Set<NodeId> removed) {
+    network.updatePeers(addresses, removed);
   }
 
   @Override

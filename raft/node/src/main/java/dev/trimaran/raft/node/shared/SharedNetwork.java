@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -148,6 +149,11 @@ public final class SharedNetwork implements Poller, Network.Receiver {
     new TreeMap<>(receivers).values().forEach(group -> group.unreachable(peer));
   }
 
+  @Override
+  public void removed(NodeId reporter) {
+    new TreeMap<>(receivers).values().forEach(group -> group.removed(reporter));
+  }
+
   private void enqueue(NodeId to, long group, ByteBuffer frame) {
     boolean first;
     synchronized (queued) {
@@ -183,6 +189,11 @@ public final class SharedNetwork implements Poller, Network.Receiver {
     public boolean sendLater(NodeId to, ByteBuffer frame) {
       enqueue(to, group, frame);
       return true;
+    }
+
+    @Override
+    public void updatePeers(Map<NodeId, List<String>> addresses, Set<NodeId> removed) {
+      network.updatePeers(addresses, removed);
     }
 
     @Override
