@@ -26,4 +26,24 @@ public interface Consensus {
 
   /** Returns an immutable view of the current state. */
   View view();
+
+  /**
+   * Begins to change the group's members, and returns the effects to execute, as {@link #step}
+   * does. The change is complete when an {@link Effect.Apply} contains the configuration {@code
+   * target}. If {@code target} is already the committed configuration, nothing is appended.
+   *
+   * <p>The default implementation rejects every change. An implementation that wraps another one
+   * must pass this call on.
+   *
+   * @param seen the view on which the caller based its decision. The change is rejected if the term
+   *     or the configuration has changed since.
+   * @param target the voters and learners that the group should have; not a joint configuration
+   * @throws MemberChangeException if the change is rejected, in which case the state is unchanged
+   */
+  default List<Effect> changeMembers(View seen, Configuration target) {
+    throw new MemberChangeException(
+        MemberChangeException.Reason.UNSUPPORTED,
+        "the members cannot be changed, because this node runs a custom consensus implementation"
+            + " without membership changes; run the built-in implementation on the leader");
+  }
 }
