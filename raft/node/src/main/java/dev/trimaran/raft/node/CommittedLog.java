@@ -6,38 +6,19 @@ import dev.trimaran.raft.node.wal.KeptLog;
 import dev.trimaran.raft.node.wal.KeptLogReader;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Provides access to the committed entries of a log that is never compacted. */
 final class CommittedLog implements LogReader {
 
-  private static final int REPLAY_ENTRIES = 1000;
-  private static final int REPLAY_BYTES = 4 << 20;
-
   private final KeptLog log;
   private final KeptLogReader reader;
   private final LongSupplier committed;
-  private final LogRewriter rewriter;
 
-  CommittedLog(KeptLog log, KeptLogReader reader, LongSupplier committed, LogRewriter rewriter) {
+  CommittedLog(KeptLog log, KeptLogReader reader, LongSupplier committed) {
     this.log = log;
     this.reader = reader;
     this.committed = committed;
-    this.rewriter = rewriter;
-  }
-
-  LogRewriter rewriter() {
-    return rewriter;
-  }
-
-  /** See {@link RaftNode#replay}. */
-  void replay(ReplicatedState machine, BooleanSupplier shouldStop) throws IOException {
-    long last = lastIndex();
-    while (machine.index() < last && !shouldStop.getAsBoolean()) {
-      read(machine.index() + 1, REPLAY_ENTRIES, REPLAY_BYTES).forEach(machine::apply);
-      machine.batchApplied();
-    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.trimaran.raft.node;
 import dev.trimaran.base.Checks;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
+import dev.trimaran.raft.node.requests.CommandCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.node;
 
+import dev.trimaran.raft.node.requests.Failure;
+
 /**
  * The failure of a request to a {@link RaftNode}. Use {@link #definite} to find out whether the
  * command may still have been applied.
@@ -36,6 +38,10 @@ public final class RaftException extends RuntimeException {
   public RaftException(Reason reason, String message) {
     super(message, null, false, false);
     this.reason = reason;
+  }
+
+  static RaftException of(Failure reason, String message) {
+    return new RaftException(Reason.valueOf(reason.name()), message);
   }
 
   /** Returns the reason for the failure. */

@@ -6,6 +6,8 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.node.kept.LogExport;
+import dev.trimaran.raft.node.kept.LogImport;
 import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.member.MemberRecord;
 import dev.trimaran.raft.node.model.DamagedFileException;
@@ -13,7 +15,6 @@ import dev.trimaran.raft.node.shared.SharedNetwork;
 import dev.trimaran.raft.node.shared.Subdirectory;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -130,8 +131,7 @@ public final class RaftGroups implements AutoCloseable {
         "the group is already running on this node");
     ConsensusFactory decorated = decorator.apply(config.group(), consensus);
     RaftNode node =
-        new RunningNode(
-            NodeRuntime.start(worldOf(config.group()), config, machine, decorated, Set.of()));
+        RunningNode.start(worldOf(config.group()), config, machine, decorated, Set.of());
     nodes.put(config.group(), node);
     return node;
   }
@@ -155,7 +155,8 @@ public final class RaftGroups implements AutoCloseable {
             diskOf(world.disk(), config.group()),
             world.network(),
             world.loops());
-    return LogImport.start(groupWorld, config, machine, source);
+    return LogImport.start(
+        groupWorld, config.settings(), new MachineAdapter(machine), source::next);
   }
 
   /**
@@ -166,7 +167,7 @@ public final class RaftGroups implements AutoCloseable {
    *     with peers
    */
   public static EntrySource exportLog(Disk disk, RaftNodeConfig config) throws IOException {
-    return new LogExport(diskOf(disk, config.group()), config);
+    return new LogExport(diskOf(disk, config.group()), config.settings())::next;
   }
 
   /**
@@ -180,7 +181,8 @@ public final class RaftGroups implements AutoCloseable {
    */
   public static boolean participates(World world, RaftNodeConfig config) throws IOException {
     try {
-      MemberRecord found = MemberFile.read(diskOf(world.disk(), config.group()), config.identity());
+      MemberRecord found =
+          MemberFile.read(diskOf(world.disk(), config.group()), config.settings().identity());
       return found != null && found.state().participates();
     } catch (DamagedFileException e) {
       return true; // a damaged file still shows that the directory was not lost
@@ -219,11 +221,6 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   private static Disk diskOf(Disk disk, long group) {
-    return group == FIRST_GROUP ? disk : new Subdirectory(disk, directoryOf(group));
-  }
-
-  /** Returns the directory name for any group other than group 1. */
-  static String directoryOf(long group) {
-    return String.format(Locale.ROOT, "group-%016x", group);
+    return group == FIRST_GROUP ? disk : new Subdirectory(disk, Subdirectory.ofGroup(group));
   }
 }

@@ -44,7 +44,7 @@ public interface RaftNode extends AutoCloseable {
   static RaftNode start(
       World world, RaftNodeConfig config, StateMachine machine, ConsensusFactory consensus)
       throws IOException {
-    return new RunningNode(NodeRuntime.start(world, config, machine, consensus, Set.of()));
+    return RunningNode.start(world, config, machine, consensus, Set.of());
   }
 
   /**

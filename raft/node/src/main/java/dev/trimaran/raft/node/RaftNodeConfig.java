@@ -4,10 +4,10 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Retention;
-import dev.trimaran.raft.node.logging.GroupLog;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
-import dev.trimaran.raft.node.model.StorageIdentity;
+import dev.trimaran.raft.node.requests.CommandCodec;
+import dev.trimaran.raft.node.settings.NodeSettings;
 import dev.trimaran.raft.node.wal.WalConfig;
 import java.time.Duration;
 import java.util.Set;
@@ -73,14 +73,10 @@ public record RaftNodeConfig(
         false);
   }
 
-  /** Returns the cluster, group and node IDs, which are stored in each of this node's files. */
-  StorageIdentity identity() {
-    return new StorageIdentity(clusterId, group, self);
-  }
-
-  /** Returns a logger that prefixes messages with the node and group. */
-  GroupLog logger() {
-    return new GroupLog(identity());
+  /** Returns these settings in the form that the internal packages read. */
+  NodeSettings settings() {
+    return new NodeSettings(
+        self, clusterId, group, voters, tick, raft, wal, snapshots, limits, retention, rejoin);
   }
 
   /** Returns a copy with the given node ID. */

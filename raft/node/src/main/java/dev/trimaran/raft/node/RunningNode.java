@@ -3,25 +3,33 @@ package dev.trimaran.raft.node;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.RaftException.Reason;
+import dev.trimaran.raft.node.driver.NodeRuntime;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.NodeMetrics;
+import dev.trimaran.raft.node.requests.Event;
+import dev.trimaran.raft.node.requests.NodeContext;
+import dev.trimaran.raft.node.requests.PeerRequests;
+import dev.trimaran.raft.node.requests.Pending;
+import dev.trimaran.raft.node.requests.Reads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 
 /**
  * The implementation of {@link RaftNode}. It validates requests and passes them to the event loops.
  */
-final class RunningNode implements RaftNode {
+sealed class RunningNode implements RaftNode permits KeptNode {
 
   private final NodeRuntime runtime;
   private final NodeContext context;
@@ -33,7 +41,28 @@ final class RunningNode implements RaftNode {
     this.limits = context.config().limits();
   }
 
+  /** Starts a node from the state on its disk. */
+  static RunningNode start(
+      World world,
+      RaftNodeConfig config,
+      StateMachine machine,
+      ConsensusFactory factory,
+      Set<PlantedBug> bugs)
+      throws IOException {
+    Configuration initial = Configuration.of(config.voters());
+    var application =
+        new NodeRuntime.Application(
+            new MachineAdapter(machine),
+            restored ->
+                factory.create(config.self(), initial, config.raft(), restored, world.randomness()),
+            RaftException::of);
+    NodeRuntime runtime = NodeRuntime.start(world, config.settings(), application, bugs);
+    NodeRuntime.KeptFiles kept = runtime.kept();
+    return kept == null ? new RunningNode(runtime) : new KeptNode(runtime, kept);
+  }
+
   @Override
+  @SuppressWarnings("unchecked") // MachineAdapter returns only the state machine's results
   public CompletableFuture<StateMachine.Result> propose(byte[] command) {
     if (command.length > limits.maxCommandBytes()) {
       return failed(
@@ -57,7 +86,8 @@ final class RunningNode implements RaftNode {
     }
     Pending pending = new Pending(command);
     context.inbox().add(new Event.Propose(pending));
-    return failIfStopped(pending.future);
+    return failIfStopped(
+        (CompletableFuture<StateMachine.Result>) (CompletableFuture<?>) pending.future);
   }
 
   @Override
@@ -112,31 +142,8 @@ final class RunningNode implements RaftNode {
   }
 
   @Override
-  public LogReader log() {
-    LogReader log = runtime.log();
-    return log == null ? RaftNode.super.log() : log;
-  }
-
-  @Override
-  public void replay(StateMachine other, BooleanSupplier shouldStop) throws IOException {
-    CommittedLog log = runtime.log();
-    if (log == null) {
-      RaftNode.super.replay(other, shouldStop);
-    } else {
-      log.replay(
-          new ReplicatedState(other, Configuration.of(context.config().voters())), shouldStop);
-    }
-  }
-
-  @Override
-  public LogRewriter rewriter() {
-    CommittedLog log = runtime.log();
-    return log == null ? RaftNode.super.rewriter() : log.rewriter();
-  }
-
-  @Override
   public void onRoleChange(RoleListener listener) {
-    context.inbox().execute(() -> runtime.driver().listen(listener));
+    context.inbox().execute(() -> runtime.driver().listen(listener::changed));
   }
 
   @Override
@@ -158,7 +165,7 @@ final class RunningNode implements RaftNode {
 
   @Override
   public void onAsk(AskHandler handler) {
-    context.inbox().execute(() -> runtime.peerRequests().handler(handler));
+    context.inbox().execute(() -> runtime.peerRequests().handler(handler::answer));
   }
 
   @Override

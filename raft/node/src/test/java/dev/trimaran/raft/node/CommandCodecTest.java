@@ -8,6 +8,8 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
+import dev.trimaran.raft.node.apply.ReplicatedState;
+import dev.trimaran.raft.node.requests.CommandCodec;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -16,10 +18,11 @@ class CommandCodecTest {
 
   private final DigestMachine digest = new DigestMachine();
   private final ReplicatedState machine =
-      new ReplicatedState(digest, Configuration.of(Set.of(new NodeId(1))));
+      new ReplicatedState(new MachineAdapter(digest), Configuration.of(Set.of(new NodeId(1))));
 
   private StateMachine.@Nullable Result apply(byte[] data) {
-    return machine.apply(new Entry(machine.index() + 1, 1, EntryKind.COMMAND, data));
+    return (StateMachine.Result)
+        machine.apply(new Entry(machine.index() + 1, 1, EntryKind.COMMAND, data));
   }
 
   /** Other nodes apply it: one that passed it over would have another state from then on. */

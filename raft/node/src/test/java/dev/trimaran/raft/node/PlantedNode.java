@@ -18,6 +18,6 @@ public final class PlantedNode {
       ConsensusFactory consensus,
       Set<PlantedBug> bugs)
       throws IOException {
-    return new RunningNode(NodeRuntime.start(world, config, machine, consensus, bugs));
+    return RunningNode.start(world, config, machine, consensus, bugs);
   }
 }

@@ -83,13 +83,12 @@ final class SimulatedCluster {
           (self, initial, limits, restored, randomness) ->
               new RaftCore(self, initial, new Settings(limits, bugs), restored, randomness);
       RunningNode node =
-          new RunningNode(
-              NodeRuntime.start(
-                  simulation.world(id),
-                  config.withSelf(id).withSnapshots(snapshots).withRejoin(rejoin),
-                  machine,
-                  factory,
-                  bugs));
+          RunningNode.start(
+              simulation.world(id),
+              config.withSelf(id).withSnapshots(snapshots).withRejoin(rejoin),
+              machine,
+              factory,
+              bugs);
       nodes.put(id, node);
       machines.put(id, machine);
       return node;

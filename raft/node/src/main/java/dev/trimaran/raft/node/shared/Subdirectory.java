@@ -7,6 +7,7 @@ import dev.trimaran.base.port.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Locale;
 
 /** Presents a directory of a disk as a separate disk. */
 public final class Subdirectory implements Disk {
@@ -23,6 +24,11 @@ public final class Subdirectory implements Disk {
     Checks.argument(!directory.isEmpty(), "the directory name must not be empty");
     this.disk = disk;
     this.prefix = directory + "/";
+  }
+
+  /** Returns the directory name for any group other than group 1. */
+  public static String ofGroup(long group) {
+    return String.format(Locale.ROOT, "group-%016x", group);
   }
 
   @Override

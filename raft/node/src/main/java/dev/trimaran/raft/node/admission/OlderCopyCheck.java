@@ -1,0 +1,76 @@
+package dev.trimaran.raft.node.admission;
+
+import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.wire.Frame;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The startup check that detects whether a data directory was restored from an older copy. A
+ * starting node sends its term and last log index to its peers. Each peer replies whether it has
+ * previously received a vote or an acknowledgment from this node that goes beyond those values. If
+ * so, this node has lost data. The node does not participate in Raft until the check is over.
+ *
+ * <p>The check is over when all peers have replied. However, a peer that is down or runs an older
+ * release never replies. The check therefore also has a time limit of one election timeout, counted
+ * from the first message received from any peer.
+ */
+final class OlderCopyCheck {
+
+  private final Set<NodeId> pendingPeers;
+  private final Frame.StartCheck request;
+  private final int timeout;
+  private int ticks;
+
+  /**
+   * Creates the check for one startup.
+   *
+   * @param startId a random ID for this startup, used to ignore responses that belong to an earlier
+   *     startup
+   * @param recovered the Raft state recovered from disk
+   * @param timeout the timeout in ticks
+   */
+  OlderCopyCheck(Set<NodeId> others, long startId, View recovered, int timeout) {
+    this.pendingPeers = new TreeSet<>(others);
+    this.request = new Frame.StartCheck(startId, recovered.term(), recovered.lastIndex());
+    this.timeout = timeout;
+  }
+
+  Frame.StartCheck request() {
+    return request;
+  }
+
+  /** Returns the peers that have not responded yet. */
+  Set<NodeId> pendingPeers() {
+    return pendingPeers;
+  }
+
+  /** Starts the timeout if it is not already running. Called for every frame from a peer. */
+  void onFrame() {
+    ticks = Math.max(ticks, 1);
+  }
+
+  void tick() {
+    ticks += ticks > 0 ? 1 : 0;
+  }
+
+  /**
+   * Handles a peer's response.
+   *
+   * @return true if this node has lost a vote or an acknowledgment that it sent to the peer, false
+   *     if the peer knows of no such loss, or null if the response belongs to an earlier startup
+   */
+  @Nullable Boolean onResponse(NodeId from, Frame.StartCheckReply response) {
+    if (response.startId() != request.startId()) {
+      return null;
+    }
+    pendingPeers.remove(from);
+    return response.hasLostData();
+  }
+
+  boolean isFinished() {
+    return pendingPeers.isEmpty() || ticks > timeout;
+  }
+}

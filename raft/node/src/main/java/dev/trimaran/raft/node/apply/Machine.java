@@ -1,0 +1,21 @@
+package dev.trimaran.raft.node.apply;
+
+import dev.trimaran.raft.core.session.ResultCodec;
+import dev.trimaran.raft.node.snapshot.ChunkSource;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * The application's {@code StateMachine}, which documents these methods. A result is opaque to the
+ * node, which only stores it and returns it to the client.
+ */
+public interface Machine extends ResultCodec<Object> {
+
+  Object apply(long index, long term, byte[] command);
+
+  void batchApplied(long index);
+
+  ChunkSource snapshot();
+
+  void restore(InputStream snapshot) throws IOException;
+}

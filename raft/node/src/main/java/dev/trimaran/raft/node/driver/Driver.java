@@ -1,0 +1,406 @@
+package dev.trimaran.raft.node.driver;
+
+import dev.trimaran.base.Durations;
+import dev.trimaran.base.NodeId;
+import dev.trimaran.base.port.Poller;
+import dev.trimaran.raft.core.model.Consensus;
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Proposal;
+import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.admission.Admission;
+import dev.trimaran.raft.node.apply.Applier;
+import dev.trimaran.raft.node.kept.EntryFeed;
+import dev.trimaran.raft.node.kept.LogRepair;
+import dev.trimaran.raft.node.model.Counter;
+import dev.trimaran.raft.node.requests.Event;
+import dev.trimaran.raft.node.requests.Failure;
+import dev.trimaran.raft.node.requests.NodeContext;
+import dev.trimaran.raft.node.requests.PeerRequests;
+import dev.trimaran.raft.node.requests.Pending;
+import dev.trimaran.raft.node.requests.Reads;
+import dev.trimaran.raft.node.snapshot.SnapshotLoop;
+import dev.trimaran.raft.node.startup.StartupSync;
+import dev.trimaran.raft.node.wal.Wal;
+import dev.trimaran.raft.node.wire.Frame;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node's main event loop. It takes events from its queue (the inbox) and passes them to the
+ * consensus core. It then executes, in order, the effects (actions) that the core returns. In a
+ * node with peers, the driver never blocks on the disk, the network or the state machine.
+ *
+ * <pre>
+ *   inbox -> core.step -> effects -+-> Outbound:     messages, grouped by peer
+ *                                  +-> Wal:          log writes, as one batch with one sync
+ *                                  +-> Applier:      committed entries, as one batch
+ *                                  +-> SnapshotLoop: snapshot file operations
+ * </pre>
+ */
+public final class Driver implements Poller {
+
+  /**
+   * The components that execute effects.
+   *
+   * @param repair the component that repairs corrupt log entries, or null. Repair is available only
+   *     for a log that is never compacted.
+   */
+  record Components(
+      Wal wal,
+      Outbound outbound,
+      Applier applier,
+      SnapshotLoop snapshots,
+      EntryFeed feed,
+      @Nullable LogRepair repair,
+      PeerRequests peerRequests,
+      Admission admission) {}
+
+  private static final int SPACE_CHECK_TICKS = 50;
+
+  /**
+   * The maximum number of entries to apply directly on this loop. Larger batches, such as those
+   * from replaying the log after a restart, are passed to the applier's loop.
+   */
+  private static final int MAX_INLINE_ENTRIES = 1024;
+
+  private final NodeContext context;
+  private final Consensus core;
+  private final Components components;
+  private final GracefulShutdown shutdown;
+  private final StartupSync startupSync;
+  private final List<Consumer<View>> listeners = new ArrayList<>();
+  private final List<Entry> toApply = new ArrayList<>();
+  private final long tickNanos;
+  private final int maxApplyLag;
+  private long nextTick;
+  private long ticks;
+  private long reportedApplied;
+  private boolean roleChanged;
+  private @Nullable NodeId knownLeader;
+  private long knownTerm;
+  private volatile boolean lowOnSpace;
+  private volatile View view;
+
+  final Counter leaderChanges = new Counter();
+  final Counter refused = new Counter();
+  final Counter inboxDepth = new Counter();
+
+  Driver(
+      NodeContext context,
+      Consensus core,
+      Components components,
+      GracefulShutdown shutdown,
+      StartupSync startupSync) {
+    this.context = context;
+    this.core = core;
+    this.components = components;
+    this.shutdown = shutdown;
+    this.startupSync = startupSync;
+    this.tickNanos = Durations.nanos(context.config().tick());
+    this.maxApplyLag = context.config().limits().maxApplyLag();
+    this.nextTick = context.world().clock().nanoTime() + tickNanos;
+    this.reportedApplied = components.applier().applied();
+    this.view = core.view();
+  }
+
+  public View view() {
+    return view;
+  }
+
+  public boolean isLowOnSpace() {
+    return lowOnSpace;
+  }
+
+  /** Adds a listener and reports the current view to it. Must be called on the driver's loop. */
+  public void listen(Consumer<View> listener) {
+    if (!shutdown.isStopped()) {
+      listeners.add(listener);
+      listener.accept(view);
+    }
+  }
+
+  @Override
+  public long poll(long nowNanos) {
+    if (shutdown.isStopped() || !startupSync.isSynced()) {
+      return IDLE;
+    }
+    inboxDepth.set(context.inbox().drain(this::event));
+    reportApplied();
+    // After a long pause of the process, heartbeats from the leader may be waiting in the inbox. To
+    // avoid a needless election, handle the events before the tick, and count the whole pause as a
+    // single tick.
+    if (nowNanos - nextTick >= 0) {
+      tick();
+      nextTick = Math.max(nextTick + tickNanos, nowNanos + tickNanos / 2);
+    }
+    propose();
+    if (shutdown.isStopped()) {
+      return IDLE;
+    }
+    flush();
+    shutdown.advance(view);
+    return shutdown.isStopped() ? IDLE : nextTick;
+  }
+
+  /** Returns true: every poll is short, because slow work runs on other event loops. */
+  @Override
+  public boolean isShort() {
+    return true;
+  }
+
+  /** Passes one input to the core and executes the resulting effects. */
+  void step(Input input) {
+    if (shutdown.isStopped()) {
+      return; // an earlier event in this batch stopped the node
+    }
+    for (Effect effect : core.step(input)) {
+      execute(effect);
+    }
+  }
+
+  /**
+   * Notifies the core that a snapshot taken by this node is durable. The core is not notified if a
+   * newer snapshot from the leader has arrived in the meantime, because {@link
+   * #onSnapshotInstalled} reports that snapshot.
+   */
+  void onSnapshotTaken(SnapshotMeta meta, long from, long retainedBytes) {
+    reportApplied();
+    if (meta.index() <= reportedApplied) {
+      step(new Input.SnapshotTaken(meta, from, retainedBytes));
+    }
+  }
+
+  /** Reports that a snapshot from the leader has been restored into the state machine. */
+  void onSnapshotInstalled(SnapshotMeta meta) {
+    reportedApplied = meta.index();
+    step(new Input.SnapshotInstalled(meta));
+    // This node's pending proposals may be included in the snapshot, in which case this node will
+    // never apply their entries. Propose them again, so that duplicate detection returns their
+    // stored results.
+    context.proposals().retryAll();
+  }
+
+  private void event(Event event) {
+    switch (event) {
+      case Event.Received onReceived -> onReceived(onReceived);
+      case Event.Unreachable hint -> step(new Input.Unreachable(hint.peer()));
+      case Event.Propose propose -> submit(propose.pending());
+      case Event.Read read -> submit(read.call());
+    }
+  }
+
+  private void onReceived(Event.Received onReceived) {
+    NodeId from = onReceived.from();
+    Admission admission = components.admission();
+    if (!admission.shouldAccept(from, onReceived.storage(), onReceived.frame())) {
+      return;
+    }
+    switch (onReceived.frame()) {
+      case Frame.Messages messages -> {
+        for (Message message : messages.messages()) {
+          // A node that is low on disk space declines a leadership transfer.
+          boolean declined = lowOnSpace && message instanceof Message.TimeoutNow;
+          if (admission.shouldDeliver(from, message) && !declined) {
+            step(new Input.Received(from, message));
+          }
+        }
+      }
+      case Frame.Handshake handshake -> admission.onHandshake(from, handshake);
+      case Frame.HandshakeResponse handshakeResponse ->
+          admission.onHandshakeResponse(from, handshakeResponse);
+      case Frame.StartCheck found -> admission.onStartCheck(from, found);
+      case Frame.StartCheckReply startCheckReply ->
+          admission.onStartCheckReply(from, startCheckReply);
+      case Frame.Ask ask -> components.peerRequests().answer(from, ask);
+      case Frame.Answer answer -> components.peerRequests().onResponse(from, answer);
+      case Frame.EntriesWanted _, Frame.EntriesFound _ -> repair(from, onReceived.frame());
+    }
+  }
+
+  private void repair(NodeId from, Frame frame) {
+    LogRepair repair = components.repair();
+    if (repair != null && frame instanceof Frame.EntriesWanted wanted) {
+      repair.wanted(from, wanted);
+    } else if (repair != null && frame instanceof Frame.EntriesFound found) {
+      repair.found(from, found);
+    }
+  }
+
+  private void submit(Pending pending) {
+    String quorumLoss = components.admission().quorumLoss();
+    if (shutdown.isClosing()) {
+      context.proposals().fail(pending, Failure.STOPPED, "the node is closing");
+    } else if (quorumLoss != null) {
+      context.proposals().fail(pending, Failure.NO_LEADER, quorumLoss);
+    } else if (lowOnSpace) {
+      reject(
+          pending,
+          Failure.DISK_FULL,
+          "the disk of this node is nearly full; free space on it, then try again");
+    } else if (view.committed() - components.applier().applied() > maxApplyLag) {
+      reject(
+          pending,
+          Failure.OVERLOADED,
+          "more than "
+              + maxApplyLag
+              + " committed entries are waiting to be applied; try again later");
+    } else {
+      context.proposals().add(pending);
+    }
+  }
+
+  private void submit(Reads.Call call) {
+    String quorumLoss = components.admission().quorumLoss();
+    if (shutdown.isStopped()) {
+      context.reads().fail(call, Failure.STOPPED, "the node has stopped");
+    } else if (quorumLoss != null) {
+      context.reads().fail(call, Failure.NO_LEADER, quorumLoss);
+    } else {
+      context.reads().add(call);
+    }
+  }
+
+  private void reject(Pending pending, Failure reason, String message) {
+    refused.add(1);
+    context.proposals().fail(pending, reason, message);
+  }
+
+  private void tick() {
+    ticks++;
+    components.admission().tick();
+    if (components.admission().participates()) {
+      step(new Input.Tick());
+    }
+    context.proposals().tick(knownLeader != null);
+    context.reads().tick();
+    components.peerRequests().tick();
+    if (components.repair() != null) {
+      components.repair().tick();
+    }
+    if (ticks % SPACE_CHECK_TICKS == 1) {
+      components.wal().checkSpace();
+      components.admission().checkSpace();
+      components.snapshots().checkSpace();
+      boolean low = components.wal().isLowOnSpace();
+      if (low != lowOnSpace) {
+        context.config().logger().warn("the disk is {}", low ? "nearly full" : "no longer full");
+      }
+      lowOnSpace = low;
+      if (low) {
+        shutdown.transferOnFullDisk(view);
+      }
+      components.applier().checkReads();
+    }
+  }
+
+  private void propose() {
+    List<Proposal> proposals = context.proposals().takeNext();
+    while (!proposals.isEmpty()) {
+      step(new Input.Proposed(proposals));
+      proposals = context.proposals().takeNext();
+    }
+    long read = context.reads().takeNext();
+    if (read != 0) {
+      step(new Input.ReadRequested(read));
+    }
+  }
+
+  private void reportApplied() {
+    long applied = components.applier().appliedFromLog();
+    if (applied > reportedApplied) {
+      reportedApplied = applied;
+      step(new Input.Applied(applied));
+    }
+  }
+
+  private void flush() {
+    components.outbound().flush();
+    components.wal().flush();
+    // Publish the view first, so that any entry visible in the state machine can also be read from
+    // the log.
+    view = core.view();
+    handToApplier();
+    components.admission().observe(view);
+    if (roleChanged) {
+      roleChanged = false;
+      View currentView = view;
+      listeners.forEach(listener -> listener.accept(currentView));
+    }
+  }
+
+  /**
+   * Passes committed entries to the applier. A node without peers sends no heartbeats that could be
+   * delayed, so it applies the entries directly on this loop, which saves a thread handoff.
+   */
+  private void handToApplier() {
+    if (toApply.isEmpty()) {
+      return;
+    }
+    boolean caughtUp = components.applier().applied() + 1 == toApply.getFirst().index();
+    if (view.configuration().single() && caughtUp && toApply.size() <= MAX_INLINE_ENTRIES) {
+      components.applier().applyNow(toApply);
+    } else {
+      components.applier().inbox().add(new Applier.Apply(List.copyOf(toApply)));
+    }
+    toApply.clear();
+  }
+
+  private void execute(Effect effect) {
+    switch (effect) {
+      case Effect.Persist e -> components.wal().append(e.sequence(), e.hardState(), e.entries());
+      case Effect.Send e -> components.outbound().add(e.to(), e.message());
+      case Effect.Apply e -> toApply.addAll(e.entries());
+      case Effect.ReadReady e -> readReady(e.id(), e.index());
+      case Effect.ReadRefused e -> context.reads().refused(e.id());
+      case Effect.ProposalsRefused e -> context.proposals().onRejected(e.ids(), e.why());
+      case Effect.TransferEnded e -> shutdown.transferEnded(e.id(), e.failure());
+      case Effect.ReadSnapshotChunk e -> components.snapshots().read(e);
+      case Effect.WriteSnapshotChunk e -> components.snapshots().write(e);
+      case Effect.InstallSnapshot e -> components.snapshots().install(e.meta());
+      case Effect.ReadEntries e -> components.feed().read(e);
+      case Effect.CompactLog e -> components.wal().compact(e.firstIndex());
+      case Effect.RoleChanged e -> roleChanged(e);
+    }
+  }
+
+  private void readReady(long id, long index) {
+    List<Reads.Call> calls = context.reads().takeReady(id);
+    if (calls == null) {
+      return;
+    }
+    long applied = components.applier().applied();
+    if (applied >= index) {
+      context.reads().complete(calls, applied);
+    } else {
+      components.applier().inbox().add(new Applier.Await(index, calls));
+    }
+  }
+
+  private void roleChanged(Effect.RoleChanged change) {
+    context
+        .config()
+        .logger()
+        .info(
+            "this node is {} in term {}, leader {}",
+            change.role(),
+            change.term(),
+            Objects.toString(change.leader(), "unknown"));
+    roleChanged = true;
+    boolean newLeader =
+        change.leader() != null
+            && (change.term() != knownTerm || !Objects.equals(change.leader(), knownLeader));
+    knownLeader = change.leader();
+    knownTerm = change.term();
+    if (newLeader) {
+      leaderChanges.add(1);
+      context.proposals().retryAll();
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.trimaran.raft.node.kept;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.base.port.Disk;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.node.member.MemberFile;
+import dev.trimaran.raft.node.member.MemberRecord;
+import dev.trimaran.raft.node.model.DamagedFileException;
+import dev.trimaran.raft.node.settings.NodeSettings;
+import dev.trimaran.raft.node.wal.KeptLog;
+import dev.trimaran.raft.node.wal.KeptLogReader;
+import dev.trimaran.raft.node.wal.Recovery;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Exports the log of a stopped node. The node must have no peers and must never compact its log.
+ * Every stored entry is exported, because a node without peers would commit all of them at its next
+ * start. The log files are closed when the end of the log is reached.
+ */
+public final class LogExport {
+
+  private static final int PAGE_ENTRIES = 4096;
+  private static final int PAGE_BYTES = 4 << 20;
+
+  private final KeptLogReader reader;
+  private final long last;
+  private long next = 1;
+
+  /**
+   * Opens the log.
+   *
+   * @throws IOException if the log is damaged or belongs to another node, or if the node has peers
+   */
+  public LogExport(Disk disk, NodeSettings config) throws IOException {
+    Checks.argument(config.voters().size() == 1, "the node must be the only voter");
+    KeptLog log;
+    try {
+      log = read(disk, config);
+    } catch (DamagedFileException e) {
+      throw e.on(disk);
+    }
+    reader = new KeptLogReader(disk, config.identity(), log);
+    last = log.lastIndex();
+  }
+
+  private static KeptLog read(Disk disk, NodeSettings config) throws IOException {
+    MemberRecord members = MemberFile.read(disk, config.identity());
+    if (members != null
+        && !members.peerStorageIds().keySet().stream().allMatch(config.self()::equals)) {
+      throw new IOException(
+          disk.place()
+              + " belongs to a node with peers, which may have newer data; back up the cluster"
+              + " instead");
+    }
+    return Objects.requireNonNull(
+        Recovery.readKept(disk, config.identity(), Long.MAX_VALUE).kept(),
+        "the log must use Retention.KEEP");
+  }
+
+  /** Returns the next batch of entries, or an empty list at the end. */
+  public List<Entry> next() throws IOException {
+    if (next > last) {
+      reader.close();
+      return List.of();
+    }
+    List<Entry> page = reader.read(next, last, PAGE_ENTRIES, PAGE_BYTES);
+    next += page.size();
+    return page;
+  }
+}

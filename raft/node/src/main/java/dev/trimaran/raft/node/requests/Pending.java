@@ -1,0 +1,36 @@
+package dev.trimaran.raft.node.requests;
+
+import dev.trimaran.raft.core.model.Proposal;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A proposal that a client of this node has submitted and whose outcome is not yet known. */
+public final class Pending {
+
+  public final byte[] command;
+  public final CompletableFuture<Object> future = new CompletableFuture<>();
+  public long sequence;
+
+  /** The encoded proposal, created for the first attempt and reused for retries. */
+  @Nullable Proposal proposal;
+
+  long deadlineNanos;
+
+  /** The number of times that the proposal was passed to the consensus core. */
+  int attempts;
+
+  /** The number of attempts that were rejected and therefore not appended to any log. */
+  int rejections;
+
+  long lastAttemptTick;
+  boolean retryScheduled;
+
+  public Pending(byte[] command) {
+    this.command = command;
+  }
+
+  /** Returns whether every attempt was rejected, so that no log can contain the command. */
+  boolean certainlyNotAppended() {
+    return attempts == rejections;
+  }
+}
