@@ -37,6 +37,13 @@ public record NodeSettings(
     this(facts, shape, seeds, rules, defaultConsistency, discardsData, false);
   }
 
+  /** Returns these settings with another number of nodes that a forming cluster waits for. */
+  public NodeSettings withFounders(int founders) {
+    RingShape next = new RingShape(shape.slots(), shape.copies(), founders);
+    return new NodeSettings(
+        facts, next, seeds, rules, defaultConsistency, discardsData, allowsPartialRestore);
+  }
+
   /** Returns these settings with another value of {@link #allowsPartialRestore}. */
   public NodeSettings withPartialRestore(boolean allowed) {
     return new NodeSettings(facts, shape, seeds, rules, defaultConsistency, discardsData, allowed);

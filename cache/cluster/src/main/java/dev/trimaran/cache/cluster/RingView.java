@@ -139,7 +139,7 @@ public final class RingView {
         table().nodes().values().stream().filter(each -> each.facts().voter()).toList();
     List<String> down =
         voters.stream().filter(each -> isDown(each.member())).map(RingNode::name).toList();
-    return voters.size() - down.size() > table().shape().founders() / 2 ? List.of() : down;
+    return voters.size() - down.size() > voters.size() / 2 ? List.of() : down;
   }
 
   /** Returns one sentence for each reason why failovers are waiting. */

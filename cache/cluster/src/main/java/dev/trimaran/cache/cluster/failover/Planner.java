@@ -33,21 +33,13 @@ final class Planner {
       return new TableCommand.SetPlan(table.plan().number(), plan);
     }
     for (RingNode node : table.nodes().values()) {
-      if (!node.hasShare() && !node.facts().voter() && !isNeeded(table, node)) {
+      if (!node.hasShare()
+          && !node.facts().voter()
+          && table.rows().stream().noneMatch(node::isNeededBy)) {
         return new TableCommand.Forget(node.member());
       }
     }
     settledVersion = table.version();
     return null;
-  }
-
-  /** If an in-sync set names an earlier incarnation, the node's disk may have the only copy. */
-  private static boolean isNeeded(OwnershipTable table, RingNode node) {
-    if (node.state() == RingNode.State.LOST) {
-      return table.isInAnySet(node.member());
-    }
-    return table.rows().stream()
-        .flatMap(row -> row.inSync().stream())
-        .anyMatch(member -> member.node().equals(node.name()));
   }
 }

@@ -94,6 +94,7 @@ public record OwnershipTable(
                   new Numbered<>(previous + 1, holders),
                   definitions);
       case TableCommand.Define define -> define(define);
+      case TableCommand.Recover(String survivor) -> Recovery.of(this, survivor);
     };
   }
 

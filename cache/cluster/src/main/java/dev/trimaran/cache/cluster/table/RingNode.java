@@ -13,7 +13,7 @@ public record RingNode(NodeFacts facts, int run, long nonce, State state) {
     ACTIVE,
     /** The node is in a planned stop and is expected back, so it keeps its place in the plan. */
     STOPPING,
-    /** The node is being removed permanently. A voter stays in the table in this state. */
+    /** The node is being removed permanently. A voter stays in the table while it is a member. */
     LEAVING,
     /** An operator has given up the node, including any data that no other node has. */
     LOST
@@ -30,6 +30,13 @@ public record RingNode(NodeFacts facts, int run, long nonce, State state) {
   /** Returns whether the plan should assign virtual nodes to this node. */
   public boolean hasShare() {
     return state == State.ACTIVE || state == State.STOPPING;
+  }
+
+  /** If an in-sync replica is an earlier incarnation, this node's disk may have the only copy. */
+  public boolean isNeededBy(Row row) {
+    return state == State.LOST
+        ? row.inSync().contains(member())
+        : row.inSync().stream().anyMatch(member -> member.node().equals(name()));
   }
 
   public RingNode with(State next) {

@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.model.Slots;
  * same number of virtual nodes.
  *
  * @param copies the replication factor, which includes the primary
- * @param founders the number of nodes that form the cluster, which are the voters of its table
+ * @param founders the number of nodes that the cluster waits for while it forms
  */
 public record RingShape(Slots slots, int copies, int founders) {
 

@@ -29,6 +29,7 @@ public final class TableCodec {
   private static final int FORGET = 4;
   private static final int SET_PLAN = 5;
   private static final int DEFINE = 6;
+  private static final int RECOVER = 7;
   private static final List<RingNode.State> STATES = List.of(RingNode.State.values());
 
   private interface Reader<T> {
@@ -56,6 +57,7 @@ public final class TableCodec {
           plan(out.u8(SET_PLAN).varint(previous), holders);
       case TableCommand.Define(long previous, SortedMap<String, String> changes) ->
           texts(out.u8(DEFINE).varint(previous), changes);
+      case TableCommand.Recover(String survivor) -> out.u8(RECOVER).string(survivor);
     }
     return bytes(out);
   }
@@ -76,6 +78,7 @@ public final class TableCodec {
       }
       case FORGET -> new TableCommand.Forget(member(in));
       case SET_PLAN -> new TableCommand.SetPlan(in.varint(), plan(in));
+      case RECOVER -> new TableCommand.Recover(in.string());
       case DEFINE -> new TableCommand.Define(in.varint(), texts(in));
       default -> throw new DecodeException("unknown command kind " + kind);
     };

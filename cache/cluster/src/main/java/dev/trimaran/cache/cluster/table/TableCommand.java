@@ -32,6 +32,12 @@ public sealed interface TableCommand {
   record SetPlan(long previous, List<List<String>> holders) implements TableCommand {}
 
   /**
+   * Continues with one voter after the loss of a majority, and declares all other nodes lost. Only
+   * an offline recovery writes this command. Repeating it before the survivor starts is harmless.
+   */
+  record Recover(String survivor) implements TableCommand {}
+
+  /**
    * Sets and removes definitions.
    *
    * @param previous must equal the number of the current definitions, or the command is ignored

@@ -4,6 +4,7 @@ import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.TableCodec;
+import dev.trimaran.cache.cluster.table.TableCommand;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +38,7 @@ final class SimulatedTable {
   private final Map<SimulatedCache, TableGroup.Listener> listeners = new HashMap<>();
   private final Set<SimulatedCache> believeToLead = new HashSet<>();
   private @Nullable SimulatedCache leader;
+  private int voters = SimulatedCluster.VOTERS;
 
   SimulatedTable(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -68,7 +70,7 @@ final class SimulatedTable {
         cluster.running.values().stream()
             .filter(cache -> listeners.containsKey(cache) && !away.contains(cache.name))
             .toList();
-    return present.size() > SimulatedCluster.VOTERS / 2 ? present : List.of();
+    return present.size() > voters / 2 ? present : List.of();
   }
 
   private void elect() {
@@ -106,6 +108,13 @@ final class SimulatedTable {
         && random.nextDouble() >= mishaps) {
       cluster.simulation.at(delay(), () -> commit(bytes));
     }
+  }
+
+  /** Continues from the table that the survivor had, with the survivor as the only voter. */
+  void recover(OwnershipTable stored, String survivor) {
+    voters = 1;
+    now = stored;
+    commit(TableCodec.encode(new TableCommand.Recover(survivor)));
   }
 
   private void commit(byte[] bytes) {
