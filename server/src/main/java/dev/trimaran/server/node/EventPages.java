@@ -64,7 +64,8 @@ final class EventPages {
       Map<String, Object> member = new LinkedHashMap<>();
       member.put("instanceId", new UUID(each.instance().high(), each.instance().low()).toString());
       member.put("timeStamp", Instant.now().toString());
-      member.put("state", stateName(each.role()));
+      boolean isReadOnly = cluster.isReadOnlyReplica(each.id());
+      member.put("state", stateName(each.role(), isReadOnly));
       member.put("isAlive", each.role() != ClusterView.Role.UNKNOWN);
       member.put("httpEndPointIp", each.host());
       member.put("httpEndPointPort", each.port());
@@ -74,7 +75,7 @@ final class EventPages {
         member.put("writerCheckpoint", last);
       }
       member.put("nodePriority", each.priority());
-      member.put("isReadOnlyReplica", false);
+      member.put("isReadOnlyReplica", isReadOnly);
       member.put("esVersion", ApiConfig.PROTOCOL_VERSION);
       members.add(member);
     }
@@ -85,10 +86,10 @@ final class EventPages {
     return json(gossip);
   }
 
-  private static String stateName(ClusterView.Role role) {
+  private static String stateName(ClusterView.Role role, boolean isReadOnly) {
     return switch (role) {
       case LEADER -> "Leader";
-      case FOLLOWER -> "Follower";
+      case FOLLOWER -> isReadOnly ? "ReadOnlyReplica" : "Follower";
       case UNKNOWN -> "Unknown";
     };
   }

@@ -126,10 +126,7 @@ public final class EventServer implements AutoCloseable {
             : new DecryptingReader(node.reader(), node.links(), node.queries(), vault);
     this.probes = new EventProbes(node, checks.values());
     this.members =
-        new MemberDiscovery(
-            node.raft(),
-            new NodeAddress(advertised.host(), advertised.port()),
-            List.copyOf(host.topology().voters()));
+        new MemberDiscovery(node.raft(), new NodeAddress(advertised.host(), advertised.port()));
     ClientLoops loops = ClientLoops.start();
     EventServices services =
         new EventServices(

@@ -105,6 +105,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
     NodeId target =
         cluster.members().stream()
             .filter(member -> member.role() == ClusterView.Role.FOLLOWER)
+            .filter(member -> !cluster.isReadOnlyReplica(member.id()))
             .filter(member -> !member.id().equals(raft.view().self()))
             .max(Comparator.comparingInt(ClusterView.Member::priority))
             .map(ClusterView.Member::id)

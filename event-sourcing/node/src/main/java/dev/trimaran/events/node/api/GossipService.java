@@ -35,7 +35,10 @@ final class GossipService extends GossipGrpc.GossipImplBase {
     MemberInfo.VNodeState state =
         switch (member.role()) {
           case LEADER -> MemberInfo.VNodeState.Leader;
-          case FOLLOWER -> MemberInfo.VNodeState.Follower;
+          case FOLLOWER ->
+              services.cluster().isReadOnlyReplica(member.id())
+                  ? MemberInfo.VNodeState.ReadOnlyReplica
+                  : MemberInfo.VNodeState.Follower;
           case UNKNOWN -> MemberInfo.VNodeState.Unknown;
         };
     return MemberInfo.newBuilder()

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +30,7 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
 
   private final RaftNode raft;
   private volatile NodeAddress localAddress;
-  private final List<NodeId> nodes;
+
   private final Map<NodeId, NodeAddress> addresses = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> lastResponseNanos = new ConcurrentHashMap<>();
   private final Thread poller;
@@ -37,12 +39,11 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
    * Starts polling.
    *
    * @param localAddress the address at which this node serves clients
-   * @param nodes all nodes, including this one
    */
-  public MemberDiscovery(RaftNode raft, NodeAddress localAddress, List<NodeId> nodes) {
+  public MemberDiscovery(RaftNode raft, NodeAddress localAddress) {
     this.raft = raft;
     this.localAddress = localAddress;
-    this.nodes = List.copyOf(nodes);
+
     raft.onAsk(
         VersionNegotiation.versionHandler(
             (_, _) -> CompletableFuture.completedFuture(this.localAddress.encode())));
@@ -60,6 +61,9 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
   private void run() {
     try {
       while (!raft.stopped().isDone()) {
+        Set<NodeId> nodes = nodes(raft.view());
+        addresses.keySet().retainAll(nodes);
+        lastResponseNanos.keySet().retainAll(nodes);
         nodes.stream()
             .filter(node -> !node.equals(raft.view().self()))
             .forEach(this::requestAddress);
@@ -92,8 +96,8 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
   @Override
   public List<Member> members() {
     View view = raft.view();
-    List<Member> members = new ArrayList<>(nodes.size());
-    for (NodeId node : nodes) {
+    List<Member> members = new ArrayList<>();
+    for (NodeId node : nodes(view)) {
       boolean self = node.equals(view.self());
       NodeAddress address =
           self ? localAddress : addresses.getOrDefault(node, new NodeAddress("", 0));
@@ -102,6 +106,20 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
               node, address.host(), address.port(), role(view, node, self), address.priority()));
     }
     return members;
+  }
+
+  /**
+   * Returns the members of the group, and this node even before it has learned that it was added.
+   */
+  private static Set<NodeId> nodes(View view) {
+    Set<NodeId> nodes = new TreeSet<>(view.configuration().members());
+    nodes.add(view.self());
+    return nodes;
+  }
+
+  @Override
+  public boolean isReadOnlyReplica(NodeId node) {
+    return !raft.view().configuration().isVoter(node);
   }
 
   private ClusterView.Role role(View view, NodeId node, boolean self) {

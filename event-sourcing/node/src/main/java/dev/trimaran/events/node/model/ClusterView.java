@@ -39,6 +39,11 @@ public interface ClusterView {
   /** Returns all nodes, including this one, in a fixed order. */
   List<Member> members();
 
+  /** Returns whether the node replicates the log without voting, as a joining member does. */
+  default boolean isReadOnlyReplica(NodeId node) {
+    return false;
+  }
+
   /**
    * Returns the current Raft term if this node is the leader, or 0 otherwise. If two calls return
    * different terms, another node may have been the leader between the calls.

@@ -111,7 +111,7 @@ final class ApiFixture implements AutoCloseable {
     node = EventNode.start(groups, real.world(), config(limits).withScavenge(scavenge));
     EventServices services = services();
     persistent = PersistentGroups.start(ports());
-    members = new MemberDiscovery(node.raft(), new NodeAddress("127.0.0.1", 1), List.of(NODE));
+    members = new MemberDiscovery(node.raft(), new NodeAddress("127.0.0.1", 1));
     List<BindableService> others = new ArrayList<>(operators());
     others.add(services.persistentSubscriptions(persistent));
     others.add(backup());
