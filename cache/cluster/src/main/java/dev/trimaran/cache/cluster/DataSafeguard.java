@@ -38,7 +38,7 @@ final class DataSafeguard {
   private final Notices notices;
   private final Consumer<TableCommand> proposals;
 
-  /** The replicas from lagging files that have not been in an in-sync set since. */
+  /** The replicas from lagging files that have not been in an in-sync replica set since. */
   private final BitSet unverified = new BitSet();
 
   /** The entries that this node has acted on, and that the table still contains. */

@@ -38,7 +38,7 @@ record RestoreState(
   private static final int RADIX = Character.MAX_RADIX;
 
   /**
-   * What one node has loaded.
+   * The backup that one node has loaded.
    *
    * @param takenMs when its newest snapshot was taken, or 0 if it has none
    * @param allowsPartial whether it was started with {@code --cache-restore-partial}

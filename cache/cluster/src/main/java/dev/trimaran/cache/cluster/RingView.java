@@ -122,7 +122,10 @@ public final class RingView {
     });
   }
 
-  /** A reachable primary stops serving if it has no quorum and cannot shrink its in-sync set. */
+  /**
+   * A reachable primary stops serving if it has no quorum and cannot shrink its in-sync replica
+   * set.
+   */
   private boolean lacksQuorum(Row row) {
     long alive = row.inSync().stream().filter(member -> !isDown(member)).count();
     return alive < Row.quorum(row.inSync()) && !missingVoterMajority().isEmpty();
@@ -165,7 +168,7 @@ public final class RingView {
             < Math.max(1, table().planned(vnode).size()));
   }
 
-  /** Returns the virtual nodes whose primary or in-sync set differs from the plan. */
+  /** Returns the virtual nodes whose primary or in-sync replica set differs from the plan. */
   public List<Integer> moving() {
     return vnodes(vnode -> !isAsPlanned(vnode));
   }

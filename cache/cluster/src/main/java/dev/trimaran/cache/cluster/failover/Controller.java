@@ -178,7 +178,9 @@ public final class Controller {
       case INTACT -> {}
       case RESTORED ->
           notices.info(
-              "virtual nodes " + vnodes + " reopen from a replica of their last in-sync set");
+              "virtual nodes "
+                  + vnodes
+                  + " reopen from a replica of their last in-sync replica set");
       case OUTDATED ->
           notices.warn(
               "too few in-sync replicas of virtual nodes "

@@ -41,12 +41,12 @@ import org.jspecify.annotations.Nullable;
  *       acknowledged write.
  *   <li>Give a reachable primary a moment to answer, and prefer it. Otherwise one broken link would
  *       move a healthy primary.
- *   <li>Look beyond the in-sync set only when its unfenced members cannot form a quorum. Otherwise
- *       two primaries could acknowledge writes on the two sides of a network partition.
+ *   <li>Look beyond the in-sync replica set only when its unfenced members cannot form a quorum.
+ *       Otherwise two primaries could acknowledge writes on the two sides of a network partition.
  *   <li>Wait for a node that is loading a replica that may be needed. Otherwise the smallest files,
  *       which load first, would win.
- *   <li>If an up-to-date replica from the in-sync set is present, wait only briefly for absent
- *       nodes. Otherwise one dead machine would keep intact data unavailable.
+ *   <li>If an up-to-date replica from the in-sync replica set is present, wait only briefly for
+ *       absent nodes. Otherwise one dead machine would keep intact data unavailable.
  *   <li>Without such a replica, wait indefinitely for each absent node that may have data on disk,
  *       until an operator declares it lost. Otherwise a late node would find its only copy replaced
  *       by an empty or outdated replica.
@@ -75,11 +75,14 @@ final class Failover {
     DECIDED
   }
 
-  /** What a decision means for the data. */
+  /** The effect of a decision on the data. */
   enum Outcome {
     /** An in-sync replica takes over, or a new cluster opens. Nothing is lost. */
     INTACT,
-    /** The in-sync set has restarted, and enough of its members still have a complete replica. */
+    /**
+     * The in-sync replica set has restarted, and enough of its members still have a complete
+     * replica.
+     */
     RESTORED,
     /** The best remaining replica may lack acknowledged writes. */
     OUTDATED,
@@ -257,7 +260,7 @@ final class Failover {
     return isPartOfDataMissing || !hasWaited(LONG_WAIT_TIMEOUTS);
   }
 
-  /** Starts a new in-sync set with the best complete replica, or else with an empty one. */
+  /** Starts a new in-sync replica set with the best complete replica, or else with an empty one. */
   private void recover() {
     List<Member> complete = answered().stream().filter(this::isComplete).toList();
     String planned = peers.table().planned(vnode).getFirst();
@@ -289,7 +292,10 @@ final class Failover {
     return List.copyOf(names);
   }
 
-  /** Rule 2. Among equal replicas, prefers members of the in-sync set and then the named node. */
+  /**
+   * Rule 2. Among equal replicas, prefers members of the in-sync replica set and then the named
+   * node.
+   */
   private Member mostAdvanced(List<Member> candidates, String preferred) {
     if (peers.rules().has(ClusterBug.ANY_MEMBER_TAKES_OVER)) {
       return candidates.getLast();
@@ -327,7 +333,7 @@ final class Failover {
         && peers.now() - reportedMs < LOADING_TIMEOUTS * peers.rules().timeoutMs();
   }
 
-  /** Returns whether the in-sync set names this or an earlier incarnation of the node. */
+  /** Returns whether the in-sync replica set names this or an earlier incarnation of the node. */
   private boolean wasInSync(Member member) {
     return row.inSync().stream().anyMatch(inSync -> inSync.node().equals(member.node()));
   }

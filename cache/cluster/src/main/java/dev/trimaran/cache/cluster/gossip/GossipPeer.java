@@ -3,7 +3,7 @@ package dev.trimaran.cache.cluster.gossip;
 import dev.trimaran.cache.cluster.gossip.Gossip.Health;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Metadata;
 
-/** What this member knows about another member. */
+/** The state of another member, as this member knows it. */
 final class GossipPeer {
 
   final int run;

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next step from a virtual node's current in-sync set toward the members that {@link
- * ReplicaPlacement} wants. The first rule that applies wins.
+ * Chooses the next step from a virtual node's current in-sync replica set toward the members that
+ * {@link ReplicaPlacement} wants. The first rule that applies wins.
  *
  * <ol>
  *   <li>Remove members that have failed, lag behind or need their memory back. Writes would
@@ -34,7 +34,10 @@ final class InSyncPolicy {
     this.admissions = admissions;
   }
 
-  /** Returns the next in-sync set under rules 1 to 4, or null if the set should stay as it is. */
+  /**
+   * Returns the next in-sync replica set under rules 1 to 4, or null if the set should stay as it
+   * is.
+   */
   @Nullable List<Member> nextSet(Primary primary, List<Member> wanted) {
     List<Member> set = primary.row().inSync();
     List<Member> healthy =

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@link ReplicaStreams} processes acknowledgements and drives resyncs;
  *   <li>{@link Redundancy} decides where replicas should be;
- *   <li>{@link Reconfiguration} changes in-sync sets and hands the role over;
+ *   <li>{@link Reconfiguration} changes in-sync replica sets and hands the role over;
  *   <li>{@link AntiEntropy} verifies that replicas equal their primary.
  * </ul>
  */

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A new primary serves nothing until the <i>barrier</i>, the first version of its epoch, is
  *       on a quorum. Until then a failover can still discard the writes that it has inherited (as
  *       in section 5.4.2 of the Raft paper).
- *   <li>While a change of the in-sync set is pending, a quorum must be reached in both the old and
- *       the new set, because a failover may find either set in the table.
+ *   <li>While a change of the in-sync replica set is pending, a quorum must be reached in both the
+ *       old and the new set, because a failover may find either set in the table.
  *   <li>Replicas are identified by incarnation, not by node name. A restarted process has lost what
  *       its predecessor acknowledged.
  *   <li>A primary serves only while a quorum has answered a probe that was sent within the last two
@@ -61,7 +61,10 @@ public final class Primary {
   /** A handover to {@code successor} that started at {@code startedMs}. */
   record Handover(Member successor, long startedMs) {}
 
-  /** A pending change of the in-sync set, whose quorum must first have {@code requiredVersion}. */
+  /**
+   * A pending change of the in-sync replica set, whose quorum must first have {@code
+   * requiredVersion}.
+   */
   record SetChange(List<Member> members, long requiredVersion) {}
 
   /** A row that was last proposed at {@code sentMs}. It is repeated until the row changes. */
@@ -150,7 +153,7 @@ public final class Primary {
         && peers.now() - Stamps.ms(confirmed) < 2 * peers.rules().timeoutMs();
   }
 
-  /** Returns whether the in-sync set is smaller than {@code min-copies}. */
+  /** Returns whether the in-sync replica set is smaller than {@code min-copies}. */
   public boolean lacksReplicas() {
     return row.inSync().size() < peers.rules().minCopies();
   }
@@ -271,7 +274,9 @@ public final class Primary {
     handover = null;
   }
 
-  /** Sets the pending change of the in-sync set, or cancels it if {@code members} is null. */
+  /**
+   * Sets the pending change of the in-sync replica set, or cancels it if {@code members} is null.
+   */
   void changeSetTo(@Nullable List<Member> members) {
     if (members == null) {
       setChange = null;
@@ -327,7 +332,7 @@ public final class Primary {
     return null;
   }
 
-  /** Returns whether a member belongs to the in-sync set or to the pending set. */
+  /** Returns whether a member belongs to the in-sync replica set or to the pending set. */
   boolean counts(Member member) {
     return row.inSync().contains(member)
         || (setChange != null && setChange.members().contains(member));
@@ -410,7 +415,7 @@ public final class Primary {
         "a primary has a successor exactly while it hands over");
     Checks.that(
         setChange == null || setChange.members().contains(peers.self()),
-        "a primary cannot remove itself from the in-sync set");
+        "a primary cannot remove itself from the in-sync replica set");
     if (!isClosed()) {
       Checks.that(onQuorum <= last(), "a quorum cannot be ahead of the primary", onQuorum, last());
       Checks.that(

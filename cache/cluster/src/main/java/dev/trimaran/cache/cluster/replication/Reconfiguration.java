@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>A virtual node has at most one proposal at a time, which is repeated until the row changes.
  *       A proposal that seems lost may still be committed, so it cannot be withdrawn.
- *   <li>A new in-sync set is proposed only when a quorum of that set has the barrier and every
- *       acknowledged write. A failover in the new set would otherwise lose writes.
+ *   <li>A new in-sync replica set is proposed only when a quorum of that set has the barrier and
+ *       every acknowledged write. A failover in the new set would otherwise lose writes.
  *   <li>A handover is proposed only when the successor has every write, and the epoch is closed at
  *       that moment. No write is lost, and two primaries never serve at once.
  *   <li>A fenced primary proposes itself for the next epoch, so that an abandoned failover does not
  *       block the virtual node. This is safe while the row still names it, because it then has
  *       every acknowledged write. It does the same before the positions of its epoch run out.
- *   <li>A replica is dropped only when it is outside the in-sync set and this primary is serving.
- *       It might otherwise be the only replica of some write.
+ *   <li>A replica is dropped only when it is outside the in-sync replica set and this primary is
+ *       serving. It might otherwise be the only replica of some write.
  * </ol>
  */
 final class Reconfiguration {

@@ -38,14 +38,14 @@ import java.util.stream.IntStream;
  *       has as much memory per virtual node as the primary. A cache normally runs at its limit, and
  *       a restarted node could otherwise never regain its share.
  *   <li>A planned replica is also accepted if it adds almost nothing to what this node holds.
- *       Otherwise a full node could not rejoin an in-sync set after a short pause.
+ *       Otherwise a full node could not rejoin an in-sync replica set after a short pause.
  *   <li>The last in-sync replica of a stopping node is always accepted. Evicting some keys costs
  *       less than losing a whole virtual node.
  *   <li>Above 95% of the limit, optional and stale replicas are released until the usage is back at
  *       90%. Until they are gone they do not count toward the limit, so they never cause an
  *       eviction or an OOM error.
- *   <li>Only the primary drops a replica, after removing it from the in-sync set. This node cannot
- *       know whether it holds the only replica of some write.
+ *   <li>Only the primary drops a replica, after removing it from the in-sync replica set. This node
+ *       cannot know whether it holds the only replica of some write.
  *   <li>A released replica is declined for a time that doubles with each release. Together with the
  *       gap between 90% and 95%, this prevents a cycle of resyncs and drops.
  * </ol>

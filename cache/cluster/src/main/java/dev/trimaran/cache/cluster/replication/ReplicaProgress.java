@@ -5,7 +5,7 @@ import dev.trimaran.cache.cluster.link.Peer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a primary knows about one replica in the current epoch.
+ * A primary's record of one replica in the current epoch.
  *
  * <pre>{@code
  *            the backlog covers the gap

@@ -30,9 +30,9 @@ import java.util.SequencedSet;
  *   <li><b>A resync starts only with the token of the current comparison.</b> Otherwise a late
  *       message could take a complete replica back to an earlier version.
  *   <li><b>A replica becomes complete only at the version that ends the resync.</b> A replica that
- *       has skipped a unit or an entry would otherwise join the in-sync set.
+ *       has skipped a unit or an entry would otherwise join the in-sync replica set.
  *   <li><b>A node that is far above its memory limit accepts no data.</b> A replica cannot evict,
- *       so it would run out of memory. It falls behind and leaves the in-sync set instead.
+ *       so it would run out of memory. It falls behind and leaves the in-sync replica set instead.
  * </ol>
  */
 public final class ReplicaReceiver implements Link.Listener {

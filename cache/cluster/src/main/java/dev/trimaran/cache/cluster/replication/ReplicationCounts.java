@@ -1,6 +1,6 @@
 package dev.trimaran.cache.cluster.replication;
 
-/** What a node has counted since its start, for {@code INFO}. */
+/** A node's replication counters since its start, for {@code INFO}. */
 public final class ReplicationCounts {
 
   /** Copies that have caught up from the backlog. */

@@ -1,6 +1,6 @@
 /**
  * Replicates virtual nodes: streams effects, counts acknowledgements, resyncs replicas, and changes
- * in-sync sets.
+ * in-sync replica sets.
  *
  * <pre>{@code
  * engine --> Units --> Link ----------> ReplicaReceiver --> ReplicaStore --> engine
@@ -17,8 +17,8 @@
  *
  * <p>A replica that has fallen behind receives the missing units from the {@link
  * dev.trimaran.cache.cluster.replication.Backlog}. If the backlog no longer has them, the replica
- * leaves the in-sync set and is rebuilt by a {@link dev.trimaran.cache.cluster.replication.Resync}.
- * Data moves between nodes in the same way.
+ * leaves the in-sync replica set and is rebuilt by a {@link
+ * dev.trimaran.cache.cluster.replication.Resync}. Data moves between nodes in the same way.
  *
  * <p>See docs/internals/cache-cluster.md.
  */

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.cluster.routing;
 
 /**
- * What the node that holds a connection knows about the connection's watched keys and queued
- * commands. This determines where {@code EXEC} must run.
+ * The watched keys and queued commands of a connection, as known to the node that holds it. This
+ * determines where {@code EXEC} must run.
  */
 final class OpenTransaction {
 

@@ -4,7 +4,9 @@ import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.model.WireReader;
 import java.util.List;
 
-/** What a proxy client reports about a forwarded request. The ordinal is sent on the wire. */
+/**
+ * The status that a proxy client reports for a forwarded request. The ordinal is sent on the wire.
+ */
 enum ReplyStatus {
   /** The oldest open request has changed nothing, and should be sent to a later primary. */
   RETURNED,

@@ -318,7 +318,7 @@ public final class LocalSettings {
     return changes;
   }
 
-  /** What a command stores in the table. */
+  /** The settings that a command stores in the table. */
   public enum Scope {
     /** Only the users and libraries that differ after the command. */
     CHANGES,

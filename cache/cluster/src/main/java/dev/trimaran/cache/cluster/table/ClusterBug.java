@@ -6,13 +6,16 @@ public enum ClusterBug {
   POSITION_BEFORE_QUORUM,
   /** {@code WAIT} counts the replicas of a new primary, which may lack the client's write. */
   WAIT_IGNORES_FAILOVER,
-  /** A new in-sync set is proposed before a quorum of it has every acknowledged write. */
+  /** A new in-sync replica set is proposed before a quorum of it has every acknowledged write. */
   SET_CHANGED_TOO_EARLY,
-  /** While a change of the in-sync set is pending, a write needs a quorum of the old set only. */
+  /**
+   * While a change of the in-sync replica set is pending, a write needs a quorum of the old set
+   * only.
+   */
   ONLY_OLD_SET_ACKNOWLEDGES,
   /** While a change is pending, a read at level QUORUM needs a quorum of the old set only. */
   ONLY_OLD_SET_CONFIRMS,
-  /** A replica is resynced while it is still in the in-sync set. */
+  /** A replica is resynced while it is still in the in-sync replica set. */
   RESYNC_INSIDE_THE_SET,
   /** A new primary serves before its barrier is on a quorum. */
   NO_BARRIER,

@@ -63,7 +63,7 @@ public record OwnershipTable(
         : null;
   }
 
-  /** Returns whether a member is in the in-sync set of any virtual node. */
+  /** Returns whether a member is in the in-sync replica set of any virtual node. */
   public boolean isInAnySet(Member member) {
     return rows.stream().anyMatch(row -> row.inSync().contains(member));
   }

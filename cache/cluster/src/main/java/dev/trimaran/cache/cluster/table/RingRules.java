@@ -5,7 +5,8 @@ import java.util.Set;
 /**
  * The replication settings of one node.
  *
- * @param minCopies the smallest in-sync set that may acknowledge a write at level QUORUM or ALL
+ * @param minCopies the smallest in-sync replica set that may acknowledge a write at level QUORUM or
+ *     ALL
  * @param timeoutMs the failure timeout, after which an unresponsive node is replaced; a primary
  *     that no replica has answered for twice as long stops serving
  * @param moveBytesPerSecond the maximum rate at which resyncs send data

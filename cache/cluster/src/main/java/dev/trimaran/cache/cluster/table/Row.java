@@ -4,7 +4,7 @@ import dev.trimaran.base.Checks;
 import java.util.List;
 
 /**
- * The primary and the in-sync set of one virtual node.
+ * The primary and the in-sync replica set of one virtual node.
  *
  * @param version increases with each change of this row
  * @param epoch increases whenever a primary is appointed; 0 before the first primary
@@ -31,12 +31,12 @@ public record Row(long version, int epoch, Member primary, List<Member> inSync) 
     return inSync.size() - quorum(inSync) + 1;
   }
 
-  /** Returns the next row, with another in-sync set in the same epoch. */
+  /** Returns the next row, with another in-sync replica set in the same epoch. */
   public Row withSet(List<Member> set) {
     return new Row(version + 1, epoch, primary, set);
   }
 
-  /** Returns the next row, with the same in-sync set in the next epoch. */
+  /** Returns the next row, with the same in-sync replica set in the next epoch. */
   public Row withPrimary(Member next) {
     return new Row(version + 1, epoch + 1, next, inSync);
   }

@@ -21,7 +21,7 @@ public sealed interface TableCommand {
   /** Sets the state of a node, unless the node has restarted since. */
   record SetState(Member member, RingNode.State state) implements TableCommand {}
 
-  /** Removes a node that is in no in-sync set and has no share of the data. */
+  /** Removes a node that is in no in-sync replica set and has no share of the data. */
   record Forget(Member member) implements TableCommand {}
 
   /**

@@ -2,7 +2,7 @@
  * The ownership table, which assigns virtual nodes to nodes, and the algorithm that plans it.
  *
  * <pre>{@code
- * key --CRC16--> slot 0..16383 --> virtual node --> Row: epoch, primary, in-sync set
+ * key --CRC16--> slot 0..16383 --> virtual node --> Row: epoch, primary, in-sync replica set
  *                                               \-> plan: the nodes that should store it
  * }</pre>
  *

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A change of the in-sync set takes three steps: ask, the table accepts, the primary learns. */
+/**
+ * A change of the in-sync replica set takes three steps: ask, the table accepts, the primary
+ * learns.
+ */
 final class SetRules {
 
   private SetRules() {}

@@ -2,7 +2,7 @@
  * A model of the replication protocol for one virtual node, small enough for an exhaustive search.
  *
  * <pre>
- *              ownership table: epoch, primary, in-sync set
+ *              ownership table: epoch, primary, in-sync replica set
  *               ^    |                      ^
  *     proposes  |    | reads                | appoints the most advanced replica
  *               |    v                      |
@@ -15,8 +15,8 @@
  *
  * <p>Safety depends on quorum intersection. A write is acknowledged when a quorum of the in-sync
  * set has stored it. A failover fences at least one member of every quorum, and appoints the most
- * advanced fenced member. All other rules preserve that intersection while in-sync sets change,
- * processes restart and frames are delayed.
+ * advanced fenced member. All other rules preserve that intersection while in-sync replica sets
+ * change, processes restart and frames are delayed.
  *
  * <p>A {@code ModelState} is immutable, and a rule yields all steps that are possible in a state.
  * Read the rules in this order: {@code WritingRules}, {@code FailoverRules}, {@code SetRules},

@@ -6,8 +6,8 @@ import dev.trimaran.cache.core.commands.server.NodeTotals;
 import dev.trimaran.cache.core.model.CommandErrors;
 
 /**
- * What the clients of one engine are doing. A cluster reads this on every node, so that commands
- * such as {@code PUBSUB}, {@code MONITOR} and {@code INFO} can describe the whole cluster.
+ * The activity of one engine's clients. A cluster reads this on every node, so that commands such
+ * as {@code PUBSUB}, {@code MONITOR} and {@code INFO} can describe the whole cluster.
  */
 public final class NodeActivity {
 

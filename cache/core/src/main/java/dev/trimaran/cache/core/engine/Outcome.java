@@ -1,6 +1,6 @@
 package dev.trimaran.cache.core.engine;
 
-/** What the engine did with a request. */
+/** The result of passing a request to the engine. */
 public enum Outcome {
   /** The command ran to completion without an error. */
   SUCCEEDED,

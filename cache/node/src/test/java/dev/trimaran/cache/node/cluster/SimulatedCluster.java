@@ -299,7 +299,10 @@ final class SimulatedCluster {
     for (int tenths = 0; !unsettled().isEmpty(); tenths++) {
       if (tenths == MAX_SETTLE_SECONDS * 10) {
         throw new AssertionError(
-            "all in-sync sets become complete again, but: " + unsettled() + " in " + table.now);
+            "all in-sync replica sets become complete again, but: "
+                + unsettled()
+                + " in "
+                + table.now);
       }
       simulation.run(Duration.ofMillis(100));
     }
