@@ -7,6 +7,7 @@ import dev.trimaran.server.cluster.TestProgram;
 import java.io.IOException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +36,7 @@ class DifferentialIT {
 
   /** The test itself is deterministic: no difference where there can be none. */
   @Test
+  @Tag("long")
   void etcdDoesNotDifferFromItself() throws IOException {
     compare(TestProgram.etcd(), 1, SEED, OPERATIONS);
   }
@@ -46,6 +48,7 @@ class DifferentialIT {
   }
 
   @Test
+  @Tag("long")
   void threeNodesAnswerAsEtcdDoesWhicheverIsAsked() throws IOException {
     compare(ours(), 3, SEED + 1_000, OPERATIONS);
   }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +69,8 @@ final class ClusterDifferentialIT {
 
   /** Reads with QUORUM let the copy compare the versions of their keys. */
   @Test
-  void everyCommandLeavesTheCopyAsItLeavesThePrimary() throws IOException {
+  @Tag("long")
+  void everyCommandLeavesTheReplicaAsItLeavesThePrimary() throws IOException {
     Sequences sequences =
         new Sequences(Stream.concat(OF_VALUES.stream(), Stream.of("keys")).toList());
     try (RunningCluster cluster = RunningCluster.start(1)) {

@@ -83,6 +83,7 @@ final class RedisDifferentialIT {
    */
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
+  @Tag("long")
   void everyOtherFamilyIsAnsweredAsRedisDoes(int resp) throws Exception {
     List<String> others =
         CommandGrammar.FAMILIES.stream().filter(family -> !FAMILIES.contains(family)).toList();
