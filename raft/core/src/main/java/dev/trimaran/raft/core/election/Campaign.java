@@ -1,6 +1,7 @@
 package dev.trimaran.raft.core.election;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.quorum.VoteResult;
 import dev.trimaran.raft.core.role.PreCandidate;
@@ -55,8 +56,20 @@ public final class Campaign {
   }
 
   private static boolean mayCampaign(CoreState state) {
-    return state.membership().current().isVoter(state.self())
+    return (state.membership().current().isVoter(state.self()) || isDemotionUncommitted(state))
         && !state.incomingSnapshot().isInstalling();
+  }
+
+  /**
+   * Returns whether this node was a voter until a configuration that may still be uncommitted. The
+   * new voters may lack that entry and still need this node's vote, which they cannot get with a
+   * shorter log. Only this node can then win, although its own vote does not count (dissertation,
+   * section 4.2.2).
+   */
+  private static boolean isDemotionUncommitted(CoreState state) {
+    return !state.isConfigurationCommitted()
+        && state.membership().previous().isVoter(state.self())
+        && !state.hasBug(MembershipBug.DEMOTED_VOTER_NEVER_STANDS);
   }
 
   private static void requestVotes(CoreState state, long term, boolean pre, boolean transfer) {

@@ -69,6 +69,7 @@ final class Dispatch {
   }
 
   private static void onVoteResponse(CoreState state, NodeId from, Message.VoteResponse vote) {
+    Rejoin.onVoteResponse(state, from);
     if (Votes.onResponse(state, from, vote)) {
       Replication.becomeLeader(state);
     }

@@ -4,6 +4,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.election.LeadershipTransfer;
 import dev.trimaran.raft.core.election.Timeouts;
+import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
@@ -19,6 +20,7 @@ import dev.trimaran.raft.core.read.FollowerReads;
 import dev.trimaran.raft.core.read.LeaderReads;
 import dev.trimaran.raft.core.replication.CommitRule;
 import dev.trimaran.raft.core.replication.ProposalHandler;
+import dev.trimaran.raft.core.replication.Reconfiguration;
 import dev.trimaran.raft.core.replication.Replication;
 import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.snapshot.LogCompaction;
@@ -78,6 +80,18 @@ public final class RaftCore implements Consensus {
     return state.takeEffects();
   }
 
+  @Override
+  public List<Effect> changeMembers(View seen, Configuration target) {
+    Reconfiguration.begin(state, seen, target);
+    flush();
+    return state.takeEffects();
+  }
+
+  /** Enables a deliberate bug, so that a test can verify that it detects the bug. Internal. */
+  public void plant(MembershipBug bug) {
+    state.plant(bug);
+  }
+
   private void dispatch(Input input) {
     switch (input) {
       case Input.Tick _ -> tick();
@@ -110,8 +124,10 @@ public final class RaftCore implements Consensus {
   }
 
   private void flush() {
+    Reconfiguration.leaveJoint(state);
     LeaderReads.flush(state);
     Replication.flush(state);
+    Reconfiguration.stepDownIfDemoted(state);
     FollowerReads.flush(state);
     LeadershipTransfer.flush(state);
     SnapshotReceiving.flush(state);

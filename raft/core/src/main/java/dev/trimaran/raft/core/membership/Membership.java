@@ -34,6 +34,33 @@ public final class Membership {
     return configurations.getLast().configuration();
   }
 
+  /** Returns the index of the entry or snapshot that contains the current configuration. */
+  public long index() {
+    return configurations.getLast().index();
+  }
+
+  /**
+   * Returns the configuration in effect at {@code index}, which must not precede the latest
+   * snapshot.
+   */
+  public Configuration at(long index) {
+    Configuration found = configurations.getFirst().configuration();
+    for (IndexedConfiguration each : configurations) {
+      if (each.index() <= index) {
+        found = each.configuration();
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns the configuration before the current one. Call this method only while the current
+   * configuration is uncommitted, because compaction may discard the previous one afterwards.
+   */
+  public Configuration previous() {
+    return at(index() - 1);
+  }
+
   public Quorum quorum() {
     return quorum;
   }

@@ -18,7 +18,8 @@
  * taken.
  *
  * <p>{@link dev.trimaran.raft.core.quorum.Quorum} computes majorities for the current
- * configuration. See {@code docs/internals/consensus.md}.
+ * configuration, and {@code replication.Reconfiguration} lists the rules for changing it. See
+ * {@code docs/internals/consensus.md}.
  */
 @NullMarked
 package dev.trimaran.raft.core.membership;

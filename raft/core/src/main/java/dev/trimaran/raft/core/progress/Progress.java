@@ -40,6 +40,12 @@ public final class Progress {
 
   private long fetchedTerm;
 
+  /** Ticks since the last response; the maximum if there was none on the current connection. */
+  private int silentTicks = Integer.MAX_VALUE;
+
+  /** The index of the follower's barrier until it confirms that it has rejoined, otherwise 0. */
+  private long rejoinBarrier;
+
   public Progress(long next, RaftLimits limits) {
     this.next = next;
     inflight = new Inflight(limits.maxInflightMessages(), limits.maxInflightBytes());
@@ -186,6 +192,7 @@ public final class Progress {
    * leader starts probing at the next heartbeat.
    */
   public void connectionLost() {
+    silentTicks = Integer.MAX_VALUE;
     if (state == ProgressState.REPLICATE) {
       becomeProbe(match + 1);
       probeSent = true;
@@ -236,6 +243,37 @@ public final class Progress {
 
   public void markActive() {
     active = true;
+    silentTicks = 0;
+  }
+
+  /** Counts one tick toward {@link #hasRespondedWithin}. */
+  public void tickSilence() {
+    if (silentTicks < Integer.MAX_VALUE) {
+      silentTicks++;
+    }
+  }
+
+  public boolean hasRespondedWithin(int ticks) {
+    return silentTicks < ticks;
+  }
+
+  /** Records that the follower does not vote until it has stored the entry at {@code barrier}. */
+  public void startRejoin(long barrier) {
+    rejoinBarrier = barrier;
+  }
+
+  /** Returns whether the follower has begun to rejoin and has not yet confirmed the end. */
+  public boolean isRejoining() {
+    return rejoinBarrier != 0;
+  }
+
+  /** Returns whether a rejoining follower has stored its barrier and was sent its commit. */
+  public boolean mayHaveRejoined() {
+    return isRejoining() && match >= rejoinBarrier && commitSent >= rejoinBarrier;
+  }
+
+  public void finishRejoin() {
+    rejoinBarrier = 0;
   }
 
   public void clearActive() {

@@ -71,9 +71,13 @@ public final class LeaderReads {
    */
   public static void onEcho(CoreState state, NodeId from, long context) {
     Leader leader = state.leaderState();
-    if (leader == null || !leader.reads().recordEcho(from, context)) {
-      return;
+    if (leader != null && leader.reads().recordEcho(from, context)) {
+      completeIfConfirmed(state, leader);
     }
+  }
+
+  /** Completes the reads of the current round, if any, once a quorum has echoed the round. */
+  public static void completeIfConfirmed(CoreState state, Leader leader) {
     ReadRounds reads = leader.reads();
     boolean confirmed =
         state

@@ -1,9 +1,17 @@
 package dev.trimaran.raft.core.replication;
 
+import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.log.RaftLog;
+import dev.trimaran.raft.core.membership.MembershipBug;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.PlantedBug;
+import dev.trimaran.raft.core.progress.Progress;
+import dev.trimaran.raft.core.quorum.Quorum;
 import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.state.CoreState;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.function.ToLongFunction;
 
 /**
  * The commit rule (Raft paper, sections 5.3 and 5.4.2). A leader commits an entry of its own term
@@ -41,6 +49,10 @@ public final class CommitRule {
     RaftLog log = state.log();
     long durable = log.durable();
     long index = state.quorum().reachedIndex(node -> leader.match(node, durable));
+    if (state.hasBug(MembershipBug.LEAVING_LEADER_COUNTS_ITSELF)
+        || state.hasBug(MembershipBug.REJOINING_COUNTS_AS_OUTGOING)) {
+      index = miscountedIndex(state, leader);
+    }
     boolean ownTerm =
         index >= leader.termStartIndex()
             || state.hasBug(PlantedBug.COMMIT_EARLIER_TERM_BY_COUNTING);
@@ -49,5 +61,29 @@ public final class CommitRule {
     }
     log.commitTo(index);
     leader.onCommitted(index);
+  }
+
+  /** Returns the index that a quorum seems to have reached under a planted bug. */
+  private static long miscountedIndex(CoreState state, Leader leader) {
+    Configuration current = state.membership().current();
+    long durable = state.log().durable();
+    ToLongFunction<NodeId> match = node -> leader.match(node, durable);
+    if (state.hasBug(MembershipBug.LEAVING_LEADER_COUNTS_ITSELF) && !leader.isVoter()) {
+      NodeId slowest = Collections.min(current.voters(), Comparator.comparingLong(match));
+      return state
+          .quorum()
+          .reachedIndex(node -> node.equals(slowest) ? durable : match.applyAsLong(node));
+    }
+    if (state.hasBug(MembershipBug.REJOINING_COUNTS_AS_OUTGOING) && current.joint()) {
+      ToLongFunction<NodeId> unfiltered =
+          node -> {
+            Progress progress = leader.follower(node);
+            return progress == null ? match.applyAsLong(node) : progress.match();
+          };
+      return Math.min(
+          Quorum.of(Configuration.of(current.voters())).reachedIndex(match),
+          Quorum.of(Configuration.of(current.outgoing())).reachedIndex(unfiltered));
+    }
+    return state.quorum().reachedIndex(match);
   }
 }

@@ -38,15 +38,20 @@ public final class Replication {
     }
     if (leader.tickHeartbeat(state.limits().heartbeatTicks())) {
       leader.followers().values().forEach(Progress::heartbeatTick);
+      Rejoin.requestConfirmations(state, leader);
       PendingTransfer transfer = state.transfer();
       if (transfer != null) {
         transfer.allowResend();
       }
     }
+    if (state.isConfigurationCommitted()) {
+      leader.tickRemoved(state.limits().electionTicks());
+    }
     int timeout = (int) Math.min(4L * state.limits().heartbeatTicks(), Integer.MAX_VALUE);
     leader
         .followers()
         .forEach((id, progress) -> {
+          progress.tickSilence();
           if (progress.snapshotTick(timeout)) {
             requestChunk(state, id, progress);
           }

@@ -21,9 +21,10 @@
  * with the first entry of the current term.
  *
  * <p>If a follower is too far behind, the leader sends it a snapshot. If the log is configured
- * never to be compacted, the leader instead sends the missing entries from its disk. A voter that
- * has lost its log follows the protocol in {@link dev.trimaran.raft.core.replication.Rejoin}. See
- * {@code docs/internals/consensus.md}.
+ * never to be compacted, the leader instead sends the missing entries from its disk. A member that
+ * has lost its log follows the protocol in {@link dev.trimaran.raft.core.replication.Rejoin}, and
+ * {@link dev.trimaran.raft.core.replication.Reconfiguration} changes the members. See {@code
+ * docs/internals/consensus.md}.
  */
 @NullMarked
 package dev.trimaran.raft.core.replication;

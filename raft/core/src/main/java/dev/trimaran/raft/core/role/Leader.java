@@ -9,6 +9,7 @@ import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.core.progress.Progress;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The state of a leader: the progress of its followers, its pending reads, and its timers for
  * sending heartbeats and for checking that a quorum still responds (check-quorum).
  *
- * <p>The leader also tracks rejoining voters, which are voters that have lost their log. For each
- * rejoining voter, the leader appends an empty log entry called a barrier. The voter does not count
- * toward a quorum until the other voters have committed that entry.
+ * <p>The leader also tracks rejoining members, which are members that have lost their log. For each
+ * rejoining member, the leader appends an empty log entry called a barrier. The member does not
+ * count toward a quorum until the other voters have committed that entry.
  */
 public final class Leader implements RoleState {
 
@@ -27,6 +28,10 @@ public final class Leader implements RoleState {
   private final Map<NodeId, Progress> followers = new TreeMap<>();
   private final Map<NodeId, Long> barriers = new TreeMap<>();
   private final ReadRounds reads = new ReadRounds();
+  private Set<NodeId> members = Set.of();
+  private boolean voter;
+  private boolean handoverAttempted;
+  private int removedTicks;
   private boolean heartbeatDue;
   private int heartbeatTicks;
   private int quorumTicks;
@@ -57,15 +62,46 @@ public final class Leader implements RoleState {
 
   /**
    * Adopts a membership configuration. Replication to each new member starts at index {@code next}.
-   * Members that are no longer in the configuration are dropped.
+   * Removed members remain followers until {@link #tickRemoved} drops them.
    */
   public void configure(Configuration configuration, long next, RaftLimits limits) {
-    followers.keySet().retainAll(configuration.members());
-    for (NodeId member : configuration.members()) {
-      if (!member.equals(self)) {
-        followers.computeIfAbsent(member, id -> new Progress(next, limits));
+    Set<NodeId> previous = members;
+    members = configuration.members();
+    voter = configuration.isVoter(self);
+    removedTicks = 0;
+    for (NodeId member : members) {
+      if (!member.equals(self) && !previous.contains(member)) {
+        followers.put(member, new Progress(next, limits));
       }
     }
+  }
+
+  /**
+   * Counts one tick during which the configuration is committed, and drops the removed members
+   * after {@code limit} such ticks. Until then they receive the log, so that they learn that their
+   * removal is committed and stop standing for election.
+   */
+  public void tickRemoved(int limit) {
+    if (removedTicks < limit && ++removedTicks == limit) {
+      followers.keySet().retainAll(members);
+    }
+  }
+
+  /** Returns whether {@code node} is a voter or a learner in the current configuration. */
+  public boolean isMember(NodeId node) {
+    return members.contains(node);
+  }
+
+  /** Returns false if this leader has appended its own demotion or removal. */
+  public boolean isVoter() {
+    return voter;
+  }
+
+  /** Returns true only once: a leaving leader makes a single attempt to transfer leadership. */
+  public boolean takeHandoverAttempt() {
+    boolean first = !handoverAttempted;
+    handoverAttempted = true;
+    return first;
   }
 
   public Map<NodeId, Progress> followers() {
@@ -94,7 +130,8 @@ public final class Leader implements RoleState {
 
   /**
    * Returns the highest index that {@code node} is known to have stored, for the purpose of
-   * committing entries. Returns {@code durable} for the leader itself, and 0 for a rejoining voter.
+   * committing entries. Returns {@code durable} for the leader itself, and 0 for a rejoining
+   * member.
    */
   public long match(NodeId node, long durable) {
     if (node.equals(self)) {
@@ -105,29 +142,31 @@ public final class Leader implements RoleState {
   }
 
   /**
-   * Returns whether {@code node} counts toward a quorum. A rejoining voter does not count until its
-   * barrier is committed.
+   * Returns whether {@code node} counts toward a quorum. A rejoining member does not count until
+   * its barrier is committed.
    */
   public boolean countsTowardQuorum(NodeId node) {
     return !barriers.containsKey(node);
   }
 
-  /** Returns the index of the uncommitted barrier of a rejoining voter, or 0 if there is none. */
+  /** Returns the index of the uncommitted barrier of a rejoining member, or 0 if there is none. */
   public long barrier(NodeId node) {
     return barriers.getOrDefault(node, 0L);
   }
 
   /**
-   * Resets the progress of a voter that has lost its log, and excludes that voter from quorums
+   * Resets the progress of a member that has lost its log, and excludes that member from quorums
    * until the entry at index {@code barrier} is committed.
    */
   public void startRejoin(NodeId node, long barrier, RaftLimits limits) {
     barriers.put(node, barrier);
-    followers.put(node, new Progress(barrier, limits));
+    var progress = new Progress(barrier, limits);
+    progress.startRejoin(barrier);
+    followers.put(node, progress);
   }
 
   /**
-   * Records a new commit index. Each rejoining voter whose barrier is now committed counts toward
+   * Records a new commit index. Each rejoining member whose barrier is now committed counts toward
    * quorums again.
    */
   public void onCommitted(long index) {

@@ -3,6 +3,7 @@ package dev.trimaran.raft.core.snapshot;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.log.RaftLog;
+import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
@@ -109,7 +110,10 @@ public final class SnapshotReceiving {
     NodeId leader = incomingSnapshot.leader();
     incomingSnapshot.end();
     state.log().reset(meta);
-    state.membership().reset(meta.index(), meta.configuration());
+    boolean keepOld = state.hasBug(MembershipBug.SURVIVES_SNAPSHOT);
+    state
+        .membership()
+        .reset(meta.index(), keepOld ? state.membership().current() : meta.configuration());
     if (leader != null) {
       state.sendWhenTermDurable(leader, response(state, meta.index(), 0, true));
     }

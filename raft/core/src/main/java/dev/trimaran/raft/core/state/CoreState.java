@@ -5,6 +5,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.raft.core.membership.Membership;
+import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
@@ -45,6 +46,7 @@ public final class CoreState {
   private RoleState role;
   private @Nullable PendingTransfer transfer;
   private long readContext;
+  private @Nullable MembershipBug membershipBug;
 
   public CoreState(
       NodeId self,
@@ -103,7 +105,15 @@ public final class CoreState {
   }
 
   public Quorum quorum() {
+    if (hasBug(MembershipBug.IN_FORCE_AT_COMMIT)) {
+      return Quorum.of(membership.at(log.knownCommit()));
+    }
     return membership.quorum();
+  }
+
+  /** Returns whether this node knows that its current configuration is committed. */
+  public boolean isConfigurationCommitted() {
+    return membership.index() <= log.knownCommit();
   }
 
   public EffectQueue out() {
@@ -145,6 +155,14 @@ public final class CoreState {
 
   public boolean hasBug(PlantedBug bug) {
     return bugs.contains(bug);
+  }
+
+  public boolean hasBug(MembershipBug bug) {
+    return membershipBug == bug;
+  }
+
+  public void plant(MembershipBug bug) {
+    membershipBug = bug;
   }
 
   /**
@@ -200,7 +218,11 @@ public final class CoreState {
 
   public void truncateFrom(long index) {
     log.truncateFrom(index);
+    Configuration truncated = membership.current();
     membership.truncatedFrom(index);
+    if (hasBug(MembershipBug.SURVIVES_TRUNCATION)) {
+      membership.reset(index - 1, truncated);
+    }
   }
 
   /**

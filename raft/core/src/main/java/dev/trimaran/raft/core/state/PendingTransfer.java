@@ -11,12 +11,28 @@ public final class PendingTransfer {
 
   private final long id;
   private final NodeId target;
+  private final boolean requested;
   private int ticks;
   private boolean timeoutNowSent;
 
   public PendingTransfer(long id, NodeId target) {
+    this(id, target, true);
+  }
+
+  private PendingTransfer(long id, NodeId target, boolean requested) {
     this.id = id;
     this.target = target;
+    this.requested = requested;
+  }
+
+  /** Returns a transfer that a leader starts by itself because it is about to be demoted. */
+  public static PendingTransfer forLeavingLeader(NodeId target) {
+    return new PendingTransfer(0, target, false);
+  }
+
+  /** Returns whether a caller requested this transfer and is waiting for the result. */
+  public boolean isRequested() {
+    return requested;
   }
 
   public long id() {

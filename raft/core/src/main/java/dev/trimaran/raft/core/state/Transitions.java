@@ -63,6 +63,10 @@ public final class Transitions {
     state.incomingSnapshot().end();
     long last = state.log().lastIndex();
     var leader = new Leader(state.self(), last + 1);
+    if (!state.isConfigurationCommitted()) {
+      // Members that the uncommitted configuration removes should still learn of their removal.
+      leader.configure(state.membership().previous(), last + 1, state.limits());
+    }
     leader.configure(state.membership().current(), last + 1, state.limits());
     state.role(leader);
     finishTransferIfLeaderKnown(state);
@@ -84,7 +88,9 @@ public final class Transitions {
 
   public static void endTransfer(
       CoreState state, PendingTransfer transfer, @Nullable Refusal failure) {
-    state.out().emit(new Effect.TransferEnded(transfer.id(), failure));
+    if (transfer.isRequested()) {
+      state.out().emit(new Effect.TransferEnded(transfer.id(), failure));
+    }
     state.transfer(null);
   }
 
