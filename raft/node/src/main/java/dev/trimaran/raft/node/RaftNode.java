@@ -3,6 +3,8 @@ package dev.trimaran.raft.node;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.model.NodeMetrics;
 import java.io.IOException;
@@ -76,6 +78,41 @@ public interface RaftNode extends AutoCloseable {
    * the target has become leader.
    */
   CompletableFuture<Void> transferLeadership(NodeId target);
+
+  /**
+   * Changes the voters and learners of this group. Must be called on the leader. The future
+   * completes when {@code target} is committed. If {@code target} is the current configuration,
+   * nothing is appended, and the call succeeds only if that configuration is committed.
+   *
+   * <p>To add a voter, start the new node with the group's first voters in its configuration, and
+   * add it as a learner. Make it a voter once {@link #readIndex} has completed on the new node,
+   * which shows that it has caught up. A leader may demote or remove itself; it then transfers
+   * leadership to one of the new voters. Never reuse the ID of a removed node.
+   *
+   * <p>This method changes one group and does not give the network the addresses of new nodes.
+   * {@link Membership} does both for all groups of a cluster; do not combine it with this method.
+   *
+   * @param seen the {@link #view} on which the caller based its decision. The change is rejected if
+   *     the term or the configuration has changed since.
+   * @param target the voters and learners that the group should have; not a joint configuration
+   * @return a future that fails with a {@link MemberChangeException} if the change is rejected or
+   *     does not finish within the proposal timeout, and with a {@link RaftException} if the node
+   *     stops
+   */
+  default CompletableFuture<Void> changeMembers(View seen, Configuration target) {
+    return CompletableFuture.failedFuture(
+        new MemberChangeException(
+            MemberChangeException.Reason.UNSUPPORTED,
+            "this implementation of RaftNode cannot change its members; use RaftNode.start"));
+  }
+
+  /**
+   * Returns the latest configuration that this node knows to be committed. The configuration in
+   * {@link #view} may be newer, because a configuration takes effect as soon as it is appended.
+   */
+  default Configuration committedConfiguration() {
+    return view().configuration();
+  }
 
   /** Returns the latest consensus state that the node's event loop has published. */
   View view();

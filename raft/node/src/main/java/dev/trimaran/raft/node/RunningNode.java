@@ -20,6 +20,7 @@ import dev.trimaran.raft.node.requests.Reads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -112,7 +113,7 @@ sealed class RunningNode implements RaftNode permits KeptNode {
   public boolean isCurrent() {
     View view = view();
     return view.role() == Role.LEADER
-        && view.configuration().single()
+        && runtime.driver().isAlone()
         && runtime.applier().appliedTerm() == view.term()
         && !runtime.isStopped();
   }
@@ -122,6 +123,20 @@ sealed class RunningNode implements RaftNode permits KeptNode {
     CompletableFuture<Void> future = new CompletableFuture<>();
     context.inbox().execute(() -> runtime.shutdown().transfer(target, future));
     return failIfStopped(future);
+  }
+
+  @Override
+  public CompletableFuture<Void> changeMembers(View seen, Configuration target) {
+    Objects.requireNonNull(seen, "seen");
+    Objects.requireNonNull(target, "target");
+    CompletableFuture<Void> future = new CompletableFuture<>();
+    context.inbox().execute(() -> runtime.driver().changeMembers(seen, target, future));
+    return failIfStopped(future);
+  }
+
+  @Override
+  public Configuration committedConfiguration() {
+    return runtime.driver().committedConfiguration();
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.trimaran.raft.node.apply;
 
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Poller;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
@@ -131,6 +132,11 @@ public final class Applier implements Poller {
 
   public Inbox<Work> inbox() {
     return inbox;
+  }
+
+  /** Returns the configuration of the recovered state. Call this method before the loops start. */
+  public Configuration initialConfiguration() {
+    return machine.configuration();
   }
 
   /** Returns the applied index. Thread-safe. */

@@ -43,6 +43,11 @@ public final class ReplicatedState {
     this.sessions = new SessionTable<>(SessionLimits.DEFAULT);
   }
 
+  /** Returns the configuration in effect at the last applied entry. */
+  Configuration configuration() {
+    return configuration;
+  }
+
   /** Returns the index of the last applied entry. */
   public long index() {
     return index;

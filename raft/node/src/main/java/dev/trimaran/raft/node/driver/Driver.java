@@ -3,12 +3,15 @@ package dev.trimaran.raft.node.driver;
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Poller;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Proposal;
+import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.admission.Admission;
@@ -29,6 +32,7 @@ import dev.trimaran.raft.node.wire.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +81,7 @@ public final class Driver implements Poller {
   private final StartupSync startupSync;
   private final List<Consumer<View>> listeners = new ArrayList<>();
   private final List<Entry> toApply = new ArrayList<>();
+  private final MemberChanges memberChanges;
   private final long tickNanos;
   private final int maxApplyLag;
   private long nextTick;
@@ -87,6 +92,13 @@ public final class Driver implements Poller {
   private long knownTerm;
   private volatile boolean lowOnSpace;
   private volatile View view;
+
+  /**
+   * The last log index at the time when this node became a leader without followers, or {@code
+   * Long.MAX_VALUE} while it is not one. A former follower may have served entries up to that
+   * index.
+   */
+  private volatile long aloneSince = Long.MAX_VALUE;
 
   final Counter leaderChanges = new Counter();
   final Counter refused = new Counter();
@@ -108,6 +120,7 @@ public final class Driver implements Poller {
     this.nextTick = context.world().clock().nanoTime() + tickNanos;
     this.reportedApplied = components.applier().applied();
     this.view = core.view();
+    this.memberChanges = new MemberChanges(components.applier().initialConfiguration());
   }
 
   public View view() {
@@ -116,6 +129,52 @@ public final class Driver implements Poller {
 
   public boolean isLowOnSpace() {
     return lowOnSpace;
+  }
+
+  public Configuration committedConfiguration() {
+    return memberChanges.committed();
+  }
+
+  /**
+   * Returns whether this node leads a group without other members, and has applied every entry that
+   * a former member could have shown to a client.
+   */
+  public boolean isAlone() {
+    return components.applier().applied() >= aloneSince;
+  }
+
+  /** Begins a membership change. Must be called on the driver's loop. */
+  public void changeMembers(View seen, Configuration target, CompletableFuture<Void> future) {
+    if (shutdown.isClosing()) {
+      future.completeExceptionally(context.failures().of(Failure.STOPPED, "the node is closing"));
+      return;
+    }
+    try {
+      core.changeMembers(seen, target).forEach(this::execute);
+    } catch (MemberChangeException rejection) {
+      future.completeExceptionally(rejection);
+      return;
+    }
+    if (target.equals(seen.configuration())) {
+      future.complete(null);
+      return;
+    }
+    context
+        .config()
+        .logger()
+        .info(
+            "changing the members to voters {} and learners {}",
+            target.voters(),
+            target.learners());
+    aloneSince = Long.MAX_VALUE; // before the first learner can receive anything
+    long timeout = Durations.nanos(context.config().limits().proposalTimeout());
+    long deadline = context.world().clock().nanoTime() + timeout;
+    memberChanges.await(new MemberChanges.Call(target, core.view().lastIndex(), deadline, future));
+  }
+
+  /** Fails the membership changes that are still pending when the node stops. */
+  void stop(String reason) {
+    memberChanges.stop(context.failures().of(Failure.STOPPED, reason));
   }
 
   /** Adds a listener and reports the current view to it. Must be called on the driver's loop. */
@@ -181,6 +240,7 @@ public final class Driver implements Poller {
   void onSnapshotInstalled(SnapshotMeta meta) {
     reportedApplied = meta.index();
     step(new Input.SnapshotInstalled(meta));
+    memberChanges.onCommitted(meta.index(), meta.configuration());
     // This node's pending proposals may be included in the snapshot, in which case this node will
     // never apply their entries. Propose them again, so that duplicate detection returns their
     // stored results.
@@ -280,6 +340,7 @@ public final class Driver implements Poller {
     }
     context.proposals().tick(knownLeader != null);
     context.reads().tick();
+    memberChanges.expire(context.world().clock().nanoTime());
     components.peerRequests().tick();
     if (components.repair() != null) {
       components.repair().tick();
@@ -326,6 +387,11 @@ public final class Driver implements Poller {
     // Publish the view first, so that any entry visible in the state machine can also be read from
     // the log.
     view = core.view();
+    boolean alone =
+        view.role() == Role.LEADER && view.followers().isEmpty() && view.configuration().single();
+    if (alone != (aloneSince != Long.MAX_VALUE)) {
+      aloneSince = alone ? view.lastIndex() : Long.MAX_VALUE;
+    }
     handToApplier();
     components.admission().observe(view);
     if (roleChanged) {
@@ -343,8 +409,9 @@ public final class Driver implements Poller {
     if (toApply.isEmpty()) {
       return;
     }
+    memberChanges.onCommitted(toApply);
     boolean caughtUp = components.applier().applied() + 1 == toApply.getFirst().index();
-    if (view.configuration().single() && caughtUp && toApply.size() <= MAX_INLINE_ENTRIES) {
+    if (aloneSince != Long.MAX_VALUE && caughtUp && toApply.size() <= MAX_INLINE_ENTRIES) {
       components.applier().applyNow(toApply);
     } else {
       components.applier().inbox().add(new Applier.Apply(List.copyOf(toApply)));

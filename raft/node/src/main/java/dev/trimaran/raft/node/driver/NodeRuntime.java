@@ -296,6 +296,7 @@ public final class NodeRuntime {
     context.proposals().stop(message);
     context.reads().stop(message);
     applier.stop(message);
+    driver.stop(message);
     peerRequests.stop(message);
     wal.close();
     snapshots.close();

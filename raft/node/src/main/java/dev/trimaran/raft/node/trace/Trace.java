@@ -1,8 +1,11 @@
 package dev.trimaran.raft.node.trace;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Restored;
@@ -11,6 +14,7 @@ import dev.trimaran.raft.core.model.View;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -103,9 +107,18 @@ public final class Trace implements Consensus {
       terms.clear();
       recordLastEntry(meta.index(), meta.term());
     }
-    List<Effect> effects = consensus.step(input);
+    return trace(consensus.step(input), input instanceof Input.Tick);
+  }
+
+  @Override
+  public List<Effect> changeMembers(View seen, Configuration target) {
+    return trace(consensus.changeMembers(seen, target), false);
+  }
+
+  /** Writes the new state, if it has changed, and the messages among the effects. */
+  private List<Effect> trace(List<Effect> effects, boolean tick) {
     boolean changed = trackLog(effects);
-    if (changed || input instanceof Input.Tick || isAllowed()) {
+    if (changed || tick || isAllowed()) {
       View current = consensus.view();
       if (changed || ticksSinceState >= REPEAT_TICKS || !current.equals(lastWritten)) {
         write(current);
@@ -129,7 +142,7 @@ public final class Trace implements Consensus {
 
   /**
    * Scans the effects for appended entries and records the index at which each term starts in the
-   * log. Returns whether the effects include a change of role, term or vote.
+   * log. Returns whether the effects include a change of role, term, vote or configuration.
    */
   private boolean trackLog(List<Effect> effects) {
     boolean changed = false;
@@ -137,7 +150,9 @@ public final class Trace implements Consensus {
       if (effects.get(i) instanceof Effect.Persist persist) {
         changed |= persist.hardState() != null;
         for (int j = 0; j < persist.entries().size(); j++) {
-          recordLastEntry(persist.entries().get(j).index(), persist.entries().get(j).term());
+          Entry entry = persist.entries().get(j);
+          recordLastEntry(entry.index(), entry.term());
+          changed |= entry.kind() == EntryKind.CONFIGURATION;
         }
       }
       changed |= effects.get(i) instanceof Effect.RoleChanged;
@@ -215,6 +230,9 @@ public final class Trace implements Consensus {
     ticksSinceState = 0;
     TraceLine line = begin("state").with("role", jsonName(view.role())).with("term", view.term());
     line.with("vote", name(view.vote())).with("leader", name(view.leader()));
+    line.withStrings("voters", names(view.configuration().voters()));
+    line.withStrings("outgoing", names(view.configuration().outgoing()));
+    line.withStrings("learners", names(view.configuration().learners()));
     line.with("first", view.firstIndex()).with("last", view.lastIndex());
     line.with("commit", view.committed()).with("applied", view.applied());
     line.with(
@@ -245,6 +263,10 @@ public final class Trace implements Consensus {
 
   private String name(@Nullable NodeId node) {
     return node == null ? "" : source.names().apply(node);
+  }
+
+  private List<String> names(Set<NodeId> nodes) {
+    return nodes.stream().map(this::name).toList();
   }
 
   private static String jsonName(Enum<?> value) {

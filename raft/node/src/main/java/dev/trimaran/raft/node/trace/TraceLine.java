@@ -39,7 +39,25 @@ public final class TraceLine {
   }
 
   public TraceLine with(String name, String value) {
-    field(name).append('"');
+    field(name);
+    quote(value);
+    return this;
+  }
+
+  TraceLine withStrings(String name, Collection<String> values) {
+    field(name).append('[');
+    String separator = "";
+    for (String value : values) {
+      text.append(separator);
+      quote(value);
+      separator = ",";
+    }
+    text.append(']');
+    return this;
+  }
+
+  private void quote(String value) {
+    text.append('"');
     for (int i = 0; i < value.length(); i++) {
       char letter = value.charAt(i);
       if (letter < ' ' || letter == '"' || letter == '\\') {
@@ -49,7 +67,6 @@ public final class TraceLine {
       }
     }
     text.append('"');
-    return this;
   }
 
   <T> TraceLine with(String name, Collection<T> values, Function<T, TraceLine> object) {

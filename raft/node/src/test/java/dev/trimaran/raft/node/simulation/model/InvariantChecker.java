@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node.simulation.model;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sees every step of every node and shows it to the invariants; remembers the first broken one. */
@@ -97,12 +99,22 @@ public final class InvariantChecker {
 
     @Override
     public List<Effect> step(Input input) {
+      return observe(input, () -> consensus.step(input));
+    }
+
+    /** The invariants see a membership change as a step with an empty proposal. */
+    @Override
+    public List<Effect> changeMembers(View seen, Configuration target) {
+      return observe(new Input.Proposed(List.of()), () -> consensus.changeMembers(seen, target));
+    }
+
+    private List<Effect> observe(Input input, Supplier<List<Effect>> action) {
       if (restored != null) {
         node.started(restored);
         restored = null;
       }
       node.told(input);
-      List<Effect> effects = consensus.step(input);
+      List<Effect> effects = action.get();
       Step step = new Step(node, input, effects, last, consensus.view());
       last = step.after();
       guarded(() -> see(step));
