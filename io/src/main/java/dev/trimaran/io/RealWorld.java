@@ -8,6 +8,8 @@ import dev.trimaran.io.net.TcpNetwork;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.function.Function;
 
 /**
  * The production environment of one node: the system clock, files, TCP and threads.
@@ -47,11 +49,11 @@ public final class RealWorld implements Closeable {
       network =
           TcpNetwork.bind(
               config.self(), config.clusterId(), config.listen(), config.limits(), randomness);
+      // A node sends no heartbeats until it has a peer, so until then its event loop may block.
+      disk.runLogInline(true);
+      network.onPeerAdded(() -> disk.runLogInline(false));
       config.peers().forEach(network::peer);
-      RealWorld real = new RealWorld(config.self(), disk, network, randomness);
-      // a node without peers sends no heartbeats, so it may block
-      disk.runLogInline(config.peers().isEmpty());
-      return real;
+      return new RealWorld(config.self(), disk, network, randomness);
     } catch (IOException | RuntimeException e) {
       if (network != null) {
         network.close();
@@ -73,8 +75,17 @@ public final class RealWorld implements Closeable {
 
   /** Adds a peer or changes its address. */
   public void peer(NodeId id, InetSocketAddress address) {
-    disk.runLogInline(false);
     network.peer(id, address);
+  }
+
+  /**
+   * Answers the questions of processes that are not yet members of the cluster, which they send to
+   * this node's peer address with {@link dev.trimaran.io.net.Inquiry#ask}.
+   *
+   * @param answers maps a question to its answer; it runs on a network thread and must not block
+   */
+  public void answerInquiries(Function<String, ByteBuffer> answers) {
+    network.answerInquiries(answers);
   }
 
   /** Removes a peer that has left the cluster and closes its connection. */

@@ -71,7 +71,8 @@ public interface Network {
    * @param removed the nodes that have left the cluster, in addition to those of earlier calls. No
    *     more frames are exchanged with these nodes, and each one that is running is notified
    *     through {@link Receiver#removed}.
-   * @throws IllegalArgumentException if an address is malformed; nothing is changed in that case
+   * @throws IllegalArgumentException if the network uses addresses and one is malformed; nothing is
+   *     changed in that case
    */
   default void updatePeers(Map<NodeId, List<String>> addresses, Set<NodeId> removed) {}
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One TCP connection. Both sides exchange a {@link Hello} as a handshake before they send frames.
+ * An inbound connection may instead carry one {@link Inquiry} and its answer.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
 
@@ -34,7 +35,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelActive(ChannelHandlerContext context) {
     if (dialed != null) {
-      send(context, network.hello(dialed.id, ""));
+      send(context, network.hello(dialed.id, "").encode());
     }
     long limit = Durations.nanos(network.limits().connectTimeout());
     context
@@ -73,9 +74,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    Peer lost = peer != null ? peer : dialed;
-    if (lost != null) {
-      lost.disconnected(context.channel());
+    if (peer != null) {
+      peer.disconnected(context.channel());
+    } else if (dialed != null) {
+      dialed.dialFailed();
     }
   }
 
@@ -93,54 +95,80 @@ final class Connection extends ChannelInboundHandlerAdapter {
     context.close();
   }
 
+  /** Handles the first frame, and returns whether more frames may follow. */
   private boolean handleHandshake(ChannelHandlerContext context, Hello hello) {
-    if (dialed != null && !hello.refusal().isEmpty()) {
-      network.logRejection("node " + dialed.id + " rejected the connection: " + hello.refusal());
-      context.close();
+    if (dialed != null) {
+      return handleResponse(context, hello, dialed);
+    }
+    if (hello.version() == Inquiry.VERSION) {
+      answerInquiry(context, hello);
       return false;
     }
     String refusal = refusal(hello);
     if (!refusal.isEmpty()) {
-      network.logRejection(context.channel().remoteAddress() + " was rejected: " + refusal);
-      if (dialed == null) {
-        send(context, network.hello(hello.from(), refusal))
-            .addListener(ChannelFutureListener.CLOSE);
-      } else {
-        context.close();
-      }
+      logRejection(context.channel().remoteAddress() + " was rejected: ", refusal);
+      send(context, network.hello(hello.from(), refusal).encode())
+          .addListener(ChannelFutureListener.CLOSE);
       return false;
     }
-    Peer connectedPeer = dialed != null ? dialed : network.getOrCreatePeer(hello.from());
-    if (dialed == null) {
-      send(context, network.hello(hello.from(), ""));
-    }
-    peer = connectedPeer;
-    reader.maxBytes(network.limits().maxFrameBytes());
-    connectedPeer.connected(context.channel());
+    send(context, network.hello(hello.from(), "").encode());
+    establish(context, network.getOrCreatePeer(hello.from()));
     return true;
   }
 
-  private String refusal(Hello hello) {
+  private boolean handleResponse(ChannelHandlerContext context, Hello hello, Peer expected) {
     String refusal = hello.refusalBy(network.self(), network.clusterId());
-    if (!refusal.isEmpty()) {
-      return refusal;
+    if (hello.refusal().equals(Hello.REMOVED) && refusal.isEmpty()) {
+      network.reportRemoval(hello.from());
+    } else if (!hello.refusal().isEmpty()) {
+      logRejection("node " + expected.id + " rejected the connection: ", hello.refusal());
+    } else if (!refusal.isEmpty()) {
+      logRejection(context.channel().remoteAddress() + " was rejected: ", refusal);
+    } else if (!hello.from().equals(expected.id)) {
+      logRejection(
+          context.channel().remoteAddress() + " was rejected: ",
+          "node " + hello.from() + " responded at the address of node " + expected.id);
+    } else {
+      establish(context, expected);
+      return true;
     }
-    if (dialed != null) {
-      boolean isExpectedPeer = hello.from().equals(dialed.id);
-      return isExpectedPeer
-          ? ""
-          : "node " + hello.from() + " responded at the address of node " + dialed.id;
-    }
-    if (hello.from().compareTo(network.self()) > 0) {
-      return "node "
-          + hello.from()
-          + " must not connect: the node with the smaller ID opens the connection";
-    }
-    return network.hasRoomFor(hello.from()) ? "" : "too many peers";
+    context.close();
+    return false;
   }
 
-  private ChannelFuture send(ChannelHandlerContext context, Hello hello) {
-    ByteBuffer payload = hello.encode();
+  private void establish(ChannelHandlerContext context, Peer connectedPeer) {
+    peer = connectedPeer;
+    reader.maxBytes(network.limits().maxFrameBytes());
+    connectedPeer.connected(context.channel(), dialed != null);
+  }
+
+  /** Returns the reason to reject an inbound connection, or an empty string to accept it. */
+  private String refusal(Hello hello) {
+    // A removed node may dial an address that now belongs to another member, so its removal is
+    // checked before the recipient's ID.
+    if (hello.clusterId() == network.clusterId() && network.isRemoved(hello.from())) {
+      return Hello.REMOVED;
+    }
+    String refusal = hello.refusalBy(network.self(), network.clusterId());
+    return refusal.isEmpty() ? network.refusalOf(hello.from()) : refusal;
+  }
+
+  private void logRejection(String prefix, String refusal) {
+    if (Hello.isRoutine(refusal)) {
+      network.log().debug("node {}: {}{}", network.self(), prefix, refusal);
+    } else {
+      network.logRejection(prefix + refusal);
+    }
+  }
+
+  private void answerInquiry(ChannelHandlerContext context, Hello inquiry) {
+    ByteBuffer answer = network.answer(inquiry.refusal());
+    String refusal = answer == null ? "this node does not answer inquiries" : "";
+    ChannelFuture sent = send(context, network.hello(inquiry.from(), refusal).encode());
+    (answer == null ? sent : send(context, answer)).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  private ChannelFuture send(ChannelHandlerContext context, ByteBuffer payload) {
     ByteBuf bytes = context.alloc().ioBuffer(payload.remaining() + FrameReader.HEADER_BYTES);
     new FrameWriter().write(bytes, payload.remaining(), payload);
     return context.writeAndFlush(bytes);

@@ -24,6 +24,17 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
   /** The maximum encoded size, which leaves room for any rejection reason. */
   static final int MAX_BYTES = 1024;
 
+  /**
+   * The rejection that notifies a node of its removal. Nodes compare this text; never change it.
+   */
+  static final String REMOVED = "the connecting node has been removed from the cluster";
+
+  /** The rejection of a second connection between two nodes that dialed at the same time. */
+  static final String ALREADY_CONNECTED = "the two nodes are already connected";
+
+  /** The end of the text with which releases up to 0.2.0 reject a node that has a larger ID. */
+  private static final String SMALLER_ID_DIALS = " opens the connection";
+
   private static final int MAGIC = 0x54524d4e; // "TRMN"
   private static final int FIXED_BYTES = 30;
 
@@ -43,6 +54,11 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
   /** Returns whether a frame received after the handshake is a keepalive. */
   static boolean isKeepalive(ByteBuffer frame) {
     return frame.remaining() == FIXED_BYTES && frame.getInt(frame.position()) == MAGIC;
+  }
+
+  /** Returns whether a rejection occurs in normal operation and therefore needs no warning. */
+  static boolean isRoutine(String refusal) {
+    return refusal.equals(ALREADY_CONNECTED) || refusal.endsWith(SMALLER_ID_DIALS);
   }
 
   static Hello decode(ByteBuffer frame) throws ProtocolException {

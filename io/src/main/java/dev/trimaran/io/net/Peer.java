@@ -5,31 +5,54 @@ import dev.trimaran.base.NodeId;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the connection to another node. In each pair of nodes, the node with the smaller ID opens
- * the connection and reopens it after a failure. The node with the larger ID accepts connections
- * and keeps only the newest connection. Except for {@link #outbox}, this class may be used only on
- * the network's event loop.
+ * Manages the connection to another node. Except for {@link #outbox}, this class may be used only
+ * on the network's event loop.
+ *
+ * <ol>
+ *   <li>The node with the smaller ID dials at once, and again after every failure.
+ *   <li>The node with the larger ID dials after {@link #SECOND_DIALER_DELAY} without a connection.
+ *       Otherwise a member that was down while the larger node was added would never meet that
+ *       node, even if it is the leader. Releases up to 0.2.0 reject such a connection, but they
+ *       know all members and dial them.
+ *   <li>A connection dialed by the smaller ID is <em>preferred</em>: only another preferred
+ *       connection replaces it. If both nodes dial at once, they thus keep the same connection,
+ *       instead of each closing the connection that the other has kept.
+ *   <li>After a failed attempt, the next candidate address is tried. The handshake checks the ID,
+ *       so an outdated address cannot connect the wrong node.
+ * </ol>
  */
 final class Peer {
 
   /** The number of times that {@link #checkLiveness} runs within one stall timeout. */
   private static final int CHECKS_PER_TIMEOUT = 4;
 
+  /** How long the node with the larger ID waits for the other node to connect. */
+  private static final Duration SECOND_DIALER_DELAY = Duration.ofSeconds(1);
+
   final NodeId id;
   final Outbox outbox;
   private final TcpNetwork network;
-  private @Nullable InetSocketAddress address;
+  private List<InetSocketAddress> addresses = List.of();
   private @Nullable ScheduledFuture<?> retry;
   private @Nullable ScheduledFuture<?> livenessCheck;
-  private boolean dialing;
   private boolean removed;
-  private int attempts;
   private long batchesAtLastCheck;
+
+  /** The address of the attempt in progress, or null if there is no such attempt. */
+  private @Nullable InetSocketAddress dialing;
+
+  /** The address of the current connection, or null unless this node dialed that connection. */
+  private @Nullable InetSocketAddress connectedTo;
+
+  /** The number of failed attempts since the last connection or change of addresses. */
+  private int attempts;
 
   /** Whether the peer sends keepalives. Older releases do not. */
   private boolean sendsKeepalives;
@@ -46,45 +69,97 @@ final class Peer {
     this.outbox = new Outbox(network.loop(), network.limits().maxQueuedBytes());
   }
 
-  void address(InetSocketAddress newAddress) {
-    boolean moved = address != null && !address.equals(newAddress);
-    address = newAddress;
-    Channel channel = outbox.channel();
-    if (moved && channel != null) {
-      channel.close();
-    }
-    dial();
-  }
-
-  /** Connects to the peer if this node has the smaller ID and no attempt is in progress. */
-  void dial() {
-    InetSocketAddress target = address;
-    boolean isInitiator = network.self().compareTo(id) < 0;
-    if (!isInitiator || target == null || dialing || removed || retry != null) {
+  /** Replaces the candidate addresses, and closes a connection to an address that is gone. */
+  void addresses(List<InetSocketAddress> candidates) {
+    if (candidates.equals(addresses)) {
       return;
     }
-    if (outbox.channel() == null && network.open()) {
-      dialing = true;
-      network
-          .connect(this, target)
-          .addListener(done -> {
-            // if no socket could be opened, this listener runs on another thread
-            if (!done.isSuccess()) {
-              network.loop().execute(() -> disconnected(null));
-            }
-          });
+    addresses = candidates;
+    attempts = 0;
+    Channel channel = outbox.channel();
+    if (channel != null && connectedTo != null && !candidates.contains(connectedTo)) {
+      channel.close();
+    }
+    connect();
+  }
+
+  /** Returns whether this node has no address for the peer, which has only connected to it. */
+  boolean isUnknown() {
+    return addresses.isEmpty();
+  }
+
+  /** Starts connecting, unless there is a connection or an attempt is in progress or scheduled. */
+  void connect() {
+    if (dialsFirst()) {
+      dial();
+    } else if (needsDial()) {
+      scheduleDial(Durations.nanos(SECOND_DIALER_DELAY));
     }
   }
 
-  /** Adopts a connection that has completed its handshake, replacing any previous connection. */
-  void connected(Channel channel) {
-    if (removed) {
+  private boolean dialsFirst() {
+    return network.self().compareTo(id) < 0;
+  }
+
+  private boolean needsDial() {
+    boolean isIdle = dialing == null && retry == null && outbox.channel() == null;
+    return isIdle && !addresses.isEmpty() && !removed && network.open();
+  }
+
+  private void dial() {
+    if (!needsDial()) {
+      return;
+    }
+    InetSocketAddress target = addresses.get(attempts % addresses.size());
+    dialing = target;
+    network
+        .connect(this, target)
+        .addListener(done -> {
+          // if no socket could be opened, this listener runs on another thread
+          if (!done.isSuccess()) {
+            network.execute(this::dialFailed);
+          }
+        });
+  }
+
+  private void scheduleDial(long delayNanos) {
+    Runnable task =
+        () -> {
+          retry = null;
+          dial();
+        };
+    retry = network.loop().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+  }
+
+  /**
+   * Returns whether a new connection may replace the current connection (rule 3).
+   *
+   * @param outbound whether this node dialed the new connection
+   */
+  boolean accepts(boolean outbound) {
+    boolean currentIsPreferred = outbox.channel() != null && (connectedTo != null) == dialsFirst();
+    return outbound == dialsFirst() || !currentIsPreferred;
+  }
+
+  /**
+   * Adopts a connection that has completed its handshake, or closes it if rule 3 keeps the current
+   * connection.
+   *
+   * @param outbound whether this node dialed the connection
+   */
+  void connected(Channel channel, boolean outbound) {
+    InetSocketAddress target = outbound ? dialing : null;
+    if (outbound) {
+      dialing = null;
+    }
+    if (removed || !accepts(outbound)) {
       channel.close();
       return;
     }
     Channel previous = outbox.channel();
-    dialing = false;
+    connectedTo = target;
     attempts = 0;
+    cancelRetry();
     sendsKeepalives = false;
     silentChecks = 0;
     stalledChecks = 0;
@@ -115,17 +190,24 @@ final class Peer {
     sendsKeepalives = true;
   }
 
-  /**
-   * Handles a closed connection or a failed connection attempt.
-   *
-   * @param channel the closed channel, or null if the attempt failed
-   */
-  void disconnected(@Nullable Channel channel) {
-    Channel current = outbox.channel();
-    if (current != null && current != channel) {
-      return; // an older connection, already replaced
+  /** Handles an attempt of this node that ended before the handshake was complete. */
+  void dialFailed() {
+    dialing = null;
+    if (outbox.channel() == null && !removed && network.open()) {
+      network.unreachable(id);
+      if (needsDial()) {
+        scheduleDial(backoffNanos());
+      }
+      attempts = (attempts + 1) & Integer.MAX_VALUE;
     }
-    dialing = false;
+  }
+
+  /** Handles the end of a connection that had completed its handshake. */
+  void disconnected(Channel channel) {
+    if (outbox.channel() != channel) {
+      return; // a connection that was replaced or never adopted
+    }
+    connectedTo = null;
     outbox.channel(null);
     outbox.run(); // drops the queued frames
     if (livenessCheck != null) {
@@ -136,31 +218,33 @@ final class Peer {
       return;
     }
     network.unreachable(id);
-    if (address != null && retry == null) {
-      retry = network.loop().schedule(this::retry, backoffNanos(), TimeUnit.NANOSECONDS);
+    if (isUnknown()) {
+      network.forget(this);
+    } else if (needsDial()) {
+      scheduleDial(dialsFirst() ? backoffNanos() : Durations.nanos(SECOND_DIALER_DELAY));
     }
   }
 
   void remove() {
     removed = true;
-    if (retry != null) {
-      retry.cancel(false);
-    }
+    cancelRetry();
     Channel channel = outbox.channel();
     if (channel != null) {
       channel.close();
     }
   }
 
-  private void retry() {
-    retry = null;
-    dial();
+  private void cancelRetry() {
+    if (retry != null) {
+      retry.cancel(false);
+      retry = null;
+    }
   }
 
   private long backoffNanos() {
     NetworkLimits limits = network.limits();
     double doubled =
-        Math.scalb((double) Durations.nanos(limits.firstRetry()), Math.min(attempts++, 20));
+        Math.scalb((double) Durations.nanos(limits.firstRetry()), Math.min(attempts, 20));
     double maxDelay = Math.min(doubled, (double) Durations.nanos(limits.maxRetry()));
     return (long) (maxDelay * (0.5 + network.randomness().nextDouble() / 2));
   }

@@ -19,13 +19,21 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,10 +50,17 @@ public final class TcpNetwork implements Network, Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(TcpNetwork.class);
 
   /**
-   * The maximum number of peers. It exceeds any real cluster size and prevents unknown nodes from
-   * exhausting memory.
+   * The maximum number of connected nodes for which this node has no address. The limit exceeds any
+   * real cluster size and prevents unknown nodes from exhausting memory.
    */
-  private static final int MAX_PEERS = 1024;
+  static final int MAX_UNKNOWN_PEERS = 128;
+
+  /** The number of distinct rejections that are remembered so that each is logged only once. */
+  private static final int MAX_LOGGED_REJECTIONS = 32;
+
+  private static final Pattern ADDRESS =
+      Pattern.compile(
+          "(?:http://)?(?:\\[(?<v6>[^\\]\\s]+)]|(?<host>[^:/\\s]+)):(?<port>\\d{1,5})/?");
 
   private final NodeId self;
   private final long clusterId;
@@ -55,6 +70,7 @@ public final class TcpNetwork implements Network, Closeable {
   private final EventLoop loop;
   private PeerNames names = new PeerNames(InetAddress::getByName);
   private final Map<NodeId, Peer> peers = new ConcurrentHashMap<>();
+  private final Set<NodeId> removed = ConcurrentHashMap.newKeySet();
 
   /** All open connections. Accessed only on the event loop. */
   private final Set<Channel> connections = new HashSet<>();
@@ -62,7 +78,9 @@ public final class TcpNetwork implements Network, Closeable {
   private @Nullable Channel server;
   private volatile @Nullable Receiver receiver;
   private volatile boolean closed;
-  private String lastRefusal = "";
+  private volatile Runnable onPeerAdded = () -> {};
+  private volatile @Nullable Function<String, ByteBuffer> inquiries;
+  private final SequencedSet<String> loggedRejections = new LinkedHashSet<>();
 
   private TcpNetwork(NodeId self, long clusterId, NetworkLimits limits, Randomness randomness) {
     this.self = self;
@@ -133,16 +151,64 @@ public final class TcpNetwork implements Network, Closeable {
   public void peer(NodeId id, InetSocketAddress address) {
     Checks.argument(
         !id.equals(self), "a node is not its own peer: leave " + self + " out of the peers");
-    Peer peer = peers.computeIfAbsent(id, key -> new Peer(key, this));
-    loop.execute(() -> peer.address(address));
+    setAddresses(id, List.of(address));
+  }
+
+  @Override
+  public void updatePeers(Map<NodeId, List<String>> addresses, Set<NodeId> removedNodes) {
+    Map<NodeId, List<InetSocketAddress>> parsed = new HashMap<>();
+    addresses.forEach((id, candidates) -> {
+      if (!id.equals(self) && !removedNodes.contains(id)) {
+        parsed.put(id, candidates.stream().map(TcpNetwork::parse).distinct().toList());
+      }
+    });
+    for (NodeId id : removedNodes) {
+      if (!id.equals(self) && removed.add(id)) {
+        removePeer(id);
+      }
+    }
+    parsed.forEach(this::setAddresses);
+  }
+
+  private static InetSocketAddress parse(String address) {
+    Matcher parts = ADDRESS.matcher(address);
+    Checks.argument(
+        parts.matches() && Integer.parseInt(parts.group("port")) <= 65_535,
+        "'" + address + "' is not a peer address; expected host:port, with a port up to 65535");
+    String host = parts.group("v6") != null ? parts.group("v6") : parts.group("host");
+    return InetSocketAddress.createUnresolved(host, Integer.parseInt(parts.group("port")));
+  }
+
+  private void setAddresses(NodeId id, List<InetSocketAddress> candidates) {
+    onPeerAdded.run();
+    execute(() -> {
+      if (!removed.contains(id)) {
+        getOrCreatePeer(id).addresses(candidates);
+      }
+    });
+  }
+
+  /** Sets a callback that runs, on the caller's thread, whenever a peer is given addresses. */
+  public void onPeerAdded(Runnable callback) {
+    onPeerAdded = callback;
+  }
+
+  /**
+   * Answers each {@link Inquiry} from now on.
+   *
+   * @param answers maps a question to its answer; it runs on the event loop and must not block
+   */
+  public void answerInquiries(Function<String, ByteBuffer> answers) {
+    inquiries = answers;
   }
 
   /** Removes a peer and closes its connection. */
   public void removePeer(NodeId id) {
-    Peer peer = peers.remove(id);
-    if (peer != null) {
-      loop.execute(peer::remove);
-    }
+    Peer current = peers.remove(id);
+    execute(() -> {
+      // The event loop may have added the peer again in the meantime.
+      Stream.of(current, peers.remove(id)).filter(Objects::nonNull).forEach(Peer::remove);
+    });
   }
 
   @Override
@@ -153,7 +219,7 @@ public final class TcpNetwork implements Network, Closeable {
     if (bound != null) {
       bound.config().setAutoRead(true);
     }
-    loop.execute(() -> peers.values().forEach(Peer::dial));
+    loop.execute(() -> peers.values().forEach(Peer::connect));
   }
 
   @Override
@@ -238,16 +304,56 @@ public final class TcpNetwork implements Network, Closeable {
   /** Logs a rejected connection. Repeats of the same reason are logged at debug level. */
   void logRejection(String reason) {
     String reasonWithoutAddress = reason.substring(reason.indexOf(' ') + 1);
-    if (reasonWithoutAddress.equals(lastRefusal)) {
+    if (!loggedRejections.add(reasonWithoutAddress)) {
       LOG.debug("node {}: {}", self, reason);
-    } else {
-      LOG.warn("node {}: {}", self, reason);
-      lastRefusal = reasonWithoutAddress;
+      return;
+    }
+    LOG.warn("node {}: {}", self, reason);
+    if (loggedRejections.size() > MAX_LOGGED_REJECTIONS) {
+      loggedRejections.removeFirst();
     }
   }
 
-  boolean hasRoomFor(NodeId peer) {
-    return peers.containsKey(peer) || peers.size() < MAX_PEERS;
+  void reportRemoval(NodeId reporter) {
+    Receiver target = receiver;
+    if (target != null && !closed) {
+      target.removed(reporter);
+    }
+  }
+
+  /** Returns the answer to an inquiry, or null if this node does not answer inquiries. */
+  @Nullable ByteBuffer answer(String question) {
+    Function<String, ByteBuffer> answers = inquiries;
+    return answers == null ? null : answers.apply(question);
+  }
+
+  boolean isRemoved(NodeId node) {
+    return removed.contains(node);
+  }
+
+  /** Returns the reason to reject a connection from a node of this cluster, or an empty string. */
+  String refusalOf(NodeId from) {
+    Peer peer = peers.get(from);
+    if (peer != null) {
+      return peer.accepts(false) ? "" : Hello.ALREADY_CONNECTED;
+    }
+    return peers.values().stream().filter(Peer::isUnknown).count() < MAX_UNKNOWN_PEERS
+        ? ""
+        : "too many unknown nodes are connected; the limit is " + MAX_UNKNOWN_PEERS;
+  }
+
+  /** Frees the place of an unknown node that has disconnected. */
+  void forget(Peer peer) {
+    peers.remove(peer.id, peer);
+  }
+
+  /** Runs a task on the event loop, unless the network has been closed. */
+  void execute(Runnable task) {
+    try {
+      loop.execute(task);
+    } catch (RejectedExecutionException _) {
+      // A closed network has no connections left to maintain.
+    }
   }
 
   Peer getOrCreatePeer(NodeId from) {

@@ -9,6 +9,9 @@ import dev.trimaran.base.port.Network;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +34,7 @@ public abstract class NetworkConformance {
   protected static final class Recorder implements Network.Receiver {
 
     private final List<String> seen = new ArrayList<>();
+    private final Set<NodeId> removedBy = new TreeSet<>();
 
     @Override
     public synchronized void received(NodeId from, ByteBuffer frame) {
@@ -40,6 +44,16 @@ public abstract class NetworkConformance {
     @Override
     public synchronized void unreachable(NodeId peer) {
       seen.add("unreachable " + peer);
+    }
+
+    @Override
+    public synchronized void removed(NodeId reporter) {
+      removedBy.add(reporter);
+    }
+
+    /** Returns the peers that have reported this node's removal. */
+    public synchronized Set<NodeId> removedBy() {
+      return Set.copyOf(removedBy);
     }
 
     /**
@@ -153,6 +167,41 @@ public abstract class NetworkConformance {
   void anUnknownNodeIsNotReached() {
     opened(A);
     assertThat(network(A).send(new NodeId(99), bytes("x"))).isFalse();
+  }
+
+  @Test
+  void aRemovedNodeIsDisconnectedAndNotified() {
+    Recorder a = opened(A);
+    Recorder b = opened(B);
+    Recorder c = opened(C);
+    send(A, B, bytes("before"));
+    await(() -> b.frames().size() == 1);
+    network(B).updatePeers(Map.of(), Set.of(A));
+    assertThat(network(B).send(A, bytes("after"))).isFalse();
+    await(() -> a.removedBy().contains(B));
+    network(A).send(B, bytes("after"));
+    send(C, B, bytes("member"));
+    await(() -> b.frames().size() >= 2);
+    assertThat(b.frames()).containsExactly("1:before", "3:member");
+    assertThat(b.removedBy()).isEmpty();
+    assertThat(c.removedBy()).isEmpty();
+  }
+
+  @Test
+  void aNodeThatWasRemovedWhileDownIsNotifiedWhenItReturns() {
+    network(C).updatePeers(Map.of(), Set.of(A));
+    opened(C);
+    Recorder a = opened(A);
+    await(() -> a.removedBy().contains(C));
+  }
+
+  @Test
+  void ignoresItsOwnIdInAnUpdate() {
+    opened(A);
+    Recorder b = opened(B);
+    network(A).updatePeers(Map.of(A, List.of("127.0.0.1:1")), Set.of(A));
+    send(A, B, bytes("x"));
+    await(() -> b.frames().size() == 1);
   }
 
   @Test
