@@ -6,6 +6,7 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.kept.LogExport;
 import dev.trimaran.raft.node.kept.LogImport;
 import dev.trimaran.raft.node.member.MemberFile;
@@ -148,15 +149,36 @@ public final class RaftGroups implements AutoCloseable {
   public static CompletableFuture<Long> importLog(
       World world, RaftNodeConfig config, StateMachine machine, EntrySource source)
       throws IOException {
-    World groupWorld =
-        new World(
-            world.clock(),
-            world.randomness(),
-            diskOf(world.disk(), config.group()),
-            world.network(),
-            world.loops());
     return LogImport.start(
-        groupWorld, config.settings(), new MachineAdapter(machine), source::next);
+        importWorld(world, config), config.settings(), new MachineAdapter(machine), source::next);
+  }
+
+  /**
+   * Creates a group whose initial state is the current state of {@code machine}, for example a
+   * state that was loaded from a backup. Call this method before {@link #start}. Members that are
+   * added later receive the state from this node.
+   *
+   * @param config a configuration with this node as the only voter and {@code Retention.COMPACT}
+   * @return a future that completes once the state is durable
+   * @throws IOException if the directory already contains a log for this group or cannot be used
+   */
+  public static CompletableFuture<Void> importState(
+      World world, RaftNodeConfig config, StateMachine machine) throws IOException {
+    Checks.argument(
+        config.voters().equals(Set.of(config.self())) && config.retention() == Retention.COMPACT,
+        "a state can be imported only by the only voter of a group with Retention.COMPACT");
+    return LogImport.startWithoutLog(
+            importWorld(world, config), config.settings(), new MachineAdapter(machine))
+        .thenAccept(_ -> {});
+  }
+
+  private static World importWorld(World world, RaftNodeConfig config) {
+    return new World(
+        world.clock(),
+        world.randomness(),
+        diskOf(world.disk(), config.group()),
+        world.network(),
+        world.loops());
   }
 
   /**

@@ -25,15 +25,19 @@ import dev.trimaran.raft.kv.model.KvError;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Function;
 
-/** The {@code Maintenance} service: node status, hashes, alarms and leadership transfer. */
+/**
+ * The {@code Maintenance} service: node status, hashes, alarms, snapshots and leadership transfer.
+ */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   private final ServiceContext services;
   private final String version;
+  private final SnapshotDownloads snapshots;
 
   MaintenanceService(ServiceContext services, String version) {
     this.services = services;
     this.version = version;
+    this.snapshots = new SnapshotDownloads(services, SnapshotDownloads.STALL_TIMEOUT);
   }
 
   @Override
@@ -160,6 +164,6 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
-    observer.onError(Statuses.unimplemented(UnsupportedCalls.SNAPSHOT));
+    snapshots.start(observer);
   }
 }

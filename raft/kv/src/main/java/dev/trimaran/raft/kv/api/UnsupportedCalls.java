@@ -9,9 +9,6 @@ final class UnsupportedCalls {
   static final String MEMBERS =
       "trimaran: cluster members cannot be added, removed or changed: they are fixed by"
           + " --initial-cluster at the first start";
-  static final String SNAPSHOT =
-      "trimaran: downloading a snapshot is not supported: to make a backup, stop a node and copy"
-          + " its data directory, or read all keys at one revision";
 
   private UnsupportedCalls() {}
 }

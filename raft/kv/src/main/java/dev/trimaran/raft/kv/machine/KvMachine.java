@@ -39,19 +39,31 @@ public final class KvMachine implements StateMachine {
   private static final int MAX_RESPONSE_DEPTH = 101;
 
   private final KvLimits limits;
-  private final MvccStore store = new MvccStore();
-  private final LeaseTable leases = new LeaseTable();
+  private final MvccStore store;
+  private final LeaseTable leases;
   private final MembersAndAlarms membersAndAlarms = new MembersAndAlarms();
-  private final Writes writes = new Writes(store, leases);
-  private final WatchHub watches = new WatchHub(store);
+  private final Writes writes;
+  private final WatchHub watches;
+  private final Captures captures;
   private final KvReader reader;
 
   /** Whether the current batch of commands has raised the revision. */
   private boolean revisionRaised;
 
   public KvMachine(KvLimits limits) {
+    this(limits, new MvccStore(), new LeaseTable());
+  }
+
+  /** Creates a state machine that takes over the keys and leases loaded from a backup. */
+  public KvMachine(KvLimits limits, MvccStore store, LeaseTable leases) {
     this.limits = limits;
-    this.reader = new KvReader(store, leases, membersAndAlarms, limits);
+    this.store = store;
+    this.leases = leases;
+    this.writes = new Writes(store, leases);
+    this.watches = new WatchHub(store);
+    this.captures = new Captures(store, leases);
+    this.reader = new KvReader(store, leases, membersAndAlarms, captures, limits);
+    watches.onRestored();
   }
 
   /** Returns the read interface, which any thread may use. */
@@ -160,7 +172,8 @@ public final class KvMachine implements StateMachine {
     if (leases.size() >= limits.maxLeases()) {
       return rejected(kind, KvError.TOO_MANY_REQUESTS);
     }
-    leases.set(new LeaseTable.Lease(request.getID(), request.getTTL(), 0));
+    captures.changeLeases(
+        () -> leases.set(new LeaseTable.Lease(request.getID(), request.getTTL(), 0)));
     store.counters().add(Counter.LEASES_GRANTED, 1);
     var response = LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(request.getTTL());
     return ok(kind, response.build());
@@ -180,10 +193,12 @@ public final class KvMachine implements StateMachine {
       return rejected(kind, KvError.LEASE_NOT_FOUND);
     }
     List<byte[]> keys = leases.keys(id);
-    leases.remove(id);
+    captures.changeLeases(() -> {
+      leases.remove(id);
+      writes.deleteKeys(keys);
+    });
     store.counters().add(Counter.LEASES_REVOKED, 1);
-    long revision = writes.deleteKeys(keys);
-    return new KvResult(kind, revision, LeaseRevokeResponse.getDefaultInstance(), null);
+    return ok(kind, LeaseRevokeResponse.getDefaultInstance());
   }
 
   private KvResult checkpoint(LeaseCheckpointRequest request) {

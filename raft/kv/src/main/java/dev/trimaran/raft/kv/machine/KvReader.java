@@ -32,9 +32,16 @@ public final class KvReader {
   private final MvccStore store;
   private final LeaseTable leases;
   private final MembersAndAlarms membersAndAlarms;
+  private final Captures captures;
   private final KvLimits limits;
 
-  KvReader(MvccStore store, LeaseTable leases, MembersAndAlarms membersAndAlarms, KvLimits limits) {
+  KvReader(
+      MvccStore store,
+      LeaseTable leases,
+      MembersAndAlarms membersAndAlarms,
+      Captures captures,
+      KvLimits limits) {
+    this.captures = captures;
     this.store = store;
     this.leases = leases;
     this.membersAndAlarms = membersAndAlarms;
@@ -149,15 +156,7 @@ public final class KvReader {
 
     @Override
     public boolean visit(Version newest) {
-      for (Version v = newest; v != null; v = v.previous()) {
-        boolean isCompactedVersion = v.modRevision() <= compacted;
-        if (v.modRevision() <= upTo && !(isCompactedVersion && v.isTombstone())) {
-          add(v);
-        }
-        if (isCompactedVersion) {
-          break;
-        }
-      }
+      newest.forEachRetained(upTo, compacted, this::add);
       return true;
     }
 
@@ -176,6 +175,14 @@ public final class KvReader {
         crc.update(value);
       }
     }
+  }
+
+  /**
+   * Captures all keys, their history and the leases at one moment. This method visits every
+   * version, while commands continue to be applied.
+   */
+  public StoreCapture capture() {
+    return captures.take();
   }
 
   // ---- leases, members, alarms

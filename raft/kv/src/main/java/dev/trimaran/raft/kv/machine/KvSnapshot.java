@@ -95,15 +95,7 @@ final class KvSnapshot implements StateMachine.Snapshot {
 
   private void writeKey(Version newest) throws IOException {
     List<Version> versions = new ArrayList<>(1);
-    for (Version v = newest; v != null; v = v.previous()) {
-      boolean isCompactedVersion = v.modRevision() <= compacted;
-      if (v.modRevision() <= revision && !(isCompactedVersion && v.isTombstone())) {
-        versions.add(v);
-      }
-      if (isCompactedVersion) {
-        break;
-      }
-    }
+    newest.forEachRetained(revision, compacted, versions::add);
     if (versions.isEmpty()) {
       return;
     }

@@ -336,8 +336,7 @@ public final class MvccStore {
         all.add(v);
       }
     }
-    all.sort(
-        java.util.Comparator.comparingLong(Version::modRevision).thenComparingInt(Version::sub));
+    all.sort(Version.BY_REVISION);
     all.forEach(log::append);
     publish();
   }

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.kv.mvcc;
 
+import java.util.Comparator;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,6 +9,13 @@ import org.jspecify.annotations.Nullable;
  * deleted. A version is immutable, except that compaction clears its link to older versions.
  */
 public final class Version {
+
+  /** The bytes that each version counts toward the quota, in addition to its key and value. */
+  public static final int OVERHEAD_BYTES = 96;
+
+  /** Orders versions as they were written. */
+  public static final Comparator<Version> BY_REVISION =
+      Comparator.comparingLong(Version::modRevision).thenComparingInt(Version::sub);
 
   private final byte[] key;
   private final byte @Nullable [] value;
@@ -72,6 +81,23 @@ public final class Version {
     return previous;
   }
 
+  /**
+   * Visits this version and its predecessors, from newest to oldest. Versions after {@code
+   * revision} are skipped, and so are versions that a compaction at {@code compacted} removes,
+   * whether or not they have been freed yet.
+   */
+  public void forEachRetained(long revision, long compacted, Consumer<Version> visitor) {
+    for (Version v = this; v != null; v = v.previous) {
+      boolean isCompacted = v.main <= compacted;
+      if (v.main <= revision && !(isCompacted && v.isTombstone())) {
+        visitor.accept(v);
+      }
+      if (isCompacted) {
+        return;
+      }
+    }
+  }
+
   /** Discards all older versions during compaction. */
   void dropPrevious() {
     previous = null;
@@ -81,8 +107,6 @@ public final class Version {
   public long bytes() {
     return (long) key.length + (value == null ? 0 : value.length) + OVERHEAD_BYTES;
   }
-
-  private static final int OVERHEAD_BYTES = 96;
 
   /** Returns the newest version at or before {@code revision}, which may be a tombstone. */
   static @Nullable Version atOrBefore(@Nullable Version newest, long revision) {

@@ -4,12 +4,10 @@ import static dev.trimaran.raft.kv.api.ApiFixture.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
-import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
 import dev.trimaran.raft.client.etcd.MemberAddRequest;
 import dev.trimaran.raft.client.etcd.MemberPromoteRequest;
 import dev.trimaran.raft.client.etcd.MemberRemoveRequest;
 import dev.trimaran.raft.client.etcd.MemberUpdateRequest;
-import dev.trimaran.raft.client.etcd.SnapshotRequest;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.util.HashSet;
@@ -39,7 +37,7 @@ class UnsupportedCallsTest {
   }
 
   @Test
-  void membersAndSnapshotsSayWhatIsMissing() {
+  void membersSayWhatIsMissing() {
     var cluster = ClusterGrpc.newBlockingStub(fixture.channel);
     var add = MemberAddRequest.getDefaultInstance();
     assertNotServed(UnsupportedCalls.MEMBERS, () -> cluster.memberAdd(add));
@@ -49,9 +47,6 @@ class UnsupportedCallsTest {
     assertNotServed(UnsupportedCalls.MEMBERS, () -> cluster.memberUpdate(update));
     var promote = MemberPromoteRequest.getDefaultInstance();
     assertNotServed(UnsupportedCalls.MEMBERS, () -> cluster.memberPromote(promote));
-    var maintenance = MaintenanceGrpc.newBlockingStub(fixture.channel);
-    var chunks = maintenance.snapshot(SnapshotRequest.getDefaultInstance());
-    assertNotServed(UnsupportedCalls.SNAPSHOT, chunks::hasNext);
   }
 
   /** gRPC's own text for an unknown method never answers a method of etcd 3.4. */

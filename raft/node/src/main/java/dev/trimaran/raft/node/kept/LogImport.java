@@ -88,7 +88,25 @@ public final class LogImport implements Poller, Wal.Listener, SnapshotStore.List
    */
   public static CompletableFuture<Long> start(
       World world, NodeSettings config, Machine machine, Source source) throws IOException {
-    LogImport started = new LogImport(world, config, machine, source);
+    return run(world, new LogImport(world, config, machine, source));
+  }
+
+  /**
+   * Starts to save the current state of {@code machine} as the snapshot of entry 1, which is never
+   * written to the log. A node that joins later therefore has to fetch the snapshot. If the entry
+   * were in the log, that node would receive only the entry and would start with an empty state.
+   *
+   * @throws IOException if the directory already contains a log or cannot be used
+   */
+  public static CompletableFuture<Long> startWithoutLog(
+      World world, NodeSettings config, Machine machine) throws IOException {
+    LogImport started = new LogImport(world, config, machine, List::of);
+    started.term = 1;
+    started.machine.apply(Entry.noop(1, started.term));
+    return run(world, started);
+  }
+
+  private static CompletableFuture<Long> run(World world, LogImport started) {
     Loops.Loop loop = world.loops().start("import", started, started.done::completeExceptionally);
     started.inbox.setLoop(loop);
     return started.done.whenComplete((_, _) -> {
