@@ -195,7 +195,7 @@ class DamagedFilesTest {
     whole.forEach((path, bytes) -> {
       byte[] later = null;
       if (path.equals("member/known")) {
-        later = ofVersion(bytes, 2, bytes.length, 12);
+        later = ofVersion(bytes, 3, bytes.length, 12);
       } else if (path.endsWith(".snap")) {
         int header = 32 + ByteBuffer.wrap(bytes).getInt(28);
         later = ofVersion(bytes, 2, header, header);

@@ -1,21 +1,22 @@
 package dev.trimaran.raft.node.admission;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
-import dev.trimaran.raft.node.logging.GroupLog;
+import dev.trimaran.raft.node.member.Fence;
 import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.member.MemberRecord;
 import dev.trimaran.raft.node.member.MemberState;
 import dev.trimaran.raft.node.model.LostDirectoryException;
+import dev.trimaran.raft.node.model.RemovedByRecoveryException;
 import dev.trimaran.raft.node.settings.NodeSettings;
 import dev.trimaran.raft.node.wire.Frame;
 import dev.trimaran.raft.node.wire.FrameCodec;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,99 +25,80 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a node may participate in its Raft group, in order to protect the group from
- * nodes that have lost data. Raft assumes that a node never forgets a vote or an acknowledgment.
- * That assumption is violated if the node's data directory is deleted or restored from a backup.
- * This class runs on the node's main event loop and is the first to inspect every incoming network
- * message (frame).
- *
- * <p><b>Storage IDs.</b> Each data directory has a random storage ID, which the node sends with
- * every frame. A node records the storage ID of each peer in its {@link MemberFile}, and drops the
- * peer's frames until that record is durable. If a later frame has a different storage ID, the peer
- * has lost its directory, and the frame is rejected. The peer can replace its recorded ID only by
- * announcing that it is rejoining (see below).
- *
- * <p><b>New nodes.</b> A node that starts with an empty directory sends a handshake to all voters.
- * If a voter has recorded a different storage ID for the node, it rejects the handshake, and the
- * node stops with an error. Otherwise, the node starts to participate in Raft as soon as one of two
- * rules admits it:
+ * The state machine that decides whether this node participates in its group, and which frames
+ * reach the consensus core. The package documentation has its diagram. The rules are:
  *
  * <ol>
- *   <li>Enough other voters have recorded the new storage ID to form a majority of the group
- *       without this node. (In a group of two, the other voter is enough.) If the node had
- *       participated before with another directory, a majority would know its old ID. The two
- *       majorities overlap, so at least one voter would have rejected the new ID.
- *   <li>An election timeout has passed without a rejection, and a majority of the voters (counting
- *       this node) started with empty directories. Either the whole group is new, or a majority has
- *       lost its data, which Raft cannot survive anyway. This rule lets a new group start before
- *       all of its nodes are up.
+ *   <li>A frame whose storage ID differs from the recorded one is rejected, because its sender may
+ *       have forgotten votes and acknowledgments. Only a rejoin handshake replaces the record.
+ *   <li>A new directory votes without a barrier only under the rules of {@link Founding}. If the
+ *       node is not a first voter, or a peer reports that the members have changed, the peers that
+ *       knew an earlier directory may be gone, so the node enters through a {@link Barrier}.
+ *   <li>A node that has passed a barrier repeats its handshake until every member has recorded its
+ *       storage ID, even after a restart. Until then it ignores rejections, except during the
+ *       startup check.
+ *   <li>A member that restarts runs the {@link OlderCopyCheck} before it participates.
+ *   <li>A node that knows of no membership change takes requests from a node outside the first
+ *       voters only after that node has confirmed its storage ID. First voters that lost their
+ *       directories may have founded a second group, whose log must not mix with the original.
+ *   <li>The only voter of a group stops if another node proves to be a leader. Its directory is
+ *       then not the one with which the group grew.
+ *   <li>A node on which the group was recovered rejects the former members (see {@link Fence}).
  * </ol>
- *
- * <p>The second rule can admit a node that it should not. In a group of three, this happens if one
- * voter has never contacted any other node, a second voter has lost its directory, and a network
- * partition separates both from the third voter.
- *
- * <p><b>Rejoining nodes.</b> A node that is known to have lost data is <em>rejoining</em>: it takes
- * a new storage ID and receives the log, but does not vote. The node reports its data loss to the
- * leader, which appends an empty entry called the <em>barrier</em> and replies with its index. The
- * node accepts entries only from that leader in that term. If the leader changes, the node requests
- * a new barrier. The node is readmitted once it has stored the barrier and knows that the barrier
- * is committed. {@link dev.trimaran.raft.core.replication.Rejoin} explains why readmission is then
- * safe.
- *
- * <p>Some peers may be down during a rejoin. The node therefore repeats its handshake until every
- * peer has recorded the new storage ID, even after readmission or a restart. A peer that has not
- * yet received the handshake rejects every frame with the new ID, so the node ignores rejections,
- * except during the startup check.
- *
- * <p><b>The startup check.</b> When an existing member starts, it checks whether its directory was
- * restored from an older copy. It asks each peer whether the peer has received a vote or an
- * acknowledgment from it that is missing from its disk. If so, or if a peer has recorded a
- * different storage ID for it, the member becomes a rejoining node.
  */
 public final class Admission {
 
   /** The number of ticks between handshake attempts. */
   private static final int HANDSHAKE_TICKS = 5;
 
-  /**
-   * The leader that accepted this node's rejoin request, its term, and the index of the barrier
-   * entry.
-   */
-  private record RejoinGrant(NodeId leader, long term, long barrier) {}
+  /** The number of election timeouts between two searches for the records of removed peers. */
+  private static final int CLEANUP_ELECTION_TIMEOUTS = 10;
 
   /** The parts of the node that this class uses. */
   public record Context(
       Network network, FrameCodec codec, Randomness randomness, Consumer<IOException> stop) {}
 
-  private final NodeId self;
-  private final Set<NodeId> otherVoters;
-  private final GroupLog logger;
-  private final int electionTicks;
-  private final MemberFile file;
+  /** How this node came by its storage ID since it started. */
+  private enum Origin {
+    /** The directory was empty, and the node has not needed a barrier. */
+    NEW,
+    /** The member file has the ID. */
+    STORED,
+    /** The directory has a log, but had no member file. */
+    RECREATED,
+    /** The node announces the ID with rejoin handshakes (rule 3). */
+    ANNOUNCED
+  }
+
+  private final NodeSettings config;
   private final Context context;
-  private final Map<NodeId, Long> durablePeerIds;
-  private final Set<NodeId> confirmedPeers = new HashSet<>();
-  private final Set<NodeId> newPeers = new HashSet<>();
-  private final boolean startedAsNew;
-  private boolean rejoinedSinceStart;
+  private final OwnRecord record;
+  private final KnownMembers members;
+  private final PeerDirectories directories;
+  private final Founding founding;
+  private final Barrier barrier = new Barrier();
   private final PastPromises promises = new PastPromises();
   private final QuorumLoss quorumLoss;
-  private boolean leaderKnown;
-  private MemberRecord memberRecord;
-  private MemberState memberState;
-  private boolean hasStarted;
-  private boolean promoting;
-  private boolean storageIdDurable = true;
-  private @Nullable RejoinGrant rejoinGrant;
+
+  /** The peers that have confirmed the current storage ID since this node started. */
+  private final Set<NodeId> confirmed = new TreeSet<>();
 
   /**
-   * The startup check, which detects whether the data directory was restored from an older copy.
-   * Null if the check has finished or is not needed.
+   * The state on which this node acts. Invariant: it permits voting only if the durable member file
+   * does, or will before anything is sent.
    */
+  private MemberState state;
+
+  private Origin origin;
+
+  /** Whether the storage ID is not durable yet, so that no peer may learn it. */
+  private boolean storageIdPending;
+
+  /** The startup check, or null if it has finished or is not needed. */
   private @Nullable OlderCopyCheck olderCopyCheck;
 
-  private int ticks;
+  private View view;
+  private long ticks;
 
   /**
    * Creates the admission state for a starting node.
@@ -126,26 +108,30 @@ public final class Admission {
    */
   public Admission(
       NodeSettings config, MemberRecord startState, View log, MemberFile file, Context context) {
-    this.self = config.self();
-    this.logger = config.logger();
-    this.otherVoters = new TreeSet<>(config.voters());
-    otherVoters.remove(self);
-    this.electionTicks = config.raft().electionTicks();
-    this.file = file;
+    this.config = config;
     this.context = context;
-    this.memberRecord = startState;
-    this.memberState = startState.state();
-    this.durablePeerIds = new HashMap<>(startState.peerStorageIds());
-    this.startedAsNew = memberState == MemberState.NEWBORN;
-    this.rejoinedSinceStart =
-        memberState == MemberState.REJOINING || memberState == MemberState.REJOINED;
+    this.view = log;
+    this.record = new OwnRecord(file, startState);
+    this.members = new KnownMembers(config, record, log.configuration());
+    this.directories = new PeerDirectories(record);
+    this.founding = new Founding(config.voters(), config.raft().electionTicks());
     this.quorumLoss = new QuorumLoss(config);
-    boolean needsStartCheck =
-        memberState.participates() && config.voters().contains(self) && !otherVoters.isEmpty();
-    this.olderCopyCheck =
-        needsStartCheck
-            ? new OlderCopyCheck(otherVoters, context.randomness().nextLong(), log, electionTicks)
-            : null;
+    this.state = startState.state();
+    this.storageIdPending = state == MemberState.NEWBORN;
+    this.origin =
+        switch (state) {
+          case NEWBORN -> Origin.NEW;
+          case MEMBER -> file.exists() ? Origin.STORED : Origin.RECREATED;
+          case REJOINING, REJOINED -> Origin.ANNOUNCED;
+        };
+    if (state.participates() && !members.peers().isEmpty()) {
+      long startId = context.randomness().nextLong();
+      olderCopyCheck =
+          new OlderCopyCheck(members.peers(), startId, log, config.raft().electionTicks());
+      if (members.isOnlyVoter()) {
+        olderCopyCheck.startTimeout();
+      }
+    }
   }
 
   /**
@@ -153,22 +139,25 @@ public final class Admission {
    * startup.
    */
   public void start(Runnable callback) {
-    file.save(
-        memberRecord,
+    if (state == MemberState.NEWBORN && !members.isFirstVoter(config.self())) {
+      config.logger().info("this node is not one of the first voters; it waits to be added");
+    }
+    record.save(
+        record.latest(),
         () -> {
-          hasStarted = true;
+          storageIdPending = storageIdPending && state != MemberState.NEWBORN;
           sendHandshakes();
           callback.run();
         });
   }
 
   /**
-   * Returns true while the storage ID of a new directory is not yet durable. Peers must not learn
-   * the ID during this time. If the node crashed before the ID was durable, it would restart with a
-   * different ID, and peers that had recorded the first ID would reject the node.
+   * Returns true while a new storage ID is not yet durable. Peers must not learn the ID during this
+   * time. If the node crashed before the ID was durable, it would restart with a different ID, and
+   * peers that had recorded the first ID would reject the node.
    */
   public boolean isStorageIdPending() {
-    return memberState == MemberState.NEWBORN && !hasStarted;
+    return storageIdPending;
   }
 
   /**
@@ -176,7 +165,12 @@ public final class Admission {
    * no clock ticks and therefore never starts an election.
    */
   public boolean participates() {
-    return memberState.participates() && olderCopyCheck == null;
+    return state.participates() && olderCopyCheck == null;
+  }
+
+  /** Returns whether this node has yet to pass a barrier. */
+  public boolean isRejoining() {
+    return state == MemberState.REJOINING;
   }
 
   /**
@@ -191,29 +185,51 @@ public final class Admission {
    * Retries a write of the member file that failed because the disk was full. Called periodically.
    */
   public void checkSpace() {
-    file.checkSpace();
+    record.checkSpace();
+  }
+
+  /** Replaces a member file that was found to be damaged while the node is running. */
+  public void rewriteMemberFile() {
+    record.rewrite();
   }
 
   public void tick() {
-    if (isStorageIdPending()) {
+    if (storageIdPending) {
       return;
     }
-    quorumLoss.tick(memberState == MemberState.REJOINING, leaderKnown);
-    if (memberState == MemberState.REJOINED
-        && olderCopyCheck == null
-        && confirmedPeers.size() == otherVoters.size()) {
-      promote(MemberState.MEMBER);
-    }
+    ticks++;
+    members.tick();
+    founding.tick();
+    quorumLoss.tick(members.configuration(), isRejoining(), view.leader() != null);
     OlderCopyCheck check = olderCopyCheck;
     if (check != null) {
       check.tick();
       olderCopyCheck = check.isFinished() ? null : check;
     }
-    if ((memberState != MemberState.MEMBER || olderCopyCheck != null)
-        && ++ticks % HANDSHAKE_TICKS == 0) {
-      sendHandshakes();
-      promoteIfNew();
+    if (state == MemberState.REJOINED && participates() && confirmed.containsAll(members.peers())) {
+      enter(MemberState.MEMBER);
     }
+    if (ticks % HANDSHAKE_TICKS == 0) {
+      sendHandshakes();
+      admitFounder();
+    }
+    if (ticks % ((long) CLEANUP_ELECTION_TIMEOUTS * config.raft().electionTicks()) == 0
+        && members.haveChanged()
+        && participates()
+        && view.leader() != null) {
+      directories.dropSilent(node -> !members.configuration().members().contains(node));
+      promises.removeIf(node -> directories.storageId(node) == 0);
+    }
+    check();
+  }
+
+  private void check() {
+    Checks.that(olderCopyCheck == null || state.participates(), "only a member is checked");
+    Checks.that(!storageIdPending || !state.participates(), "a voter's storage ID is durable");
+    Checks.that(
+        (state != MemberState.REJOINING && state != MemberState.REJOINED)
+            || origin == Origin.ANNOUNCED,
+        "a rejoining node announces its storage ID");
   }
 
   /**
@@ -221,83 +237,128 @@ public final class Admission {
    * sender is unknown, or if the frame is a rejoin handshake that announces a new ID.
    */
   public boolean shouldAccept(NodeId from, long storage, Frame frame) {
-    Long recordedId = memberRecord.peerStorageIds().get(from);
-    boolean announcesNewId = frame instanceof Frame.Handshake handshake && handshake.rejoining();
-    if (recordedId == null || (recordedId != storage && announcesNewId)) {
-      durablePeerIds.remove(from);
-      promises.remove(from);
-      memberRecord = memberRecord.with(from, storage);
-      file.save(memberRecord, () -> onPeerRecorded(from, storage, frame));
+    Fence fence = record.latest().fence();
+    if (fence != null && isFormerMember(fence, from, frame)) {
+      reject(from, storage, frame, Frame.Members.RECOVERED);
       return false;
     }
-    Long durableId = durablePeerIds.get(from);
-    if (recordedId != storage && olderCopyCheck != null && !(frame instanceof Frame.Handshake)) {
-      // The startup check is still running. If this node's directory turns out to be an older copy,
-      // the recorded peer IDs may be outdated too, so do not send a rejection yet.
+    return switch (directories.onFrame(from, storage)) {
+      case SAME -> {
+        if (olderCopyCheck != null) {
+          olderCopyCheck.onFrame(from);
+        }
+        yield true;
+      }
+      case PENDING -> false;
+      case UNKNOWN -> {
+        recordPeer(from, storage, frame);
+        yield false;
+      }
+      case DIFFERENT -> onOtherDirectory(from, storage, frame);
+    };
+  }
+
+  /** Rule 7. */
+  private static boolean isFormerMember(Fence fence, NodeId from, Frame frame) {
+    if (frame instanceof Frame.Messages batch) {
+      for (Message message : batch.messages()) {
+        if (message.term() < fence.term() && isRequest(message)) {
+          return true;
+        }
+      }
+    }
+    return fence.removed().contains(from);
+  }
+
+  /** Rule 1. */
+  private boolean onOtherDirectory(NodeId from, long storage, Frame frame) {
+    if ((frame instanceof Frame.Handshake handshake && handshake.rejoining()) || isJoining()) {
+      recordPeer(from, storage, frame);
+      return false;
+    } else if (frame instanceof Frame.HandshakeResponse response
+        && response.members() == Frame.Members.RECOVERED) {
+      return true; // the survivor of a recovery cannot announce its ID to the nodes that it rejects
+    } else if (olderCopyCheck != null && !(frame instanceof Frame.Handshake)) {
+      // If this node's directory turns out to be an older copy, the recorded IDs may be outdated
+      // too, so do not send a rejection yet.
       return frame instanceof Frame.StartCheckReply response && response.hasLostData();
     }
-    if (recordedId != storage) {
-      handshakeResponse(from, storage, true);
-      return false;
-    }
-    if (durableId != null && olderCopyCheck != null) {
-      olderCopyCheck.onFrame();
-    }
-    return durableId != null;
+    reject(from, storage, frame, membersFor(from));
+    return false;
   }
 
   /**
-   * Starts accepting a peer's frames once its storage ID has been durably recorded. If the frame
-   * that introduced the ID was a handshake, this method also answers it.
+   * Returns whether this node was added after the founding and has not passed its barrier. Such a
+   * node does not rely on its records: if the entry that added it was truncated, the members did
+   * not announce their new storage IDs to it.
    */
-  private void onPeerRecorded(NodeId from, long storage, Frame frame) {
-    if (memberRecord.peerStorageIds().getOrDefault(from, 0L) == storage) {
-      durablePeerIds.put(from, storage);
-      if (frame instanceof Frame.Handshake handshake) {
-        onHandshake(from, handshake);
-      }
-    }
+  private boolean isJoining() {
+    return !state.participates() && !members.isFirstVoter(config.self());
   }
 
-  /** Handles the handshake of a new or rejoining peer. */
+  private void recordPeer(NodeId from, long storage, Frame frame) {
+    promises.removeIf(from::equals);
+    directories.record(
+        from,
+        storage,
+        () -> {
+          if (frame instanceof Frame.Handshake handshake) {
+            onHandshake(from, handshake);
+          }
+        });
+  }
+
+  /** Handles the handshake of a peer whose storage ID is durably recorded. */
   public void onHandshake(NodeId from, Frame.Handshake handshake) {
-    if (!handshake.rejoining() && otherVoters.contains(from)) {
-      newPeers.add(from);
-      promoteIfNew();
-    }
-    if (handshake.rejoining() && otherVoters.contains(from)) {
+    if (handshake.rejoining()) {
       quorumLoss.rejoinHandshake(from);
     }
-    handshakeResponse(from, durablePeerIds.getOrDefault(from, 0L), false);
+    respond(from, directories.storageId(from), false, membersFor(from));
   }
 
-  /** Handles a peer's response to this node's handshake. */
-  public void onHandshakeResponse(NodeId from, Frame.HandshakeResponse handshakeResponse) {
-    boolean isForCurrentId =
-        handshakeResponse.storageId() == memberRecord.storageId() && otherVoters.contains(from);
-    if (!isForCurrentId) {
+  /** Handles a peer's response to this node's handshake, or its rejection of another frame. */
+  public void onHandshakeResponse(NodeId from, Frame.HandshakeResponse response) {
+    if (response.storageId() != record.latest().storageId()) {
       return; // the response refers to a previous storage ID of this node
-    }
-    if (handshakeResponse.refused() && olderCopyCheck != null) {
-      logger.warn(
-          "this node has lost its member file: node {} has recorded a different storage ID for this"
-              + " node",
-          from);
-      rejoin();
+    } else if (response.refused()) {
+      onRejected(from, response.members());
       return;
     }
-    if (handshakeResponse.refused() && rejoinedSinceStart) {
-      return; // the peer has not seen the handshake yet; it will be resent
+    confirmed.add(from);
+    if (state == MemberState.NEWBORN
+        && (response.members() != Frame.Members.FIRST || isJoining())) {
+      enter(MemberState.REJOINING); // rule 2
+    } else {
+      founding.onConfirmed(from, response.newborn());
+      admitFounder();
     }
-    if (handshakeResponse.refused()) {
-      context.stop().accept(new LostDirectoryException(self, from));
+  }
+
+  private void onRejected(NodeId from, Frame.Members theirs) {
+    if (theirs == Frame.Members.RECOVERED) {
+      context.stop().accept(new RemovedByRecoveryException(config.self(), from));
       return;
     }
-    confirmedPeers.add(from);
-    if (handshakeResponse.newborn()) {
-      newPeers.add(from);
+    // Rule 3. The only voter could not pass another barrier, so it also continues during the check.
+    boolean isAnnouncing =
+        origin == Origin.ANNOUNCED && (olderCopyCheck == null || members.isOnlyVoter());
+    if (isAnnouncing || !members.isCurrent(from)) {
+      return;
     }
-    promoteIfNew();
+    // Rule 5. A node of a second group must not rejoin by itself, because it would keep its log.
+    boolean mayBeSecondGroup =
+        origin == Origin.STORED && theirs == Frame.Members.CHANGED && !members.haveChanged();
+    if (olderCopyCheck == null || mayBeSecondGroup) {
+      context.stop().accept(new LostDirectoryException(config.self(), from));
+      return;
+    }
+    config
+        .logger()
+        .warn(
+            "this node has lost its member file: node {} has recorded a different storage ID for"
+                + " this node",
+            from);
+    rejoin();
   }
 
   /**
@@ -318,11 +379,13 @@ public final class Admission {
       return;
     }
     if (hasLostData) {
-      logger.warn(
-          "this node started with an older copy of its data: node {} has received votes or"
-              + " acknowledgments that are missing from this node's disk. This node will not vote"
-              + " until it has caught up with the leader",
-          from);
+      config
+          .logger()
+          .warn(
+              "this node started with an older copy of its data: node {} has received votes or"
+                  + " acknowledgments that are missing from this node's disk. This node will not"
+                  + " vote until it has caught up with the leader",
+              from);
       rejoin();
     } else if (check.isFinished()) {
       olderCopyCheck = null;
@@ -332,121 +395,158 @@ public final class Admission {
   /** Makes this node a rejoining node with a new storage ID. The existing log is kept. */
   private void rejoin() {
     olderCopyCheck = null;
-    rejoinedSinceStart = true;
-    memberState = MemberState.REJOINING;
-    storageIdDurable = false; // accept nothing until the new storage ID is durable
-    confirmedPeers.clear();
-    durablePeerIds.clear(); // the recorded peer IDs may be outdated
+    origin = Origin.ANNOUNCED;
+    state = MemberState.REJOINING;
+    storageIdPending = true;
+    confirmed.clear();
     long storage = context.randomness().nextLong() | 1;
-    memberRecord = new MemberRecord(storage, memberState, Map.of());
-    file.save(
-        memberRecord,
+    record.save(
+        record.latest().rejoining(storage).withPeers(Map.of()),
         () -> {
-          storageIdDurable = true;
+          storageIdPending = false;
           context.codec().storageId(storage);
           sendHandshakes();
         });
+    directories.drop(_ -> true); // the recorded IDs may be outdated
   }
 
   /** Returns whether a message may be passed to the core. */
   public boolean shouldDeliver(NodeId from, Message message) {
     quorumLoss.onMessage(from, message);
     promises.onMessage(from, message);
-    if (olderCopyCheck != null) {
+    if (isRequest(message) && !mayTakeRequest(from, message)) {
       return false;
     }
-    return switch (memberState) {
-      case MEMBER, REJOINED -> true;
+    return switch (state) {
+      case MEMBER, REJOINED -> olderCopyCheck == null;
       case NEWBORN -> false;
-      case REJOINING -> shouldDeliverWhileRejoining(from, message);
+      case REJOINING -> !storageIdPending && shouldDeliverWhileRejoining(from, message);
     };
   }
 
-  private boolean shouldDeliverWhileRejoining(NodeId from, Message message) {
-    if (!storageIdDurable) {
-      return false;
+  /** Returns whether only a leader or a candidate sends this kind of message. */
+  private static boolean isRequest(Message message) {
+    return isFromLeader(message) || message instanceof Message.VoteRequest;
+  }
+
+  private static boolean isFromLeader(Message message) {
+    return message instanceof Message.AppendRequest || message instanceof Message.SnapshotChunk;
+  }
+
+  private boolean mayTakeRequest(NodeId from, Message request) {
+    if (members.isOnlyVoter() && participates()) {
+      // Rule 6. After a change, a former voter may still campaign, or lead in an earlier term.
+      boolean hasOtherLeader =
+          view.role() == Role.LEADER && isFromLeader(request) && request.term() >= view.term();
+      if (hasOtherLeader || !members.haveChanged()) {
+        context.stop().accept(new LostDirectoryException(config.self(), from));
+        return false;
+      }
     }
-    RejoinGrant leader = rejoinGrant;
-    boolean isGrantingLeader =
-        leader != null && leader.leader().equals(from) && leader.term() == message.term();
-    if (message instanceof Message.RejoinResponse response && otherVoters.contains(from)) {
-      boolean newer = leader == null || response.term() > leader.term();
-      if (newer) {
-        rejoinGrant = new RejoinGrant(from, response.term(), response.barrier());
+    if (members.peers().contains(from)) {
+      return true;
+    }
+    members.onVisit(from, request, view.term());
+    return !needsConfirmation(from);
+  }
+
+  /** Rule 5. */
+  private boolean needsConfirmation(NodeId node) {
+    return !members.haveChanged() && !members.isFirstVoter(node) && !confirmed.contains(node);
+  }
+
+  private boolean shouldDeliverWhileRejoining(NodeId from, Message message) {
+    if (message instanceof Message.RejoinResponse response) {
+      if (barrier.onResponse(from, response) && isJoining()) {
+        directories.drop(node -> !node.equals(from));
+        confirmed.retainAll(Set.of(from));
       }
       return false;
+    } else if (!isFromLeader(message)) {
+      return false;
+    } else if (barrier.isFrom(from, message.term())) {
+      return true;
     }
-    boolean isFromLeader =
-        message instanceof Message.AppendRequest || message instanceof Message.SnapshotChunk;
-    if (isFromLeader && !isGrantingLeader) {
-      List<Message> request = List.of(new Message.RejoinRequest(0));
-      context.codec().encode(request).forEach(frame -> context.network().send(from, frame));
-    }
-    return isFromLeader && isGrantingLeader;
+    List<Message> request = List.of(new Message.RejoinRequest(0));
+    context.codec().encode(request).forEach(frame -> context.network().send(from, frame));
+    return false;
   }
 
   /**
-   * Readmits this node if it is rejoining, has stored its barrier entry and knows that the entry is
-   * committed. Called after each iteration of the event loop.
+   * Follows the log's configuration, and admits this node once it has passed its barrier. Called
+   * after each iteration of the event loop.
    */
-  public void observe(View view) {
-    leaderKnown = view.leader() != null;
-    RejoinGrant leader = rejoinGrant;
-    boolean caughtUp =
-        memberState == MemberState.REJOINING
-            && leader != null
-            && view.term() == leader.term()
-            && leader.leader().equals(view.leader())
-            && view.committed() >= leader.barrier();
-    if (caughtUp) {
-      promote(MemberState.REJOINED);
+  @SuppressWarnings("ReferenceEquality") // spares the comparison of three sets in each iteration
+  public void observe(View current) {
+    boolean passed = isRejoining() && barrier.isPassed(current);
+    if (passed || current.configuration() != view.configuration()) {
+      members.follow(current.configuration(), passed || state.participates());
+    }
+    view = current;
+    if (passed) {
+      enter(MemberState.REJOINED);
     }
   }
 
-  private void promoteIfNew() {
-    int voters = otherVoters.size() + 1;
-    int majority = voters / 2 + 1;
-    boolean confirmedByMajority = confirmedPeers.size() >= Math.min(majority, otherVoters.size());
-    boolean groupIsNew = newPeers.size() + 1 >= majority && ticks >= electionTicks;
-    if (memberState == MemberState.NEWBORN && (confirmedByMajority || groupIsNew)) {
-      promote(MemberState.MEMBER);
+  private void admitFounder() {
+    if (record.latest().state() == MemberState.NEWBORN && !isJoining() && founding.admits()) {
+      enter(MemberState.MEMBER);
     }
   }
 
-  private void promote(MemberState next) {
-    if (promoting) {
+  /** Acts on a new state once it is durable, unless another state has been chosen meanwhile. */
+  private void enter(MemberState next) {
+    if (record.latest().state() == next) {
       return;
     }
-    promoting = true;
-    memberRecord = memberRecord.with(next);
-    file.save(
-        memberRecord,
+    record.save(
+        record.latest().with(next),
         () -> {
-          logger.info("member state changed from {} to {}", memberState, next);
-          memberState = next;
-          promoting = false;
+          if (record.latest().state() == next) {
+            config.logger().info("member state changed from {} to {}", state, next);
+            state = next;
+            origin = next == MemberState.REJOINING ? Origin.ANNOUNCED : origin;
+            members.follow(view.configuration(), next.participates());
+          }
         });
   }
 
   private void sendHandshakes() {
     OlderCopyCheck check = olderCopyCheck;
     if (check != null) {
-      check
-          .pendingPeers()
-          .forEach(other -> context.network().send(other, context.codec().encode(check.request())));
+      for (NodeId peer : check.pendingPeers()) {
+        context.network().send(peer, context.codec().encode(check.request()));
+      }
     }
-    if (memberState == MemberState.MEMBER) {
-      return;
+    for (NodeId peer : members.peersAndVisitors()) {
+      boolean isDue =
+          switch (state) {
+            case NEWBORN, REJOINING -> true;
+            case REJOINED -> !confirmed.contains(peer);
+            case MEMBER -> needsConfirmation(peer);
+          };
+      if (isDue && !storageIdPending) {
+        var handshake = new Frame.Handshake(origin == Origin.ANNOUNCED);
+        context.network().send(peer, context.codec().encode(handshake));
+      }
     }
-    Frame.Handshake handshake = new Frame.Handshake(rejoinedSinceStart);
-    otherVoters.stream()
-        .filter(other -> !memberState.participates() || !confirmedPeers.contains(other))
-        .forEach(other -> context.network().send(other, context.codec().encode(handshake)));
   }
 
-  private void handshakeResponse(NodeId to, long storageId, boolean refused) {
-    Frame.HandshakeResponse handshakeResponse =
-        new Frame.HandshakeResponse(storageId, refused, startedAsNew);
-    context.network().send(to, context.codec().encode(handshakeResponse));
+  private Frame.Members membersFor(NodeId peer) {
+    return members.haveChanged() || !members.isFirstVoter(peer)
+        ? Frame.Members.CHANGED
+        : Frame.Members.FIRST;
+  }
+
+  /** Rejects a frame, unless it is a rejection: two nodes would reject each other without end. */
+  private void reject(NodeId to, long storageId, Frame frame, Frame.Members known) {
+    if (!(frame instanceof Frame.HandshakeResponse response && response.refused())) {
+      respond(to, storageId, true, known);
+    }
+  }
+
+  private void respond(NodeId to, long storageId, boolean refused, Frame.Members known) {
+    var response = new Frame.HandshakeResponse(storageId, refused, origin == Origin.NEW, known);
+    context.network().send(to, context.codec().encode(response));
   }
 }

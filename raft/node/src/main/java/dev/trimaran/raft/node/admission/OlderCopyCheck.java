@@ -15,11 +15,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The check is over when all peers have replied. However, a peer that is down or runs an older
  * release never replies. The check therefore also has a time limit of one election timeout, counted
- * from the first message received from any peer.
+ * from the first message received from any peer. The only voter of a group starts the timeout at
+ * once, because a learner that is down must not keep the group from serving.
+ *
+ * <p>The members in an older copy may be outdated. The check therefore also asks every other node
+ * that makes contact, and believes any node that remembers more than the disk holds.
  */
 final class OlderCopyCheck {
 
   private final Set<NodeId> pendingPeers;
+  private final Set<NodeId> answered = new TreeSet<>();
   private final Frame.StartCheck request;
   private final int timeout;
   private int ticks;
@@ -47,8 +52,16 @@ final class OlderCopyCheck {
     return pendingPeers;
   }
 
-  /** Starts the timeout if it is not already running. Called for every frame from a peer. */
-  void onFrame() {
+  /** Includes the sender in the check, and starts the timeout. Called for every accepted frame. */
+  void onFrame(NodeId from) {
+    if (!answered.contains(from)) {
+      pendingPeers.add(from);
+    }
+    startTimeout();
+  }
+
+  /** Starts the timeout if it is not already running. */
+  void startTimeout() {
     ticks = Math.max(ticks, 1);
   }
 
@@ -67,6 +80,7 @@ final class OlderCopyCheck {
       return null;
     }
     pendingPeers.remove(from);
+    answered.add(from);
     return response.hasLostData();
   }
 

@@ -5,6 +5,7 @@ import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.node.wire.Frame;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Remembers how far each peer's durable state is known to have advanced, in order to detect peers
@@ -41,9 +42,9 @@ final class PastPromises {
     }
   }
 
-  /** Discards the promise of a peer that has announced a new data directory. */
-  void remove(NodeId peer) {
-    latest.remove(peer);
+  /** Discards the promises of peers that have a new data directory or have been removed. */
+  void removeIf(Predicate<NodeId> selected) {
+    latest.keySet().removeIf(selected);
   }
 
   /**

@@ -1,11 +1,14 @@
 package dev.trimaran.raft.node.admission;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.node.settings.NodeSettings;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,46 +79,65 @@ final class QuorumLoss {
   /**
    * Advances time by one tick and checks whether the quorum is lost.
    *
+   * @param configuration the latest configuration that this node knows
    * @param selfRejoining whether this node is itself waiting to rejoin
    * @param leaderKnown whether this node knows of a leader, which proves that a quorum exists
    */
-  void tick(boolean selfRejoining, boolean leaderKnown) {
+  void tick(Configuration configuration, boolean selfRejoining, boolean leaderKnown) {
     ticks++;
     rejoinHandshake.values().removeIf(last -> ticks - last > detectionTicks);
     if (rejoinHandshake.isEmpty()) {
       lastActive.clear();
     }
-    long waiting =
-        rejoinHandshake.keySet().stream().filter(this::isInactive).count()
-            + (selfRejoining ? 1 : 0);
-    int voters = config.voters().size();
-    if (leaderKnown || voters - waiting > voters / 2) {
+    Predicate<NodeId> isWaiting =
+        node ->
+            node.equals(config.self())
+                ? selfRejoining
+                : rejoinHandshake.containsKey(node) && isInactive(node);
+    Set<NodeId> voters = configuration.voters();
+    if (!leaderKnown && configuration.joint() && hasMajority(voters, isWaiting)) {
+      voters = configuration.outgoing(); // an election needs both majorities
+    }
+    if (leaderKnown || hasMajority(voters, isWaiting)) {
       lastHealthyTick = ticks;
       errorMessage = null;
     } else if ((ticks - lastHealthyTick) % (REPEAT_INTERVAL_FACTOR * detectionTicks)
         == detectionTicks) {
-      errorMessage = formatError(waiting, voters);
+      errorMessage =
+          formatError(voters.stream().filter(isWaiting).count(), voters.size(), selfRejoining);
       config.logger().error("{}", errorMessage);
     }
+  }
+
+  private static boolean hasMajority(Set<NodeId> voters, Predicate<NodeId> isWaiting) {
+    return voters.size() - voters.stream().filter(isWaiting).count() > voters.size() / 2;
   }
 
   private boolean isInactive(NodeId peer) {
     return ticks - lastActive.getOrDefault(peer, Long.MIN_VALUE / 2) > detectionTicks;
   }
 
-  private String formatError(long waiting, int voters) {
+  private String formatError(long waiting, int voters, boolean selfRejoining) {
+    String outdated =
+        selfRejoining
+            ? " This node may not know the latest members: if voters were added, start them and"
+                + " check that they can reach this node."
+            : "";
     return String.format(
         Locale.ROOT,
-        "%d of the %d voters of group %d have lost their data directories and are waiting to"
+        "%d of the %d voters of group %d have lost or discarded their data and are waiting to"
             + " rejoin. Rejoining requires a leader, and the remaining voters are too few to elect"
-            + " one. If the group has never stored any data, stop all nodes, move the group's files"
-            + " out of the data directory on each node, and start the nodes without"
+            + " one.%s If the group has never stored any data, stop all nodes, move the group's"
+            + " files out of the data directory on each node, and start the nodes without"
             + " --initial-cluster-state rejoin (RaftNodeConfig.withRejoin in Java). If the group"
-            + " has stored data, keep the existing directories and restore a backup into new"
-            + " directories",
+            + " has stored data, stop all nodes and run 'trimaran server --recover'"
+            + " (RaftGroups.recover in Java) on a node that still has the data, or restore a backup"
+            + " into a new directory. A node that discarded damaged files keeps them in the"
+            + " directory damaged/ of the group and does not delete them",
         waiting,
         voters,
-        config.group());
+        config.group(),
+        outdated);
   }
 
   /**

@@ -2,7 +2,9 @@ package dev.trimaran.raft.node.kept;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Disk;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.node.member.LogConfiguration;
 import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.member.MemberRecord;
 import dev.trimaran.raft.node.model.DamagedFileException;
@@ -13,10 +15,11 @@ import dev.trimaran.raft.node.wal.Recovery;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Exports the log of a stopped node. The node must have no peers and must never compact its log.
- * Every stored entry is exported, because a node without peers would commit all of them at its next
+ * Exports the log of a stopped node. The node must be the only voter and must never compact its log.
+ * Every stored entry is exported, because the only voter would commit all of them at its next
  * start. The log files are closed when the end of the log is reached.
  */
 public final class LogExport {
@@ -31,10 +34,9 @@ public final class LogExport {
   /**
    * Opens the log.
    *
-   * @throws IOException if the log is damaged or belongs to another node, or if the node has peers
+   * @throws IOException if the log is damaged or belongs to another node, or if there are other voters
    */
   public LogExport(Disk disk, NodeSettings config) throws IOException {
-    Checks.argument(config.voters().size() == 1, "the node must be the only voter");
     KeptLog log;
     try {
       log = read(disk, config);
@@ -47,8 +49,7 @@ public final class LogExport {
 
   private static KeptLog read(Disk disk, NodeSettings config) throws IOException {
     MemberRecord members = MemberFile.read(disk, config.identity());
-    if (members != null
-        && !members.peerStorageIds().keySet().stream().allMatch(config.self()::equals)) {
+    if (!hasAllData(members, config)) {
       throw new IOException(
           disk.place()
               + " belongs to a node with peers, which may have newer data; back up the cluster"
@@ -57,6 +58,16 @@ public final class LogExport {
     return Objects.requireNonNull(
         Recovery.readKept(disk, config.identity(), Long.MAX_VALUE).kept(),
         "the log must use Retention.KEEP");
+  }
+
+  private static boolean hasAllData(@Nullable MemberRecord members, NodeSettings config) {
+    Configuration latest = members == null ? null : members.configuration();
+    if (members != null && latest != null) {
+      return members.state().participates() && LogConfiguration.isOnlyVoter(latest, config.self());
+    }
+    Checks.argument(config.voters().size() == 1, "the node must be the only voter");
+    return members == null
+        || members.peerStorageIds().keySet().stream().allMatch(config.self()::equals);
   }
 
   /** Returns the next batch of entries, or an empty list at the end. */

@@ -1,23 +1,17 @@
 package dev.trimaran.raft.node.member;
 
-import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.base.port.DiskFullException;
 import dev.trimaran.raft.node.model.DamagedFileException;
-import dev.trimaran.raft.node.model.OtherReleaseException;
 import dev.trimaran.raft.node.model.StorageIdentity;
-import dev.trimaran.raft.node.model.WrongDirectoryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class MemberFile {
 
   private static final String DIRECTORY = "member";
-  private static final String PATH = DIRECTORY + "/known";
+  static final String PATH = DIRECTORY + "/known";
   private static final String TEMPORARY_PATH = DIRECTORY + "/writing.tmp";
-  private static final long MAGIC = 0x5452494d4d425231L; // "TRIMMBR1"
-  private static final int VERSION = 1;
-  private static final int FIXED_BYTES = 64;
-  private static final int MAX_NODES = 1 << 16;
 
   /**
    * The free space required for an update. The value leaves room for the file system's block
@@ -44,7 +34,7 @@ public final class MemberFile {
    */
   private static final int MIN_FREE_BYTES = 64 << 10;
 
-  private record Save(MemberRecord content, Runnable callback) {}
+  private record Save(MemberRecord content, Runnable callback, boolean evenIfUnchanged) {}
 
   private final Disk disk;
   private final StorageIdentity identity;
@@ -89,17 +79,28 @@ public final class MemberFile {
       try {
         file.read(0, bytes);
       } catch (IOException e) {
-        throw damaged("it cannot be read: " + e.getMessage());
+        throw MemberCodec.damaged("it cannot be read: " + e.getMessage());
       }
-      return decode(bytes.flip(), identity, disk.describe(PATH));
+      return MemberCodec.decode(bytes.flip(), identity, disk.describe(PATH));
     } finally {
       file.close();
     }
   }
 
+  /** Returns whether an intact member file was found at startup or has been written since. */
+  public boolean exists() {
+    return stored != null;
+  }
+
   /** Makes {@code content} durable, and then runs the callback on the event loop. */
   public void save(MemberRecord content, Runnable callback) {
-    waiting.add(new Save(content, callback));
+    waiting.add(new Save(content, callback, false));
+    processNext();
+  }
+
+  /** Writes {@code content} even if it is unchanged, because the file on disk is damaged. */
+  public void rewrite(MemberRecord content) {
+    waiting.add(new Save(content, () -> {}, true));
     processNext();
   }
 
@@ -113,7 +114,7 @@ public final class MemberFile {
     if (save == null) {
       return;
     }
-    if (save.content().equals(stored)) {
+    if (save.content().equals(stored) && !save.evenIfUnchanged()) {
       waiting.remove();
       save.callback().run();
       processNext();
@@ -129,7 +130,7 @@ public final class MemberFile {
       DiskFile file = disk.open(TEMPORARY_PATH, Disk.IoQueue.BULK);
       file.truncate(0, this::checkFailure);
       file.write(
-          0, encode(save.content()), failure -> loop.execute(() -> onWritten(file, save, failure)));
+          0, MemberCodec.encode(save.content(), identity), failure -> loop.execute(() -> onWritten(file, save, failure)));
     } catch (AccessDeniedException e) {
       onFailure.accept(e);
     } catch (IOException e) {
@@ -191,69 +192,5 @@ public final class MemberFile {
     if (failure != null) {
       loop.execute(() -> onFailure.accept(failure));
     }
-  }
-
-  private ByteBuffer encode(MemberRecord content) {
-    ByteBuffer bytes =
-        ByteBuffer.allocate(FIXED_BYTES + 2 * Long.BYTES * content.peerStorageIds().size())
-            .putLong(MAGIC)
-            .putInt(VERSION)
-            .putInt(0)
-            .putLong(identity.clusterId())
-            .putLong(identity.group())
-            .putLong(identity.node().value())
-            .putLong(content.storageId())
-            .putLong(content.state().ordinal())
-            .putLong(content.peerStorageIds().size());
-    content
-        .peerStorageIds()
-        .forEach((node, storage) -> bytes.putLong(node.value()).putLong(storage));
-    bytes.flip();
-    return bytes.putInt(12, crc(bytes));
-  }
-
-  private static MemberRecord decode(ByteBuffer bytes, StorageIdentity identity, String file)
-      throws IOException {
-    if (bytes.remaining() < FIXED_BYTES || bytes.getLong(0) != MAGIC) {
-      throw damaged("it does not have a member file header");
-    }
-    int stored = bytes.getInt(12);
-    bytes.putInt(12, 0);
-    if (crc(bytes) != stored) {
-      throw damaged("its checksum does not match");
-    }
-    if (bytes.getInt(8) != VERSION) {
-      throw new OtherReleaseException(file, bytes.getInt(8), VERSION);
-    }
-    long state = bytes.getLong(48);
-    long count = bytes.getLong(56);
-    boolean fits =
-        count >= 0
-            && count < MAX_NODES
-            && bytes.remaining() == FIXED_BYTES + 2 * Long.BYTES * count;
-    if (!fits || state < 0 || state >= MemberState.values().length) {
-      throw damaged("its fields are inconsistent");
-    }
-    var owner =
-        new StorageIdentity(bytes.getLong(16), bytes.getLong(24), new NodeId(bytes.getLong(32)));
-    if (!owner.equals(identity)) {
-      throw new WrongDirectoryException(file, owner, identity);
-    }
-    Map<NodeId, Long> peerStorageIds = new TreeMap<>();
-    bytes.position(FIXED_BYTES);
-    for (long i = 0; i < count; i++) {
-      peerStorageIds.put(new NodeId(bytes.getLong()), bytes.getLong());
-    }
-    return new MemberRecord(bytes.getLong(40), MemberState.values()[(int) state], peerStorageIds);
-  }
-
-  private static DamagedFileException damaged(String description) {
-    return new DamagedFileException(PATH, 0, description);
-  }
-
-  private static int crc(ByteBuffer bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes.duplicate());
-    return (int) crc.getValue();
   }
 }

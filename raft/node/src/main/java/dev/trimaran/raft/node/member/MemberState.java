@@ -7,12 +7,15 @@ public enum MemberState {
    * confirmed that it never ran with a different directory.
    */
   NEWBORN,
-  /** The node has lost data and is rejoining the group. It receives the log but does not vote. */
+  /**
+   * The node enters the group through a barrier, because it has lost data or because it joins after
+   * the founding. It receives the log but does not vote.
+   */
   REJOINING,
   /** The node participates fully. */
   MEMBER,
   /**
-   * The node has rejoined and participates fully. However, some voters have not yet recorded the ID
+   * The node has rejoined and participates fully. However, some members have not yet recorded the ID
    * of its new data directory, so the node keeps announcing that ID.
    */
   REJOINED;

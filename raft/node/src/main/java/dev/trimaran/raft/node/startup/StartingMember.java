@@ -2,6 +2,9 @@ package dev.trimaran.raft.node.startup;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.World;
+import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.node.member.Fence;
+import dev.trimaran.raft.node.member.LogConfiguration;
 import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.member.MemberRecord;
 import dev.trimaran.raft.node.member.MemberState;
@@ -9,6 +12,7 @@ import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.settings.NodeSettings;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,73 +21,135 @@ import org.jspecify.annotations.Nullable;
  * the peers, and whether this node may vote.
  *
  * @param stored the record found in the member file, or null if the file is missing or damaged
- * @param initial the record to start with. It differs from {@code stored} if the file was missing
- *     or damaged, or if the node has lost data.
+ * @param initial the record to start with. It differs from {@code stored} if the file was missing,
+ *     damaged or outdated, or if the node has lost data.
  */
 public record StartingMember(@Nullable MemberRecord stored, MemberRecord initial) {
 
   /**
    * Reads the member file, or creates a new record if the file is missing or damaged.
    *
-   * <p>A new record has a new storage ID, which the peers will not recognize. A voter whose member
+   * <p>A new record has a new storage ID, which the peers will not recognize. A node whose member
    * file is damaged must therefore rejoin the group, unless it is the only voter. It keeps its log,
    * but may not vote until it has caught up with the leader.
    */
   public static StartingMember read(World world, NodeSettings config, StoredState stored)
       throws IOException {
-    boolean isVoterWithPeers =
-        config.voters().contains(config.self()) && config.voters().size() > 1;
-    Checks.argument(
-        !config.rejoin() || isVoterWithPeers,
-        "only one of several voters can rejoin, but this node has no other voter to get its data"
-            + " from. Start the node on its old directory or on a restored backup, without"
-            + " --initial-cluster-state rejoin (RaftNodeConfig.withRejoin in Java)");
+    Configuration latest = LogConfiguration.latest(stored.restored(), config.voters());
+    boolean logChanged = LogConfiguration.hasChanged(stored.restored(), config.voters());
     long newStorageId = world.randomness().nextLong() | 1;
+    MemberRecord found = null;
+    MemberRecord initial;
     try {
-      MemberRecord found = MemberFile.read(world.disk(), config.identity());
-      if (found == null) {
-        return new StartingMember(
-            null, newRecord(config, stored.isEmpty() && isVoterWithPeers, newStorageId));
-      }
-      if (!isVoterWithPeers && stored.isEmpty()) {
-        config
-            .logger()
-            .warn(
-                "{} was used before but contains no log; this node starts with no data",
-                world.disk().place());
-      }
-      DamagedFileException truncation = stored.log().truncation();
-      if (truncation != null && isVoterWithPeers) {
-        config
-            .logger()
-            .warn(
-                "{} The other nodes have the missing entries, and this node will catch up from"
-                    + " them",
-                truncation.on(world.disk()).getMessage());
-        MemberRecord replacement =
-            new MemberRecord(newStorageId, MemberState.REJOINING, found.peerStorageIds());
-        return new StartingMember(found, replacement);
-      }
-      boolean lost = found.state() == MemberState.NEWBORN && config.rejoin();
-      return new StartingMember(found, lost ? found.with(MemberState.REJOINING) : found);
+      found = MemberFile.read(world.disk(), config.identity());
+      initial =
+          found == null
+              ? new MemberRecord(newStorageId, withoutFile(config, stored, latest), Map.of())
+              : withFile(world, config, stored, found, newStorageId);
     } catch (DamagedFileException e) {
       config
           .logger()
           .warn(
               "{} The file will be recreated; no data is affected",
               e.on(world.disk()).getMessage());
-      MemberState replacement = isVoterWithPeers ? MemberState.REJOINING : MemberState.MEMBER;
-      return new StartingMember(null, new MemberRecord(newStorageId, replacement, Map.of()));
+      initial = new MemberRecord(newStorageId, withNewStorageId(config, latest), Map.of());
+    }
+    // A rejoining node may have only a prefix of the log, so its file can know later members.
+    if (initial.membersChanged() ? initial.state().participates() : logChanged) {
+      initial = initial.with(latest);
+    }
+    boolean hasAlwaysBeenAlone =
+        initial.state() == MemberState.MEMBER
+            && !initial.membersChanged()
+            && latest.members().equals(Set.of(config.self()));
+    Checks.argument(
+        !config.rejoin() || !hasAlwaysBeenAlone,
+        "this node cannot rejoin, because its directory belongs to a group that has never had"
+            + " another member. Start the node without --initial-cluster-state rejoin"
+            + " (RaftNodeConfig.withRejoin in Java). If the group has other members, this"
+            + " directory is not the original one: rejoin with an empty directory");
+    return new StartingMember(found, initial);
+  }
+
+  private static MemberRecord withFile(
+      World world, NodeSettings config, StoredState stored, MemberRecord found, long newStorageId)
+      throws IOException {
+    requireFinishedRecovery(world, stored, found);
+    boolean isAlone =
+        found.configuration() == null
+            ? config.voters().equals(Set.of(config.self()))
+            : LogConfiguration.isOnlyVoter(found.configuration(), config.self());
+    boolean hasNoLog = stored.isEmpty() && found.state().participates();
+    if (hasNoLog && found.membersChanged()) {
+      // Without its log, the node would act on the first voters, which are no longer the members.
+      config
+          .logger()
+          .warn(
+              "{} was used before but contains no log; this node rejoins the group",
+              world.disk().place());
+      return found.rejoining(newStorageId);
+    } else if (hasNoLog && isAlone) {
+      config
+          .logger()
+          .warn(
+              "{} was used before but contains no log; this node starts with no data",
+              world.disk().place());
+    }
+    DamagedFileException truncation = stored.log().truncation();
+    if (truncation != null) {
+      config
+          .logger()
+          .warn(
+              "{} The other nodes have the missing entries, and this node will catch up from them",
+              truncation.on(world.disk()).getMessage());
+      return found.rejoining(newStorageId);
+    }
+    boolean lost = found.state() == MemberState.NEWBORN && config.rejoin();
+    return lost ? found.with(MemberState.REJOINING) : found;
+  }
+
+  /** A recovery writes the member file before the log, so a crash can leave only the fence. */
+  private static void requireFinishedRecovery(World world, StoredState stored, MemberRecord found)
+      throws IOException {
+    Fence fence = found.fence();
+    if (fence != null
+        && found.state().participates()
+        && stored.log().truncation() == null
+        && stored.restored().entries().stream().allMatch(entry -> entry.term() < fence.term())
+        && (stored.snapshot() == null || stored.snapshot().meta().term() < fence.term())) {
+      throw new IOException(
+          "the log in "
+              + world.disk().place()
+              + " lacks the entry that ends a recovery, so the recovery was interrupted. Run"
+              + " 'trimaran server --recover --yes' (RaftGroups.recover in Java) again");
     }
   }
 
+  /** Returns the state of a node that has no member file. */
+  private static MemberState withoutFile(
+      NodeSettings config, StoredState stored, Configuration latest) {
+    boolean foundsGroupAlone = config.voters().equals(Set.of(config.self()));
+    if (stored.isEmpty() && config.rejoin()) {
+      return MemberState.REJOINING;
+    } else if (stored.isEmpty()) {
+      return foundsGroupAlone ? MemberState.MEMBER : MemberState.NEWBORN;
+    }
+    // An imported log has no member file either, and its nodes found a group. If the file was lost
+    // instead, a peer rejects the new storage ID during the startup check.
+    boolean mayBeImported =
+        config.voters().contains(config.self())
+            && !LogConfiguration.hasChanged(stored.restored(), config.voters());
+    return mayBeImported ? MemberState.MEMBER : withNewStorageId(config, latest);
+  }
+
   /**
-   * Creates the record for a directory without a member file. {@code isNew} means that the
-   * directory is empty and the group has other voters. In that case, the node may not vote until
-   * its peers have admitted it. Otherwise the node starts as a full member.
+   * Returns the state of a node that has its log but has lost its storage ID. The only voter cannot
+   * pass a barrier, since no other node can lead. It just announces the new ID to its learners.
    */
-  private static MemberRecord newRecord(NodeSettings config, boolean isNew, long newStorageId) {
-    MemberState first = config.rejoin() ? MemberState.REJOINING : MemberState.NEWBORN;
-    return new MemberRecord(newStorageId, isNew ? first : MemberState.MEMBER, Map.of());
+  private static MemberState withNewStorageId(NodeSettings config, Configuration latest) {
+    if (!LogConfiguration.isOnlyVoter(latest, config.self())) {
+      return MemberState.REJOINING;
+    }
+    return latest.single() ? MemberState.MEMBER : MemberState.REJOINED;
   }
 }

@@ -35,10 +35,10 @@ public sealed interface Frame {
 
   /**
    * The handshake with which a node announces a new data directory. The node sends it repeatedly to
-   * all voters until it has been admitted to the group.
+   * its peers until they have recorded the directory's storage ID.
    *
-   * @param rejoining true if the node was a member before and has lost its data, false if the node
-   *     is new
+   * @param rejoining true if the node enters the group through a barrier, in which case its
+   *     storage ID replaces an earlier one
    */
   record Handshake(boolean rejoining) implements Frame {}
 
@@ -51,8 +51,26 @@ public sealed interface Frame {
    * @param refused whether the ID is rejected, because the responder has recorded a different
    *     storage ID for the same node
    * @param newborn whether the responder itself started with an empty directory
+   * @param members how the responder's members relate to the first voters
    */
-  record HandshakeResponse(long storageId, boolean refused, boolean newborn) implements Frame {}
+  record HandshakeResponse(long storageId, boolean refused, boolean newborn, Members members)
+      implements Frame {
+
+    /** Creates the response of a node whose group still has its first voters. */
+    public HandshakeResponse(long storageId, boolean refused, boolean newborn) {
+      this(storageId, refused, newborn, Members.FIRST);
+    }
+  }
+
+  /** The membership that a {@link HandshakeResponse} reports. */
+  enum Members {
+    /** The group still has its first voters, and the receiver is one of them. */
+    FIRST,
+    /** The members have changed, or the receiver is not one of the first voters. */
+    CHANGED,
+    /** The group was recovered from the loss of its majority, which removed the receiver. */
+    RECOVERED
+  }
 
   /**
    * A request that checks whether the sender's data directory was restored from an older copy.

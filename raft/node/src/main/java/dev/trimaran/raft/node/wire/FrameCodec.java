@@ -29,6 +29,10 @@ public final class FrameCodec {
   private static final int ENTRIES_FOUND = 9;
   private static final int START_CHECK = 10;
   private static final int START_CHECK_REPLY = 11;
+
+  /** Replaces {@link #HANDSHAKE_RESPONSE} after a membership change; unknown to release 0.2.0. */
+  private static final int CHANGED_HANDSHAKE_RESPONSE = 12;
+
   private static final int COUNT_OFFSET = 2;
   private static final int MAX_MESSAGES = 0xffff;
   private static final int BASE_CAPACITY_BYTES = 256;
@@ -129,6 +133,13 @@ public final class FrameCodec {
 
   /** Encodes the response to a handshake. */
   public ByteBuffer encode(Frame.HandshakeResponse response) {
+    if (response.members() != Frame.Members.FIRST) {
+      return header(CHANGED_HANDSHAKE_RESPONSE, BASE_CAPACITY_BYTES)
+          .i64(response.storageId())
+          .flag(response.refused())
+          .flag(response.members() == Frame.Members.RECOVERED)
+          .toBuffer();
+    }
     return header(HANDSHAKE_RESPONSE, BASE_CAPACITY_BYTES)
         .i64(response.storageId())
         .flag(response.refused())
@@ -181,6 +192,12 @@ public final class FrameCodec {
           case ENTRIES_WANTED -> new Frame.EntriesWanted(in.i64(), in.i64(), in.i64());
           case ENTRIES_FOUND -> found(in);
           case HANDSHAKE_RESPONSE -> new Frame.HandshakeResponse(in.i64(), in.flag(), in.flag());
+          case CHANGED_HANDSHAKE_RESPONSE ->
+              new Frame.HandshakeResponse(
+                  in.i64(),
+                  in.flag(),
+                  false,
+                  in.flag() ? Frame.Members.RECOVERED : Frame.Members.CHANGED);
           case START_CHECK -> new Frame.StartCheck(in.i64(), in.i64(), in.i64());
           case START_CHECK_REPLY -> new Frame.StartCheckReply(in.i64(), in.flag());
           default -> throw new MalformedFrameException("unknown frame kind " + kind);

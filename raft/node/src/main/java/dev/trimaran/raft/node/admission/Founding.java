@@ -1,0 +1,68 @@
+package dev.trimaran.raft.node.admission;
+
+import dev.trimaran.base.NodeId;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Admits a first voter that starts with an empty directory while the group's members have never
+ * changed. The node sends a handshake to the other first voters. A voter that has recorded another
+ * storage ID for the node rejects the handshake, and the node stops. Otherwise one of two rules
+ * admits the node:
+ *
+ * <ol>
+ *   <li>Enough other voters have recorded the new storage ID to form a majority without this node.
+ *       (In a group of two, the other voter is enough.) If the node had participated with another
+ *       directory, a majority would know the old ID. If the members had changed, a majority would
+ *       have the configuration entry. Majorities overlap, so one of the voters would have said so.
+ *   <li>An election timeout has passed, and the voters that have recorded the new storage ID and
+ *       started with empty directories themselves form a majority with this node. Either the whole
+ *       group is new, or a majority has lost its data, which Raft cannot survive anyway. This rule
+ *       lets a new group start before all of its nodes are up.
+ * </ol>
+ *
+ * <p>Both rules count only responses. A handshake that arrives from a new voter proves nothing,
+ * because that voter may know the old ID while a one-way partition keeps it from rejecting the new
+ * one.
+ *
+ * <p>Rule 2 can admit a node that it should not. In a group of three, this happens if one voter has
+ * lost its directory, a second voter has never met it and has not restarted since its own first
+ * start, and the third voter does not respond for an election timeout.
+ */
+final class Founding {
+
+  private final Set<NodeId> firstVoters;
+  private final int electionTicks;
+  private final Set<NodeId> confirmed = new TreeSet<>();
+
+  /** Invariant: a subset of {@link #confirmed}. */
+  private final Set<NodeId> confirmedAndNew = new TreeSet<>();
+
+  private long ticks;
+
+  Founding(Set<NodeId> firstVoters, int electionTicks) {
+    this.firstVoters = firstVoters;
+    this.electionTicks = electionTicks;
+  }
+
+  void tick() {
+    ticks++;
+  }
+
+  /** Records that a peer has durably recorded this node's storage ID. */
+  void onConfirmed(NodeId peer, boolean peerIsNew) {
+    if (firstVoters.contains(peer)) {
+      confirmed.add(peer);
+      if (peerIsNew) {
+        confirmedAndNew.add(peer);
+      }
+    }
+  }
+
+  /** Returns whether rule 1 or rule 2 admits this node. */
+  boolean admits() {
+    int majority = firstVoters.size() / 2 + 1;
+    return confirmed.size() >= Math.min(majority, firstVoters.size() - 1)
+        || (confirmedAndNew.size() + 1 >= majority && ticks >= electionTicks);
+  }
+}
