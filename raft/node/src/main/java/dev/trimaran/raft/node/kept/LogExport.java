@@ -18,8 +18,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports the log of a stopped node. The node must be the only voter and must never compact its log.
- * Every stored entry is exported, because the only voter would commit all of them at its next
+ * Exports the log of a stopped node. The node must be the only voter and must never compact its
+ * log. Every stored entry is exported, because the only voter would commit all of them at its next
  * start. The log files are closed when the end of the log is reached.
  */
 public final class LogExport {
@@ -34,7 +34,8 @@ public final class LogExport {
   /**
    * Opens the log.
    *
-   * @throws IOException if the log is damaged or belongs to another node, or if there are other voters
+   * @throws IOException if the log is damaged or belongs to another node, or if there are other
+   *     voters
    */
   public LogExport(Disk disk, NodeSettings config) throws IOException {
     KeptLog log;

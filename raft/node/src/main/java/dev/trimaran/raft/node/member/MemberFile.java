@@ -130,7 +130,9 @@ public final class MemberFile {
       DiskFile file = disk.open(TEMPORARY_PATH, Disk.IoQueue.BULK);
       file.truncate(0, this::checkFailure);
       file.write(
-          0, MemberCodec.encode(save.content(), identity), failure -> loop.execute(() -> onWritten(file, save, failure)));
+          0,
+          MemberCodec.encode(save.content(), identity),
+          failure -> loop.execute(() -> onWritten(file, save, failure)));
     } catch (AccessDeniedException e) {
       onFailure.accept(e);
     } catch (IOException e) {

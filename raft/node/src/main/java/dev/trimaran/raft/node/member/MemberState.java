@@ -15,8 +15,8 @@ public enum MemberState {
   /** The node participates fully. */
   MEMBER,
   /**
-   * The node has rejoined and participates fully. However, some members have not yet recorded the ID
-   * of its new data directory, so the node keeps announcing that ID.
+   * The node has rejoined and participates fully. However, some members have not yet recorded the
+   * ID of its new data directory, so the node keeps announcing that ID.
    */
   REJOINED;
 

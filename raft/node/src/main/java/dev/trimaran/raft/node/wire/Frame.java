@@ -37,8 +37,8 @@ public sealed interface Frame {
    * The handshake with which a node announces a new data directory. The node sends it repeatedly to
    * its peers until they have recorded the directory's storage ID.
    *
-   * @param rejoining true if the node enters the group through a barrier, in which case its
-   *     storage ID replaces an earlier one
+   * @param rejoining true if the node enters the group through a barrier, in which case its storage
+   *     ID replaces an earlier one
    */
   record Handshake(boolean rejoining) implements Frame {}
 
