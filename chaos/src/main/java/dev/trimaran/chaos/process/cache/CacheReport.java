@@ -1,14 +1,16 @@
 package dev.trimaran.chaos.process.cache;
 
+import static dev.trimaran.chaos.process.run.ReportLines.max;
+import static dev.trimaran.chaos.process.run.ReportLines.median;
+import static dev.trimaran.chaos.process.run.ReportLines.millis;
 import static java.util.stream.Collectors.joining;
 
+import dev.trimaran.chaos.process.run.ReportLines;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,52 +79,44 @@ public record CacheReport(
 
   /** Returns the report as lines of text. */
   public List<String> lines() {
-    List<String> lines = new ArrayList<>();
-    lines.add(
+    String heading =
         "cache: %s cluster growing from 3 to 5 nodes and back to 3, %s, seed %s"
             .formatted(
-                plan.program().name(), plan.vnodes() == 1 ? "unsharded" : "sharded", plan.seed()));
-    lines.add(
-        "writes         %s acknowledged, %s rejected, %s of unknown outcome"
-            .formatted(writes.acknowledged(), writes.rejected(), writes.unknown()));
+                plan.program().name(), plan.vnodes() == 1 ? "unsharded" : "sharded", plan.seed());
+    var report = new ReportLines(15, List.of(heading));
+    report.add(
+        "writes",
+        "%d acknowledged, %d rejected, %d of unknown outcome",
+        writes.acknowledged(),
+        writes.rejected(),
+        writes.unknown());
     String kinds =
         errors.entrySet().stream()
             .map(kind -> kind.getValue() + " " + kind.getKey())
             .collect(joining(", "));
-    lines.add("errors         " + (kinds.isEmpty() ? "none" : kinds));
-    lines.add("CLUSTER SLOTS  " + slotReplies + " replies checked");
+    report.add("errors", "%s", kinds.isEmpty() ? "none" : kinds);
+    report.add("CLUSTER SLOTS", "%d replies checked", slotReplies);
     for (Fault fault : Fault.values()) {
       addDurations(
-          lines,
+          report,
           "after a " + name(fault),
-          faults.stream().filter(injected -> injected.fault() == fault).toList(),
-          InjectedFault::outage);
+          faults.stream()
+              .filter(each -> each.fault() == fault)
+              .map(InjectedFault::outage)
+              .toList());
     }
-    addDurations(lines, "in recovery", faults, InjectedFault::stall);
-    violations.forEach(
-        text -> lines.add("VIOLATION      " + text.replace("\n", "\n               ")));
-    lines.add("verdict        " + (ok() ? "OK" : "VIOLATED"));
-    if (keptDirectory != null) {
-      lines.add("kept           " + keptDirectory + " (logs, data, traces)");
-    }
-    return lines;
+    addDurations(report, "in recovery", faults.stream().map(InjectedFault::stall).toList());
+    return report.addVerdict(violations, keptDirectory, "logs, data, traces").lines();
   }
 
-  private static void addDurations(
-      List<String> lines,
-      String label,
-      List<InjectedFault> faults,
-      Function<InjectedFault, Duration> time) {
-    List<Duration> sorted = faults.stream().map(time).sorted().toList();
-    if (!sorted.isEmpty()) {
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              "%-15swrites blocked for %d ms (median), %d ms (max), over %d faults",
-              label,
-              sorted.get((sorted.size() - 1) / 2).toMillis(),
-              sorted.getLast().toMillis(),
-              sorted.size()));
+  private static void addDurations(ReportLines report, String label, List<Duration> times) {
+    if (!times.isEmpty()) {
+      report.add(
+          label,
+          "writes blocked for %s (median), %s (max), over %d faults",
+          millis(median(times)),
+          millis(max(times)),
+          times.size());
     }
   }
 }

@@ -1,43 +1,51 @@
 package dev.trimaran.chaos.process.cache;
 
-import dev.trimaran.chaos.process.cluster.ServerGroup;
-import dev.trimaran.chaos.process.cluster.UnavailableException;
+import dev.trimaran.chaos.process.cluster.CacheProbe;
+import dev.trimaran.chaos.process.cluster.ClusterSpec;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
+import dev.trimaran.chaos.process.cluster.FaultKind;
+import dev.trimaran.chaos.process.cluster.Node;
+import dev.trimaran.chaos.process.cluster.Role;
+import dev.trimaran.chaos.process.run.Downtime;
+import dev.trimaran.chaos.process.run.Impact;
+import dev.trimaran.chaos.process.run.Nemesis;
+import dev.trimaran.chaos.process.run.RunResult;
+import dev.trimaran.chaos.process.run.RunSettings;
+import dev.trimaran.chaos.process.run.Runner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A fault test of the cache cluster. The cluster starts with three nodes, grows to five, and
- * shrinks back to three. Each of these three sizes is a stage of the test. Faults are injected in
- * every stage and during both transitions. Each key has only two replicas, so two overlapping
- * failures could legitimately lose data. The test therefore waits until the data is fully
- * replicated before it injects the next fault.
+ * The fault test of the cache cluster. The cluster starts with three voters, grows by two nodes
+ * that only store data, and shrinks back to the voters. Each of these three sizes is a stage of the
+ * test. Faults are injected in every stage and during both transitions. Each key has only two
+ * replicas, so two overlapping failures could legitimately lose data. The test therefore waits
+ * until the data is fully replicated before it injects the next fault.
  */
 public final class CacheRun {
 
+  private static final int VOTERS = 3;
+  private static final int ADDED_NODES = 2;
   private static final int STAGES = 3;
   private static final Duration WARM_UP = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private final CachePlan plan;
-  private final CacheCluster cluster;
-  private final CacheLoad load;
+  private final ClusterUnderTest cluster;
+  private final CacheWorkload workload;
   private final Consumer<CacheReport.InjectedFault> progress;
-  private final SplittableRandom random;
   private final List<CacheReport.InjectedFault> injectedFaults = new ArrayList<>();
 
   private CacheRun(
-      CachePlan plan,
-      CacheCluster cluster,
-      CacheLoad load,
-      Consumer<CacheReport.InjectedFault> progress) {
+      CachePlan plan, ClusterUnderTest cluster, Consumer<CacheReport.InjectedFault> progress) {
     this.plan = plan;
     this.cluster = cluster;
-    this.load = load;
+    this.workload = new CacheWorkload(cluster, CacheWorkload.Losses.NEVER);
     this.progress = progress;
-    random = new SplittableRandom(plan.seed());
   }
 
   /**
@@ -47,52 +55,43 @@ public final class CacheRun {
    */
   public static CacheReport run(CachePlan plan, Consumer<CacheReport.InjectedFault> progress)
       throws IOException, InterruptedException {
-    try (ServerGroup group = ServerGroup.in(plan.directory(), "cache");
-        CacheCluster cluster = new CacheCluster(plan, group);
-        CacheLoad load = new CacheLoad(cluster)) {
-      CacheRun run = new CacheRun(plan, cluster, load, progress);
-      List<String> violations = new ArrayList<>();
-      try {
-        run.injectFaults();
-        violations.addAll(load.check());
-        violations.addAll(load.slots().violations());
-      } catch (UnavailableException | IOException e) {
-        violations.add(String.valueOf(e.getMessage()));
+    var spec =
+        new ClusterSpec(
+            CacheWorkload.withSlowMoves(plan.program()),
+            Set.of(Role.CACHE),
+            VOTERS,
+            plan.vnodes(),
+            true,
+            TIMEOUT);
+    return new CacheRun(plan, ClusterUnderTest.start(spec, plan.directory()), progress).run();
+  }
+
+  private CacheReport run() throws IOException, InterruptedException {
+    RunSettings settings = RunSettings.of(plan.seed(), WARM_UP, plan.keep());
+    RunResult result = Runner.run(cluster, List.of(workload), this::runStages, settings);
+    return new CacheReport(
+        plan,
+        injectedFaults,
+        workload.writes(),
+        workload.errors().counts(),
+        workload.slots().replyCount(),
+        result.violations(),
+        result.kept());
+  }
+
+  private void runStages(Nemesis nemesis) throws IOException, InterruptedException {
+    List<Node> voters = cluster.members();
+    runStage(nemesis);
+    cluster.addCacheNodes(ADDED_NODES);
+    injectWhileMoving(nemesis, nemesis.pick(voters));
+    runStage(nemesis);
+    for (Node node : cluster.members()) {
+      if (!node.isVoter()) {
+        cluster.remove(node);
       }
-      violations.addAll(load.errors().violations());
-      load.close();
-      group.close();
-      boolean shouldKeep = plan.keep() || !violations.isEmpty();
-      if (!shouldKeep) {
-        group.deleteFiles();
-      }
-      return new CacheReport(
-          plan,
-          run.injectedFaults,
-          load.writes(),
-          load.errors().counts(),
-          load.slots().replyCount(),
-          violations,
-          shouldKeep ? group.directory() : null);
     }
-  }
-
-  private void injectFaults() throws IOException, InterruptedException {
-    cluster.growTo(CacheCluster.VOTER_COUNT);
-    cluster.awaitSettled();
-    load.start();
-    Thread.sleep(WARM_UP);
-    runStage();
-    cluster.growTo(cluster.all().size());
-    injectVoterFault();
-    runStage();
-    cluster.shrink();
-    injectVoterFault();
-    runStage();
-  }
-
-  private <T> T pick(List<T> choices) {
-    return choices.get(random.nextInt(choices.size()));
+    injectWhileMoving(nemesis, nemesis.pick(voters));
+    runStage(nemesis);
   }
 
   /**
@@ -101,46 +100,43 @@ public final class CacheRun {
    * random. In the first round, the fault targets that list's primary. In later rounds, it targets
    * either the primary or a replica.
    */
-  private void runStage() throws IOException, InterruptedException {
+  private void runStage(Nemesis nemesis) throws IOException, InterruptedException {
     long end = System.nanoTime() + plan.duration().toNanos() / STAGES;
     for (int round = 0; round == 0 || System.nanoTime() - end < 0; round++) {
       for (Fault fault : plan.faults()) {
-        List<CacheCluster.Node> replicas = cluster.replicas(pick(load.keys()));
-        CacheCluster.Node victim = round == 0 ? replicas.getFirst() : pick(replicas);
-        injectFault(fault, victim, victim.equals(replicas.getFirst()) ? "a primary" : "a replica");
+        List<Node> replicas = CacheProbe.replicas(cluster, nemesis.pick(workload.keys()));
+        Node victim = round == 0 ? replicas.getFirst() : nemesis.pick(replicas);
+        inject(nemesis, fault, victim, victim == replicas.getFirst() ? "a primary" : "a replica");
       }
     }
   }
 
-  /**
-   * Injects a fault into a voter (one of the three initial nodes) while data is moving between
-   * nodes. In an unsharded cluster, there may be no data to move.
-   */
-  private void injectVoterFault() throws IOException, InterruptedException {
-    CacheCluster.Node victim = pick(cluster.all().subList(0, CacheCluster.VOTER_COUNT));
-    injectFault(pick(plan.faults()), victim, "while moving " + cluster.moving() + " shards");
+  /** Injects a fault while data is moving. In an unsharded cluster, there may be none to move. */
+  private void injectWhileMoving(Nemesis nemesis, Node victim)
+      throws IOException, InterruptedException {
+    int moving = CacheProbe.moving(cluster.members().getFirst());
+    inject(nemesis, nemesis.pick(plan.faults()), victim, "while moving " + moving + " shards");
   }
 
-  private void injectFault(Fault fault, CacheCluster.Node victim, String role)
+  private void inject(Nemesis nemesis, Fault fault, Node victim, String role)
       throws IOException, InterruptedException {
-    cluster.awaitFullReplication();
     String description =
         "%s (%s nodes), %s%s"
             .formatted(
                 victim.name(),
                 cluster.members().size(),
                 role,
-                cluster.isController(victim) ? ", the controller" : "");
-    long signalled = System.nanoTime();
-    cluster.injectFault(fault, victim);
-    Duration outage = load.awaitService(signalled);
-    load.getAndResetLongestStall();
-    Thread.sleep(plan.every().minusNanos(System.nanoTime() - signalled));
-    cluster.endFault(fault, victim);
-    cluster.awaitSettled();
-    load.awaitService(System.nanoTime());
+                CacheProbe.isController(victim) ? ", the controller" : "");
+    FaultKind kind =
+        switch (fault) {
+          case KILL -> FaultKind.KILL;
+          case HANG -> FaultKind.PAUSE;
+          case CUT -> FaultKind.CUT;
+        };
+    Impact impact = nemesis.inject(kind, victim, Downtime.atLeast(plan.every()));
     injectedFaults.add(
-        new CacheReport.InjectedFault(fault, description, outage, load.getAndResetLongestStall()));
+        new CacheReport.InjectedFault(
+            fault, description, impact.outage(workload), impact.stall(workload)));
     progress.accept(injectedFaults.getLast());
   }
 }

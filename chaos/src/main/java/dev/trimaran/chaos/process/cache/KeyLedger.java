@@ -1,6 +1,5 @@
 package dev.trimaran.chaos.process.cache;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,8 +29,6 @@ final class KeyLedger {
   private final List<String> staleReads = new ArrayList<>();
   private int rejected;
   private int longest;
-  private long acknowledgedNanos = System.nanoTime();
-  private long stallNanos;
 
   KeyLedger(String key) {
     this.key = key;
@@ -44,9 +41,6 @@ final class KeyLedger {
   synchronized void acknowledged(String word, int length) {
     acknowledged.put(word, length);
     longest = Math.max(longest, length);
-    long now = System.nanoTime();
-    stallNanos = Math.max(stallNanos, now - acknowledgedNanos);
-    acknowledgedNanos = now;
   }
 
   /** Records a write that has certainly not been executed. */
@@ -75,22 +69,23 @@ final class KeyLedger {
     longest = Math.max(longest, length);
   }
 
-  /**
-   * Returns the longest gap between two consecutive acknowledgments. Each call restarts the
-   * measurement.
-   */
-  synchronized Duration getAndResetLongestStall() {
-    Duration stall = Duration.ofNanos(stallNanos);
-    stallNanos = 0;
-    return stall;
-  }
-
   synchronized CacheReport.Writes writes() {
     return new CacheReport.Writes(acknowledged.size(), rejected, unknown.size());
   }
 
-  /** Checks the final contents of the list and returns the violations. */
-  synchronized List<String> violations(List<String> list) {
+  /** Returns the number of acknowledged words that the final contents of the list lack. */
+  synchronized int lost(List<String> list) {
+    return acknowledged.size()
+        - (int) list.stream().distinct().filter(acknowledged::containsKey).count();
+  }
+
+  /**
+   * Checks the final contents of the list and returns the violations.
+   *
+   * @param mayLoseWrites whether acknowledged writes may be lost. A lost write also frees its
+   *     position for another write and shortens the list, so neither is then a violation
+   */
+  synchronized List<String> violations(List<String> list, boolean mayLoseWrites) {
     Map<String, Integer> lengths = new HashMap<>();
     List<String> duplicates = new ArrayList<>();
     for (int i = 0; i < list.size(); i++) {
@@ -106,8 +101,11 @@ final class KeyLedger {
       }
     });
     List<String> found = new ArrayList<>();
-    addViolation(found, "acknowledged writes are lost", lost);
-    addViolation(found, "acknowledged writes are not at their acknowledged positions", moved);
+    if (!mayLoseWrites) {
+      addViolation(found, "acknowledged writes are lost", lost);
+      addViolation(found, "acknowledged writes are not at their acknowledged positions", moved);
+      addViolation(found, "quorum reads returned a stale length", staleReads);
+    }
     addViolation(found, "writes were applied twice", duplicates);
     addViolation(
         found,
@@ -115,7 +113,6 @@ final class KeyLedger {
         list.stream()
             .filter(word -> !acknowledged.containsKey(word) && !unknown.contains(word))
             .toList());
-    addViolation(found, "quorum reads returned a stale length", staleReads);
     if (acknowledged.isEmpty()) {
       found.add(key + ": nothing was written, so the run proves nothing");
     }

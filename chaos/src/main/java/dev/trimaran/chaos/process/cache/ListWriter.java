@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.cache;
 
+import dev.trimaran.chaos.process.cluster.Node;
 import dev.trimaran.chaos.process.resp.ErrorReply;
 import dev.trimaran.chaos.process.resp.RespClient;
 import dev.trimaran.chaos.process.workload.OutageMeter;
@@ -24,7 +25,7 @@ final class ListWriter {
 
   private final String name;
   private final Target target;
-  private final Supplier<List<CacheCluster.Node>> members;
+  private final Supplier<List<Node>> members;
   private final boolean onClusterPort;
   private int node;
   private int steps;
@@ -37,8 +38,7 @@ final class ListWriter {
    *
    * @param node the index of the member to connect to, modulo the number of members
    */
-  ListWriter(
-      Target target, Supplier<List<CacheCluster.Node>> members, int node, boolean onClusterPort) {
+  ListWriter(Target target, Supplier<List<Node>> members, int node, boolean onClusterPort) {
     this.name = (onClusterPort ? "c" : "p") + node;
     this.target = target;
     this.members = members;
@@ -99,10 +99,12 @@ final class ListWriter {
   }
 
   private RespClient connection() throws IOException {
-    List<CacheCluster.Node> all = members.get();
-    CacheCluster.Node home = all.get(node % all.size());
+    List<Node> all = members.get();
+    Node home = all.get(node % all.size());
     InetSocketAddress wanted =
-        movedTo != null ? movedTo : onClusterPort ? home.cluster() : home.clientAddress();
+        movedTo != null
+            ? movedTo
+            : onClusterPort ? home.cacheClusterAddress() : home.cacheAddress();
     RespClient open = client;
     if (open == null || !wanted.equals(connectedTo)) {
       close();

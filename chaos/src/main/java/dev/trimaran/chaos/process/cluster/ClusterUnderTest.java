@@ -1,31 +1,64 @@
 package dev.trimaran.chaos.process.cluster;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.raft.client.etcd.StatusResponse;
+import dev.trimaran.chaos.process.cluster.Node.State;
+import dev.trimaran.chaos.process.resp.RespClient;
+import dev.trimaran.events.client.gossip.MemberInfo;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of server processes on loopback. The processes are killed by {@link #close} or, on
- * Ctrl-C, by a shutdown hook. This class is not thread-safe, except that any thread may call {@link
- * #close}.
+ * A cluster of server processes on loopback, with any combination of roles. It injects faults and
+ * changes its members on request, and it knows nothing about clients. The processes are killed by
+ * {@link #close} or, on Ctrl-C, by a shutdown hook.
+ *
+ * <p>The methods that inject a fault or change the members return as soon as the change has begun,
+ * so that they can overlap. {@link #awaitSettled} waits for the result. Only one thread may modify
+ * the cluster, but any thread may list its nodes or call {@link #close}.
  */
 public final class ClusterUnderTest implements AutoCloseable {
 
   private static final long POLL_MILLIS = 50;
 
-  private final Program program;
+  private final ClusterSpec spec;
   private final ServerGroup group;
-  private final List<ServerProcess> servers = new ArrayList<>();
-  private final List<NodeProbe> probes = new ArrayList<>();
+  private final CommandLines commandLines;
+  private final FaultTrace trace;
 
-  private ClusterUnderTest(Program program, ServerGroup group) {
-    this.program = program;
+  /** Has no relays unless the cluster is partitionable. */
+  private final SimulatedNetwork network = new SimulatedNetwork();
+
+  /** All nodes that have ever belonged to the cluster. Names and ports are not reused. */
+  private final List<Node> nodes = new CopyOnWriteArrayList<>();
+
+  private ClusterUnderTest(ClusterSpec spec, ServerGroup group) {
+    this.spec = spec;
     this.group = group;
+    this.commandLines = new CommandLines(spec, group);
+    this.trace = new FaultTrace(group.directory());
+  }
+
+  /**
+   * Starts the servers of {@link ClusterSpec#of} without waiting for them to become ready.
+   *
+   * @param directory the parent of the cluster's directory
+   */
+  public static ClusterUnderTest start(Program program, int nodes, Path directory)
+      throws IOException {
+    return start(ClusterSpec.of(program, nodes), directory);
   }
 
   /**
@@ -33,115 +66,168 @@ public final class ClusterUnderTest implements AutoCloseable {
    *
    * @param directory the parent of the cluster's directory
    */
-  public static ClusterUnderTest start(Program program, int nodes, Path directory)
+  public static ClusterUnderTest start(ClusterSpec spec, Path directory) throws IOException {
+    var cluster = new ClusterUnderTest(spec, ServerGroup.in(directory, spec.program().name()));
+    try {
+      List<Ports> founders = new ArrayList<>();
+      while (founders.size() < spec.nodes()) {
+        founders.add(Ports.pick(founders.size() + 1));
+      }
+      for (Ports ports : founders) {
+        cluster.create(ports, cluster.commandLines.founder(ports, founders), true, State.MEMBER);
+      }
+      for (Node node : cluster.nodes) {
+        cluster.restart(node);
+      }
+      return cluster;
+    } catch (IOException | RuntimeException e) {
+      cluster.close();
+      cluster.deleteFiles();
+      throw e;
+    }
+  }
+
+  private Node create(Ports ports, List<String> commandLine, boolean isVoter, State state)
       throws IOException {
-    Checks.argument(nodes >= 1, "a cluster must have at least one node");
-    ServerGroup group = ServerGroup.in(directory, program.name());
-    ClusterUnderTest cluster = new ClusterUnderTest(program, group);
-    List<Member> members = createMembers(nodes);
-    for (Member member : members) {
-      cluster.servers.add(
-          group.add(
-              member,
-              program.commandLine(member, members, group.data(member)),
-              program.environment()));
-      cluster.probes.add(new NodeProbe(member.endpoint()));
+    Map<String, String> environment = new HashMap<>(spec.program().environment());
+    if (spec.isPartitionable()) {
+      Path hosts = directory().resolve(ports.member().name() + ".hosts");
+      String others = System.getenv().getOrDefault("JAVA_TOOL_OPTIONS", "");
+      environment.put(
+          "JAVA_TOOL_OPTIONS", others + " " + SimulatedNetwork.hostsFlag(ports.number(), hosts));
+      network.add(ports.number(), List.of(ports.member().peerPort(), ports.bus()));
     }
-    cluster.servers.forEach(ServerProcess::start);
-    return cluster;
+    var node = new Node(ports, group.add(ports.member(), commandLine, environment), isVoter, state);
+    nodes.add(node);
+    return node;
   }
 
-  private static List<Member> createMembers(int nodes) throws IOException {
-    List<Integer> ports = FreePorts.pick(3 * nodes);
-    List<Member> members = new ArrayList<>();
-    for (int i = 0; i < nodes; i++) {
-      members.add(
-          new Member("n" + (i + 1), ports.get(3 * i), ports.get(3 * i + 1), ports.get(3 * i + 2)));
-    }
-    return members;
-  }
-
-  /** Returns the directory that holds the logs and data. */
+  /** Returns the directory that holds the logs, traces and data. */
   public Path directory() {
     return group.directory();
   }
 
+  public ClusterSpec spec() {
+    return spec;
+  }
+
   public Program program() {
-    return program;
+    return spec.program();
   }
 
+  /** Returns all nodes that have not been removed, including joining and leaving nodes. */
+  public List<Node> nodes() {
+    return nodesIn(State.JOINING, State.MEMBER, State.LEAVING);
+  }
+
+  /** Returns the nodes that have joined and are not leaving. */
+  public List<Node> members() {
+    return nodesIn(State.MEMBER);
+  }
+
+  /**
+   * Returns the nodes that clients should use. A leaving node is included until it has exited,
+   * because real clients also learn about a removal late.
+   */
+  public List<Node> serving() {
+    return nodesIn(State.MEMBER, State.LEAVING);
+  }
+
+  private List<Node> nodesIn(State... states) {
+    return nodes.stream().filter(node -> List.of(states).contains(node.state())).toList();
+  }
+
+  private List<Node> voters() {
+    return serving().stream().filter(Node::isVoter).toList();
+  }
+
+  /** Returns whether a majority of the voters remains if any one node fails. */
+  public boolean toleratesFailure() {
+    return voters().size() > 2;
+  }
+
+  /** Returns the processes of the {@linkplain #serving serving} nodes. */
   public List<ServerProcess> servers() {
-    return List.copyOf(servers);
+    return serving().stream().map(Node::process).toList();
   }
 
+  /** Returns the key-value store's endpoints on the {@linkplain #serving serving} nodes. */
   public List<String> endpoints() {
-    return servers.stream().map(server -> server.member().endpoint()).toList();
+    return voters().stream().map(node -> node.member().endpoint()).toList();
+  }
+
+  /** Returns the event store's endpoints on the {@linkplain #serving serving} nodes. */
+  public List<String> eventEndpoints() {
+    return voters().stream().map(node -> node.member().events()).toList();
   }
 
   public NodeProbe probe(ServerProcess server) {
-    return probes.get(servers.indexOf(server));
+    return node(server).probe();
   }
 
-  /**
-   * Returns the server that reports itself as leader. If several servers claim to be the leader,
-   * returns the server with the highest term.
-   */
-  public Optional<ServerProcess> leader() {
-    ServerProcess leader = null;
-    long term = -1;
-    for (ServerProcess server : servers) {
-      Optional<StatusResponse> status =
-          server.isAlive() ? probe(server).status() : Optional.empty();
-      if (status.isPresent()
-          && status.get().getLeader() != 0
-          && status.get().getLeader() == status.get().getHeader().getMemberId()
-          && status.get().getRaftTerm() > term) {
-        leader = server;
-        term = status.get().getRaftTerm();
+  private Node node(ServerProcess server) {
+    return nodes.stream().filter(node -> node.process() == server).findAny().orElseThrow();
+  }
+
+  /** Injects a fault and returns once it is in effect. */
+  public void inject(FaultKind fault, Node node) throws IOException {
+    switch (fault) {
+      case KILL -> kill(List.of(node));
+      case WIPE -> {
+        kill(List.of(node));
+        wipe(node.process());
+        node.markDataLost();
       }
-    }
-    return Optional.ofNullable(leader);
-  }
-
-  /**
-   * Waits until every server responds and knows which server is the leader.
-   *
-   * @throws UnavailableException if a server times out or exits unexpectedly
-   */
-  public void awaitAll(Duration limit) throws InterruptedException {
-    for (ServerProcess server : servers) {
-      awaitAnswer(server, limit);
+      case PAUSE -> {
+        signal(node, ServerProcess::pause);
+        trace.record(node, "silent", List.of());
+      }
+      case CUT -> {
+        Checks.that(spec.isPartitionable(), "this cluster was started without a simulated network");
+        network.setPartitioned(node.ports().number(), true);
+        trace.record(node, "alive", nodes().stream().filter(other -> other != node).toList());
+      }
     }
   }
 
-  /** Waits until {@code server} responds and knows which server is the leader. */
-  public void awaitAnswer(ServerProcess server, Duration limit) throws InterruptedException {
-    long deadline = System.nanoTime() + limit.toNanos();
-    while (probe(server).status().filter(status -> status.getLeader() != 0).isEmpty()) {
-      if (!server.isAlive()) {
-        throw new UnavailableException(
-            server.member().name() + " exited unexpectedly:\n" + tail(server));
-      }
-      if (System.nanoTime() - deadline > 0) {
-        throw new UnavailableException(
-            server.member().name() + " knows no leader after " + limit.toSeconds() + " s");
-      }
-      Thread.sleep(POLL_MILLIS);
+  /** Ends a fault without waiting for the node to recover. */
+  public void heal(FaultKind fault, Node node) throws IOException {
+    switch (fault) {
+      case KILL, WIPE -> restart(node);
+      case PAUSE -> signal(node, ServerProcess::resume);
+      case CUT -> network.setPartitioned(node.ports().number(), false);
+    }
+    if (fault == FaultKind.PAUSE || fault == FaultKind.CUT) {
+      trace.record(node, "alive", List.of());
     }
   }
 
-  /** Waits until a server reports itself as leader. */
-  public ServerProcess awaitLeader(Duration limit) throws InterruptedException {
-    long deadline = System.nanoTime() + limit.toNanos();
-    Optional<ServerProcess> leader = leader();
-    while (leader.isEmpty()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new UnavailableException("there is no leader after " + limit.toSeconds() + " s");
+  private static void signal(Node node, Consumer<ServerProcess> signal) {
+    try {
+      signal.accept(node.process());
+    } catch (UnavailableException e) {
+      // A leaving node exits by itself, possibly just before the signal.
+      if (node.state() != State.LEAVING) {
+        throw e;
       }
-      Thread.sleep(POLL_MILLIS);
-      leader = leader();
     }
-    return leader.get();
+  }
+
+  /** Kills the nodes at the same time and waits for them to exit. */
+  public void kill(List<Node> victims) throws IOException {
+    victims.forEach(node -> network.stopListening(node.ports().number()));
+    victims.forEach(node -> node.process().signalKill());
+    for (Node node : victims) {
+      node.process().awaitExit();
+      trace.record(node, "dead", List.of());
+    }
+  }
+
+  /** Starts a stopped node without waiting for it to become ready. */
+  public void restart(Node node) throws IOException {
+    network.listen(node.ports().number());
+    node.start();
+    trace.record(node, "alive", List.of());
   }
 
   /** Deletes the data directory of a stopped server. */
@@ -150,12 +236,256 @@ public final class ClusterUnderTest implements AutoCloseable {
     ServerGroup.delete(group.data(server.member()));
   }
 
+  /**
+   * Adds a member through the member service and starts its process. The cluster must run the
+   * key-value store.
+   *
+   * @param replaced the member that leaves once the new member is a voter, or null
+   */
+  public Node addMember(@Nullable Node replaced) throws IOException, InterruptedException {
+    Ports ports = Ports.pick(nodes.size() + 1);
+    String name = ports.member().name();
+    String replaces = replaced == null ? "" : replaced.name();
+    List<Ports> peers = voters().stream().map(Node::ports).toList();
+    MemberProbe service = memberService();
+    await(() -> service.add(name, commandLines.peerAddress(ports), replaces));
+    if (replaced != null) {
+      replaced.advanceTo(State.LEAVING);
+    }
+    Node node = create(ports, commandLines.joiner(ports, peers), true, State.JOINING);
+    restart(node);
+    return node;
+  }
+
+  /** Starts nodes that only store cache data, and waits until they are in the cache's ring. */
+  public void addCacheNodes(int count) throws IOException, InterruptedException {
+    List<Ports> seeds = voters().stream().map(Node::ports).toList();
+    List<Node> added = new ArrayList<>();
+    while (added.size() < count) {
+      Ports ports = Ports.pick(nodes.size() + 1);
+      added.add(create(ports, commandLines.cacheNode(ports, seeds), false, State.JOINING));
+      restart(added.getLast());
+    }
+    await(() -> firstReason(added, this::unreadyReason));
+    added.forEach(node -> node.advanceTo(State.MEMBER));
+  }
+
+  /** Requests the removal of a node. Its process exits by itself when the removal is complete. */
+  public void remove(Node node) throws IOException, InterruptedException {
+    node.advanceTo(State.LEAVING);
+    if (node.isVoter()) {
+      MemberProbe service = memberService();
+      await(() -> service.remove(node.name()));
+    } else {
+      try (var client = new RespClient(members().getFirst().cacheAddress())) {
+        client.call("RING", "REMOVE", node.name());
+      }
+    }
+  }
+
+  /** Returns the member service of a node that stays in the cluster, if there is such a node. */
+  private MemberProbe memberService() {
+    Checks.that(spec.runs(Role.KV), "membership changes need the key-value store's port");
+    List<Node> staying = members().stream().filter(Node::isVoter).toList();
+    return (staying.isEmpty() ? nodes().getLast() : staying.getFirst()).probe().members();
+  }
+
+  /**
+   * Returns the server that reports itself as leader of the key-value store. If several servers
+   * claim to be the leader, returns the server with the highest term.
+   */
+  public Optional<ServerProcess> leader() {
+    record Claim(ServerProcess server, long term) {}
+    List<Claim> claims = new ArrayList<>();
+    for (Node node : nodes()) {
+      if (node.process().isAlive()) {
+        node.probe()
+            .status()
+            .filter(is -> is.getLeader() != 0 && is.getLeader() == is.getHeader().getMemberId())
+            .ifPresent(status -> claims.add(new Claim(node.process(), status.getRaftTerm())));
+      }
+    }
+    return claims.stream().max(Comparator.comparingLong(Claim::term)).map(Claim::server);
+  }
+
+  private Optional<Node> leader(Role role) {
+    return switch (role) {
+      case KV -> leader().map(this::node);
+      case CACHE -> nodes().stream().filter(CacheProbe::isController).findFirst();
+      case EVENTS ->
+          eventEndpoints().stream()
+              .flatMap(seed -> EventProbe.nodesIn(MemberInfo.VNodeState.Leader, seed).stream())
+              .flatMap(leader -> nodes().stream().filter(at -> at.member().events().equals(leader)))
+              .findFirst();
+    };
+  }
+
+  /** Waits until a server reports itself as leader of the key-value store. */
+  public ServerProcess awaitLeader(Duration limit) throws InterruptedException {
+    return awaitLeader(Role.KV, limit).process();
+  }
+
+  /** Waits for the leader of a role's Raft group. The cache's leader is its controller. */
+  public Node awaitLeader(Role role) throws InterruptedException {
+    return awaitLeader(role, spec.timeout());
+  }
+
+  private Node awaitLeader(Role role, Duration limit) throws InterruptedException {
+    var found = new AtomicReference<Optional<Node>>(Optional.empty());
+    await(
+        limit,
+        List.of(),
+        () -> found.updateAndGet(_ -> leader(role)).isEmpty() ? "there is no leader" : "");
+    return found.get().orElseThrow();
+  }
+
+  /**
+   * Waits until every member is ready in all of its roles.
+   *
+   * @throws UnavailableException if a server times out or exits unexpectedly
+   */
+  public void awaitAll(Duration limit) throws InterruptedException {
+    for (Node node : members()) {
+      awaitAnswer(node.process(), limit);
+    }
+  }
+
+  /** Waits until {@code server} responds and knows the leader in all of its roles. */
+  public void awaitAnswer(ServerProcess server, Duration limit) throws InterruptedException {
+    Node node = node(server);
+    await(limit, List.of(node), () -> unreadyReason(node));
+  }
+
+  private String unreadyReason(Node node) {
+    if (node.isVoter()
+        && spec.runs(Role.KV)
+        && node.probe().status().filter(status -> status.getLeader() != 0).isEmpty()) {
+      return node.name() + " knows no leader";
+    }
+    if (node.isVoter() && spec.runs(Role.EVENTS) && !EventProbe.isReady(node.member().events())) {
+      return node.name() + " is not serving events:\n" + node.process().tail();
+    }
+    boolean isMissing = spec.runs(Role.CACHE) && !CacheProbe.hasJoined(node);
+    return isMissing ? node.name() + " has not joined the cache cluster" : "";
+  }
+
+  /** Waits until a joining member has reached its peers and has opened its client port. */
+  public void awaitStarted(Node node) throws InterruptedException {
+    await(() ->
+        node.probe().status().isPresent()
+            ? ""
+            : node + " has not started:\n" + tail(node.process()));
+  }
+
+  /**
+   * Waits until the failure of any one node loses no cache data, even if data is still moving.
+   * Returns at once if the cluster does not tolerate a failure anyway.
+   */
+  public void awaitRedundancy() throws InterruptedException {
+    if (spec.runs(Role.CACHE) && toleratesFailure()) {
+      await(() ->
+          firstReason(
+              members().stream().filter(Node::isVoter).toList(),
+              node ->
+                  CacheProbe.isFullyReplicated(node)
+                      ? ""
+                      : node.name() + " reports under-replicated virtual nodes"));
+    }
+  }
+
+  /**
+   * Waits until all membership changes are complete, all members are ready, and the cache is fully
+   * replicated and moves no data. All faults must have been healed.
+   *
+   * @throws UnavailableException if the timeout expires or a node exits unexpectedly
+   */
+  public void awaitSettled() throws IOException, InterruptedException {
+    for (Node node : nodesIn(State.JOINING)) {
+      await(() -> memberService().checkVoter(node.name()));
+      awaitAnswer(node.process(), spec.timeout());
+      node.advanceTo(State.MEMBER);
+    }
+    for (Node node : nodesIn(State.LEAVING)) {
+      awaitRemoval(node);
+    }
+    await(() -> firstReason(members(), this::unreadyReason));
+    if (spec.runs(Role.CACHE)) {
+      await(() -> CacheProbe.unsettledReason(members()));
+    }
+  }
+
+  private void awaitRemoval(Node node) throws IOException, InterruptedException {
+    ServerProcess process = node.process();
+    if (node.isVoter()) {
+      await(() -> process.hasFailed() ? "" : memberService().checkRemoved(node.name()));
+    }
+    await(
+        () -> process.isAlive() ? node + " was removed but has not exited:\n" + tail(process) : "");
+    if (process.hasFailed()) {
+      throw new UnavailableException(node + " failed while it was leaving:\n" + tail(process));
+    }
+    node.advanceTo(State.REMOVED);
+    network.remove(node.ports().number());
+    node.probe().close();
+    trace.record(node, "dead", List.of());
+  }
+
+  /**
+   * Checks that all nodes are running, except for those that are leaving.
+   *
+   * @throws UnavailableException if a node has exited
+   */
+  public void requireRunning() {
+    requireRunning(nodesIn(State.JOINING, State.MEMBER));
+  }
+
+  private static void requireRunning(List<Node> required) {
+    for (Node node : required) {
+      if (!node.process().isAlive()) {
+        throw new UnavailableException(node + " exited unexpectedly:\n" + node.process().tail());
+      }
+    }
+  }
+
+  private static String firstReason(List<Node> nodes, Function<Node, String> reason) {
+    return nodes.stream().map(reason).filter(text -> !text.isEmpty()).findFirst().orElse("");
+  }
+
+  private void await(Supplier<String> obstacle) throws InterruptedException {
+    await(spec.timeout(), nodesIn(State.JOINING, State.MEMBER), obstacle);
+  }
+
+  /**
+   * Polls {@code obstacle} until it returns an empty string. Any other string describes why the
+   * wait must continue.
+   *
+   * @param required the nodes whose exit ends the wait with an error
+   */
+  private static void await(Duration limit, List<Node> required, Supplier<String> obstacle)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    for (String reason = obstacle.get(); !reason.isEmpty(); reason = obstacle.get()) {
+      requireRunning(required);
+      if (System.nanoTime() - deadline > 0) {
+        throw new UnavailableException("timed out after " + limit.toSeconds() + " s: " + reason);
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
   /** Returns the last lines of a server's log. */
   public String tail(ServerProcess server) {
     return server.tail();
   }
 
-  /** Deletes the logs and data. The servers must have exited. */
+  /** Deletes the data directories, and keeps the logs and traces. The servers must have exited. */
+  public void deleteData() throws IOException {
+    for (Node node : nodes) {
+      wipe(node.process());
+    }
+  }
+
+  /** Deletes the logs, traces and data. The servers must have exited. */
   public void deleteFiles() throws IOException {
     group.deleteFiles();
   }
@@ -164,6 +494,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   @Override
   public void close() {
     group.close();
-    probes.forEach(NodeProbe::close);
+    network.close();
+    nodes.forEach(node -> node.probe().close());
   }
 }

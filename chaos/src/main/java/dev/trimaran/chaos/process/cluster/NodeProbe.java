@@ -32,9 +32,7 @@ public final class NodeProbe implements AutoCloseable {
 
   /** Returns the server's status, or empty if it does not respond within 500 ms. */
   public Optional<StatusResponse> status() {
-    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-      channel.resetConnectBackoff();
-    }
+    reconnectAtOnce();
     try {
       return Optional.of(
           MaintenanceGrpc.newBlockingStub(channel)
@@ -54,6 +52,20 @@ public final class NodeProbe implements AutoCloseable {
     return MaintenanceGrpc.newBlockingStub(channel)
         .withDeadlineAfter(HASH_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
+  }
+
+  MemberProbe members() {
+    return new MemberProbe(() -> {
+      reconnectAtOnce();
+      return channel;
+    });
+  }
+
+  /** Cancels the backoff after a failed connection, which would hide a restarted server. */
+  private void reconnectAtOnce() {
+    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+      channel.resetConnectBackoff();
+    }
   }
 
   @Override

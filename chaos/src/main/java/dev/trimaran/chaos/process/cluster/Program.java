@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * A server program under test.
@@ -74,38 +73,5 @@ public record Program(
     List<String> extended = new ArrayList<>(command);
     extended.addAll(flags);
     return new Program(name, extended, environment, this.flags);
-  }
-
-  List<String> commandLine(Member self, List<Member> all, Path data) {
-    List<String> line = new ArrayList<>(command);
-    line.addAll(List.of("--name", self.name(), "--data-dir", data.toString()));
-    switch (flags) {
-      case ETCD -> etcd(line, self, all);
-      case EVENTS -> events(line, self, all);
-    }
-    return line;
-  }
-
-  private static void events(List<String> line, Member self, List<Member> all) {
-    line.addAll(List.of("--roles", "kv,events", "--events-listen", self.events()));
-    line.addAll(List.of("--listen-client", self.endpoint(), "--listen-peer", self.peer()));
-    line.add("--initial-cluster");
-    line.add(
-        all.stream()
-            .map(member -> member.name() + "=" + member.peer())
-            .collect(Collectors.joining(",")));
-  }
-
-  private static void etcd(List<String> line, Member self, List<Member> all) {
-    line.addAll(List.of("--listen-client-urls", self.clientUrl()));
-    line.addAll(List.of("--advertise-client-urls", self.clientUrl()));
-    line.addAll(List.of("--listen-peer-urls", self.peerUrl()));
-    line.addAll(List.of("--initial-advertise-peer-urls", self.peerUrl()));
-    line.add("--initial-cluster");
-    line.add(
-        all.stream()
-            .map(member -> member.name() + "=" + member.peerUrl())
-            .collect(Collectors.joining(",")));
-    line.addAll(List.of("--initial-cluster-token", "chaos", "--initial-cluster-state", "new"));
   }
 }

@@ -69,6 +69,11 @@ public final class ServerProcess {
     return process != null && process.isAlive();
   }
 
+  /** Returns whether the process has exited with a code other than 0. */
+  synchronized boolean hasFailed() {
+    return process != null && !process.isAlive() && process.exitValue() != 0;
+  }
+
   /** Returns the pid, or -1 if the process is not running. */
   public synchronized long pid() {
     return process != null && process.isAlive() ? process.pid() : -1;
@@ -143,7 +148,9 @@ public final class ServerProcess {
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
-      Checks.that(kill.waitFor() == 0, "kill " + name + " " + target.pid() + " failed");
+      if (kill.waitFor() != 0) {
+        throw new UnavailableException("kill " + name + " failed for " + member.name());
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

@@ -1,20 +1,17 @@
 package dev.trimaran.chaos.process.events;
 
-import dev.trimaran.events.client.gossip.GossipGrpc;
+import dev.trimaran.chaos.process.cluster.EventProbe;
 import dev.trimaran.events.client.gossip.MemberInfo;
-import dev.trimaran.events.client.shared.Empty;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +30,9 @@ final class Connection implements AutoCloseable {
 
   private static final Metadata.Key<String> REQUIRES_LEADER =
       Metadata.Key.of("requires-leader", Metadata.ASCII_STRING_MARSHALLER);
-  private static final long GOSSIP_TIMEOUT_MILLIS = 1_000;
   static final long RETRY_MILLIS = 50;
 
-  private final List<String> seeds;
+  private final Supplier<List<String>> seeds;
   private final Preference preference;
   private final Metadata headers = new Metadata();
   private @Nullable ManagedChannel channel;
@@ -44,8 +40,13 @@ final class Connection implements AutoCloseable {
   private final long createdNanos = System.nanoTime();
   private long timeoutNanos = Long.MAX_VALUE;
 
-  Connection(List<String> seeds, Preference preference) {
-    this.seeds = List.copyOf(seeds);
+  /**
+   * Creates a connection.
+   *
+   * @param seeds supplies the current addresses for discovery, as a DNS name does for a real client
+   */
+  Connection(Supplier<List<String>> seeds, Preference preference) {
+    this.seeds = seeds;
     this.preference = preference;
     headers.put(REQUIRES_LEADER, Boolean.toString(preference == Preference.LEADER));
   }
@@ -73,11 +74,11 @@ final class Connection implements AutoCloseable {
               channel, MetadataUtils.newAttachHeadersInterceptor(headers));
         }
       }
-      String endpoint = discover(seeds, preference);
+      String endpoint = discover();
       if (endpoint == null) {
         Thread.sleep(RETRY_MILLIS);
       } else {
-        use(open(endpoint));
+        use(EventProbe.open(endpoint));
       }
     }
   }
@@ -114,43 +115,23 @@ final class Connection implements AutoCloseable {
     disconnect();
   }
 
-  /** Opens a channel to the given node, regardless of its role. */
-  static ManagedChannel open(String endpoint) {
-    return NettyChannelBuilder.forTarget("dns:///" + endpoint).usePlaintext().build();
-  }
-
   /**
-   * Returns the address of a node with the preferred role, or null if none is found. The addresses
-   * in {@code seeds} are asked for the cluster's members, one after another.
+   * Returns the address of a node with the preferred role, or null if none is found. The seeds are
+   * asked one after another. A cluster of one node has no follower, so its leader is used.
    */
-  static @Nullable String discover(List<String> seeds, Preference preference) {
+  private @Nullable String discover() {
+    List<String> addresses = shuffled(seeds.get());
     MemberInfo.VNodeState wanted =
-        switch (preference) {
-          case LEADER -> MemberInfo.VNodeState.Leader;
-          case FOLLOWER -> MemberInfo.VNodeState.Follower;
-        };
-    for (String seed : shuffled(seeds)) {
-      for (MemberInfo member : shuffled(members(seed))) {
-        if (member.getIsAlive() && member.getState() == wanted) {
-          return member.getHttpEndPoint().getAddress() + ":" + member.getHttpEndPoint().getPort();
-        }
+        preference == Preference.LEADER || addresses.size() == 1
+            ? MemberInfo.VNodeState.Leader
+            : MemberInfo.VNodeState.Follower;
+    for (String seed : addresses) {
+      List<String> found = shuffled(EventProbe.nodesIn(wanted, seed));
+      if (!found.isEmpty()) {
+        return found.getFirst();
       }
     }
     return null;
-  }
-
-  private static List<MemberInfo> members(String seed) {
-    ManagedChannel seedChannel = open(seed);
-    try {
-      return GossipGrpc.newBlockingStub(seedChannel)
-          .withDeadlineAfter(GOSSIP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-          .read(Empty.getDefaultInstance())
-          .getMembersList();
-    } catch (StatusRuntimeException _) {
-      return List.of(); // This node is down or still starting; the caller tries another.
-    } finally {
-      seedChannel.shutdownNow();
-    }
   }
 
   private static <T> List<T> shuffled(List<T> list) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 
 /**
  * The clients of an event store fault test: writers, catch-up subscribers and the consumers of a
@@ -23,7 +24,7 @@ final class EventLoad implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration REPLAY_INTERVAL = Duration.ofSeconds(2);
 
-  private final List<String> seeds;
+  private final Supplier<List<String>> seeds;
   private final Ledger ledger = new Ledger();
   private final ConsumerReplies replies;
   private final List<Connection> connections = new ArrayList<>();
@@ -37,8 +38,8 @@ final class EventLoad implements AutoCloseable {
    *
    * @param pause the pause of each writer after an acknowledgment
    */
-  EventLoad(List<String> seeds, OutageMeter meter, Duration pause, long seed) {
-    this.seeds = List.copyOf(seeds);
+  EventLoad(Supplier<List<String>> seeds, OutageMeter meter, Duration pause, long seed) {
+    this.seeds = seeds;
     SplittableRandom random = new SplittableRandom(seed);
     this.replies = new ConsumerReplies(random.split());
     for (int i = 0; i < WRITERS; i++) {
@@ -91,13 +92,18 @@ final class EventLoad implements AutoCloseable {
     groupConsumers.forEach(each -> Thread.ofVirtual().name("chaos-competitor").start(each));
   }
 
+  /** Signals the writers to stop after their current appends. */
+  void stop() {
+    appenders.forEach(Appender::stop);
+  }
+
   /**
    * Stops the writers after their current appends have been acknowledged.
    *
    * @throws UnavailableException if any writer's last append is not acknowledged in time
    */
   void stopWriting(Duration limit) throws InterruptedException {
-    appenders.forEach(Appender::stop);
+    stop();
     long deadline = System.nanoTime() + limit.toNanos();
     for (Thread thread : writerThreads) {
       if (!thread.join(Duration.ofNanos(deadline - System.nanoTime()))) {

@@ -1,10 +1,13 @@
 package dev.trimaran.chaos.process.events;
 
+import static dev.trimaran.chaos.process.run.ReportLines.max;
+import static dev.trimaran.chaos.process.run.ReportLines.median;
+import static dev.trimaran.chaos.process.run.ReportLines.millis;
+
+import dev.trimaran.chaos.process.run.ReportLines;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,8 @@ public record EventReport(
     List<String> violations,
     @Nullable Path kept) {
 
+  static final int LABEL_WIDTH = 15;
+
   public EventReport {
     statistics = List.copyOf(statistics);
     outages = List.copyOf(outages);
@@ -36,23 +41,10 @@ public record EventReport(
 
   /** Returns the report as lines of text. */
   public List<String> lines() {
-    List<String> lines = new ArrayList<>(statistics);
-    List<Duration> sorted = outages.stream().sorted().toList();
-    if (!sorted.isEmpty()) {
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              "outage         median %d ms, max %d ms",
-              sorted.get((sorted.size() - 1) / 2).toMillis(),
-              sorted.getLast().toMillis()));
+    var report = new ReportLines(LABEL_WIDTH, statistics);
+    if (!outages.isEmpty()) {
+      report.add("outage", "median %s, max %s", millis(median(outages)), millis(max(outages)));
     }
-    for (String violation : violations) {
-      lines.add("VIOLATION      " + violation.replace("\n", "\n               "));
-    }
-    lines.add("verdict        " + (ok() ? "OK" : "VIOLATED"));
-    if (kept != null) {
-      lines.add("kept           " + kept + " (logs, data, traces)");
-    }
-    return lines;
+    return report.addVerdict(violations, kept, "logs, data, traces").lines();
   }
 }

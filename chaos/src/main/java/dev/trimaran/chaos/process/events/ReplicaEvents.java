@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.events;
 
+import dev.trimaran.chaos.process.cluster.EventProbe;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import io.grpc.ManagedChannel;
@@ -22,7 +23,7 @@ record ReplicaEvents(
     String node, Map<String, Ledger.EventLocation> places, List<String> violations) {
 
   static ReplicaEvents read(String node, String endpoint) {
-    ManagedChannel channel = Connection.open(endpoint);
+    ManagedChannel channel = EventProbe.open(endpoint);
     Scan scan = new Scan(node);
     try {
       Iterator<ReadResp> messages =

@@ -1,118 +1,75 @@
 package dev.trimaran.chaos.process.scenario;
 
-import dev.trimaran.chaos.history.History;
-import dev.trimaran.chaos.history.HistoryLines;
-import dev.trimaran.chaos.history.Outcome;
+import dev.trimaran.chaos.process.cluster.ClusterSpec;
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
-import dev.trimaran.chaos.process.cluster.ServerProcess;
-import dev.trimaran.chaos.process.cluster.UnavailableException;
-import dev.trimaran.chaos.process.verdict.Readback;
-import dev.trimaran.chaos.process.workload.Load;
-import dev.trimaran.chaos.process.workload.OutageMeter;
+import dev.trimaran.chaos.process.cluster.FaultKind;
+import dev.trimaran.chaos.process.cluster.Role;
+import dev.trimaran.chaos.process.run.Downtime;
+import dev.trimaran.chaos.process.run.Nemesis;
+import dev.trimaran.chaos.process.run.RunResult;
+import dev.trimaran.chaos.process.run.RunSettings;
+import dev.trimaran.chaos.process.run.Runner;
+import dev.trimaran.chaos.process.run.Schedule;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A fault test of the key-value store. It starts a cluster and its clients, injects faults, kills
- * all nodes, and checks the results.
- */
+/** The fault tests of the key-value store: one {@link Scenario}, and then a crash of all nodes. */
 public final class FaultRun {
 
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration QUIET_PERIOD = Duration.ofSeconds(1);
-  private static final int SHARED_KEY_CLIENTS = 6;
+  /** The longest acceptable outage. A longer outage fails the run. */
+  private static final Duration MAX_OUTAGE = Duration.ofSeconds(30);
+
+  private static final Duration WARM_UP = Duration.ofSeconds(1);
+  private static final Downtime PAUSE = Downtime.atLeast(Duration.ofSeconds(5));
 
   private final RunPlan plan;
-  private final OutageMeter meter = new OutageMeter();
-  private final List<String> violations = new ArrayList<>();
-  private @Nullable Duration restart;
+  private final ClusterUnderTest cluster;
+  private final KeyValueWorkload workload;
   private List<Duration> outages = List.of();
+  private @Nullable Duration restart;
 
-  private FaultRun(RunPlan plan) {
+  private FaultRun(RunPlan plan, ClusterUnderTest cluster) {
     this.plan = plan;
+    this.cluster = cluster;
+    this.workload = new KeyValueWorkload(cluster, plan.pace(), plan.seed());
   }
 
   /** Runs {@code plan} and stops all of its processes afterwards. */
   public static RunReport run(RunPlan plan) throws IOException, InterruptedException {
-    return new FaultRun(plan).run();
+    ClusterSpec spec = ClusterSpec.of(plan.program(), plan.nodes()).withTimeout(MAX_OUTAGE);
+    return new FaultRun(plan, ClusterUnderTest.start(spec, plan.directory())).run();
   }
 
   private RunReport run() throws IOException, InterruptedException {
-    try (ClusterUnderTest cluster =
-            ClusterUnderTest.start(plan.program(), plan.nodes(), plan.directory());
-        Load load = new Load(cluster.endpoints(), clients(), meter)) {
-      FaultInjector injector = new FaultInjector(cluster, load, meter, plan);
-      boolean hasRecovered = injectFaults(cluster, load, injector);
-      load.stop();
-      if (hasRecovered) {
-        readEverywhere(cluster, load);
-      }
-      History history = load.history();
-      violations.addAll(RunChecker.checkHistory(history));
-      if (hasRecovered) {
-        violations.addAll(RunChecker.checkServers(cluster, history));
-      }
-      return report(cluster, history, injector.faults());
-    }
+    Schedule fault = this::injectFault;
+    Schedule crash = nemesis -> restart = nemesis.crashAll(plan.wipe()).outage(workload);
+    RunResult result =
+        Runner.run(
+            cluster,
+            List.of(workload),
+            fault.repeatedFor(plan.duration(), plan.every()).then(crash),
+            RunSettings.of(plan.seed(), WARM_UP, plan.keep()));
+    return new RunReport(
+        plan,
+        workload.history(),
+        workload.uniquePuts(),
+        result.faultCount(),
+        outages,
+        restart,
+        result.violations(),
+        result.kept());
   }
 
-  private Load.Clients clients() {
-    return new Load.Clients(SHARED_KEY_CLIENTS, plan.pace(), plan.seed());
-  }
-
-  /**
-   * Injects faults for the planned duration and then kills all servers. Returns whether the cluster
-   * recovered.
-   */
-  private boolean injectFaults(ClusterUnderTest cluster, Load load, FaultInjector injector)
-      throws IOException, InterruptedException {
-    try {
-      cluster.awaitAll(START_TIMEOUT);
-      load.start();
-      Thread.sleep(QUIET_PERIOD);
-      long end = System.nanoTime() + plan.duration().toNanos();
-      while (System.nanoTime() - end < 0) {
-        long next = System.nanoTime() + plan.every().toNanos();
-        injector.injectFault(plan.scenario());
-        outages = meter.outages();
-        Thread.sleep(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
-      }
-      injector.killAll(plan.wipe());
-      restart = meter.outages().getLast();
-      Thread.sleep(QUIET_PERIOD);
-      return true;
-    } catch (UnavailableException e) {
-      violations.add(String.valueOf(e.getMessage()));
-      return false;
+  private void injectFault(Nemesis nemesis) throws IOException, InterruptedException {
+    Downtime down = Downtime.afterFailover(plan.down());
+    switch (plan.scenario()) {
+      case KILL_LEADER -> nemesis.inject(FaultKind.KILL, cluster.awaitLeader(Role.KV), down);
+      case KILL_RANDOM -> nemesis.inject(FaultKind.KILL, nemesis.pick(cluster.members()), down);
+      case KILL_STORM -> nemesis.killStorm();
+      case PAUSE_LEADER -> nemesis.inject(FaultKind.PAUSE, cluster.awaitLeader(Role.KV), PAUSE);
     }
-  }
-
-  private static void readEverywhere(ClusterUnderTest cluster, Load load) {
-    List<CompletableFuture<Void>> reads = new ArrayList<>();
-    for (ServerProcess server : cluster.servers()) {
-      reads.add(load.readAll(server.member().endpoint()));
-    }
-    CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new)).join();
-  }
-
-  private RunReport report(ClusterUnderTest cluster, History history, int faults)
-      throws IOException {
-    long uniquePuts = new Readback(history, Load::isUnique).acknowledged();
-    violations.addAll(EmptyRun.violations(faults, history.count(Outcome.OK), uniquePuts));
-    Path kept = null;
-    cluster.close();
-    if (violations.isEmpty() && !plan.keep()) {
-      cluster.deleteFiles();
-    } else {
-      kept = cluster.directory();
-      Files.write(kept.resolve("history.jsonl"), HistoryLines.write(history));
-    }
-    return new RunReport(plan, history, uniquePuts, faults, outages, restart, violations, kept);
+    outages = workload.outages();
   }
 }

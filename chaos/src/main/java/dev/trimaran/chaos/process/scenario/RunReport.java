@@ -1,12 +1,15 @@
 package dev.trimaran.chaos.process.scenario;
 
+import static dev.trimaran.chaos.process.run.ReportLines.max;
+import static dev.trimaran.chaos.process.run.ReportLines.median;
+import static dev.trimaran.chaos.process.run.ReportLines.millis;
+
 import dev.trimaran.chaos.history.History;
 import dev.trimaran.chaos.history.Outcome;
+import dev.trimaran.chaos.process.run.ReportLines;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,53 +46,34 @@ public record RunReport(
 
   /** Returns the report as lines of text. */
   public List<String> lines() {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "%s: %d %s nodes, %d s, seed %d",
-            plan.scenario().title(),
-            plan.nodes(),
-            plan.program().name(),
-            plan.duration().toSeconds(),
-            plan.seed()));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "operations   %d acknowledged, %d rejected, %d of unknown outcome",
+    String heading =
+        "%s: %s %s nodes, %s s, seed %s"
+            .formatted(
+                plan.scenario().title(),
+                plan.nodes(),
+                plan.program().name(),
+                plan.duration().toSeconds(),
+                plan.seed());
+    return new ReportLines(13, List.of(heading))
+        .add(
+            "operations",
+            "%d acknowledged, %d rejected, %d of unknown outcome",
             history.count(Outcome.OK),
             history.count(Outcome.FAIL),
-            history.count(Outcome.INFO)));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "unique puts  %d acknowledged%s",
+            history.count(Outcome.INFO))
+        .add(
+            "unique puts",
+            "%d acknowledged%s",
             uniquePuts,
-            ok() ? ", all read back from every node" : ""));
-    lines.add(String.format(Locale.ROOT, "faults       %d, then all nodes killed", faults));
-    lines.add(
-        "outage       median %s, max %s, after killing all nodes %s"
-            .formatted(millis(median(outages)), millis(max(outages)), millis(restart)));
-    for (String violation : violations) {
-      lines.add("VIOLATION    " + violation.replace("\n", "\n             "));
-    }
-    lines.add("verdict      " + (ok() ? "OK" : "VIOLATED"));
-    if (kept != null) {
-      lines.add("kept         " + kept + " (history.jsonl, logs, data, traces)");
-    }
-    return lines;
-  }
-
-  static @Nullable Duration median(List<Duration> durations) {
-    List<Duration> sorted = durations.stream().sorted().toList();
-    return sorted.isEmpty() ? null : sorted.get((sorted.size() - 1) / 2);
-  }
-
-  private static @Nullable Duration max(List<Duration> durations) {
-    return durations.stream().max(Duration::compareTo).orElse(null);
-  }
-
-  private static String millis(@Nullable Duration duration) {
-    return duration == null ? "-" : duration.toMillis() + " ms";
+            ok() ? ", all read back from every node" : "")
+        .add("faults", "%d, then all nodes killed", faults)
+        .add(
+            "outage",
+            "median %s, max %s, after killing all nodes %s",
+            millis(median(outages)),
+            millis(max(outages)),
+            millis(restart))
+        .addVerdict(violations, kept, "history.jsonl, logs, data, traces")
+        .lines();
   }
 }

@@ -8,7 +8,9 @@ import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -29,12 +31,15 @@ public final class Load implements AutoCloseable {
   private static final int FIRST_DIRECT_PROCESS = 1_000;
   private static final int FIRST_UNIQUE_KEY_PROCESS = 1_000_000;
 
-  private final List<String> endpoints;
   private final OutageMeter meter;
   private final HistoryRecorder recorder;
-  private final List<RecordingClient> clients = new ArrayList<>();
+  private final List<RoamingClient> clients = new ArrayList<>();
   private final List<SharedKeysClient> shared = new ArrayList<>();
-  private final List<RecordingClient> direct = new ArrayList<>();
+  private final Map<String, RecordingClient> direct = new HashMap<>();
+
+  /** The connections to the previous endpoints, which may still have requests in progress. */
+  private final List<KvClient> replaced = new ArrayList<>();
+
   private final UniqueKeysClient unique;
   private int nextDirect = FIRST_DIRECT_PROCESS;
   private final List<Thread> threads = new ArrayList<>();
@@ -49,38 +54,48 @@ public final class Load implements AutoCloseable {
   public record Clients(int sharedKeyClients, Duration pace, long seed) {}
 
   public Load(List<String> endpoints, Clients settings, OutageMeter meter) {
-    this.endpoints = List.copyOf(endpoints);
     this.meter = meter;
     long startNanos = System.nanoTime();
     this.recorder = new HistoryRecorder(() -> System.nanoTime() - startNanos);
     for (int i = 0; i < settings.sharedKeyClients(); i++) {
-      RecordingClient client =
-          client(rotatedEndpoints(i), i % 2 == 0 ? SHORT_TIMEOUT : LONG_TIMEOUT);
+      RecordingClient client = client(endpoints, i, i % 2 == 0 ? SHORT_TIMEOUT : LONG_TIMEOUT);
       shared.add(new SharedKeysClient(i, client, PAUSE, settings.seed() + i));
-    }
-    for (String endpoint : endpoints) {
-      direct.add(client(List.of(endpoint), LONG_TIMEOUT));
     }
     unique =
         new UniqueKeysClient(
-            FIRST_UNIQUE_KEY_PROCESS, client(rotatedEndpoints(0), LONG_TIMEOUT), settings.pace());
+            FIRST_UNIQUE_KEY_PROCESS, client(endpoints, 0, LONG_TIMEOUT), settings.pace());
   }
 
-  /** Returns the endpoints rotated to start at index {@code first}. */
-  private List<String> rotatedEndpoints(int first) {
+  /**
+   * A client that uses all endpoints in turn.
+   *
+   * @param first the index of the endpoint with which the client starts
+   */
+  private record RoamingClient(RecordingClient recording, int first, Duration timeout) {}
+
+  private RecordingClient client(List<String> endpoints, int first, Duration timeout) {
+    var client = new RecordingClient(connect(endpoints, first, timeout), recorder, meter);
+    clients.add(new RoamingClient(client, first, timeout));
+    return client;
+  }
+
+  private static KvClient connect(List<String> endpoints, int first, Duration timeout) {
     List<String> rotated = new ArrayList<>(endpoints);
     Collections.rotate(rotated, -first);
-    return rotated;
+    return KvClient.connect(
+        KvClientConfig.of(rotated)
+            .withChoice(KvClientConfig.Choice.ROUND_ROBIN)
+            .withTimeout(timeout));
   }
 
-  private RecordingClient client(List<String> addresses, Duration timeout) {
-    KvClientConfig config =
-        KvClientConfig.of(addresses)
-            .withChoice(KvClientConfig.Choice.ROUND_ROBIN)
-            .withTimeout(timeout);
-    RecordingClient client = new RecordingClient(KvClient.connect(config), recorder, meter);
-    clients.add(client);
-    return client;
+  /** Sends all further requests to the given endpoints. Call this after a membership change. */
+  public void useEndpoints(List<String> endpoints) {
+    replaced.forEach(KvClient::close);
+    replaced.clear();
+    for (RoamingClient client : clients) {
+      replaced.add(
+          client.recording().switchTo(connect(endpoints, client.first(), client.timeout())));
+    }
   }
 
   public void start() {
@@ -96,7 +111,10 @@ public final class Load implements AutoCloseable {
    * @return a future that completes when all reads have an outcome
    */
   public CompletableFuture<Void> readAll(String endpoint) {
-    RecordingClient one = direct.get(endpoints.indexOf(endpoint));
+    RecordingClient one =
+        direct.computeIfAbsent(
+            endpoint,
+            _ -> new RecordingClient(connect(List.of(endpoint), 0, LONG_TIMEOUT), recorder, meter));
     List<CompletableFuture<?>> reads = new ArrayList<>();
     for (String key : SharedKeysClient.KEYS) {
       reads.add(one.call(nextDirect++, new Command.Get(key)));
@@ -130,6 +148,8 @@ public final class Load implements AutoCloseable {
 
   @Override
   public void close() {
-    clients.forEach(RecordingClient::close);
+    clients.forEach(client -> client.recording().close());
+    direct.values().forEach(RecordingClient::close);
+    replaced.forEach(KvClient::close);
   }
 }

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Measures outages. An outage starts when the test sends a signal, such as SIGKILL, to a server. It
@@ -17,6 +18,11 @@ public final class OutageMeter {
   private boolean isOutageInProgress;
   private long signalTimeNanos;
   private long faultInjected;
+
+  private boolean hasAcknowledgment;
+  private long lastInvokedNanos;
+  private long lastEndedNanos;
+  private long longestPauseNanos;
 
   /**
    * Starts measuring an outage. If the previous outage has not ended, its measurement is discarded.
@@ -37,8 +43,37 @@ public final class OutageMeter {
     if (isOutageInProgress && invokedNanos - faultInjected >= 0) {
       isOutageInProgress = false;
       outages.add(Duration.ofNanos(endedNanos - signalTimeNanos));
-      notifyAll();
     }
+    if (!hasAcknowledgment) {
+      hasAcknowledgment = true;
+      lastInvokedNanos = invokedNanos;
+      lastEndedNanos = endedNanos;
+    }
+    longestPauseNanos = Math.max(longestPauseNanos, endedNanos - lastEndedNanos);
+    // Threads may report their acknowledgments out of order.
+    lastInvokedNanos += Math.max(0, invokedNanos - lastInvokedNanos);
+    lastEndedNanos += Math.max(0, endedNanos - lastEndedNanos);
+    notifyAll();
+  }
+
+  /**
+   * Returns the longest gap between two consecutive acknowledgments, whether or not a fault caused
+   * it. Each call restarts the measurement.
+   */
+  public synchronized Duration getAndResetLongestPause() {
+    Duration pause = Duration.ofNanos(longestPauseNanos);
+    longestPauseNanos = 0;
+    return pause;
+  }
+
+  /**
+   * Waits for the acknowledgment of a write that started at {@code nanos} or later.
+   *
+   * @return whether such a write was acknowledged within {@code limit}
+   */
+  public synchronized boolean awaitWriteAfter(long nanos, Duration limit)
+      throws InterruptedException {
+    return await(() -> hasAcknowledgment && lastInvokedNanos - nanos >= 0, limit);
   }
 
   /**
@@ -47,8 +82,13 @@ public final class OutageMeter {
    * @return whether it ended within {@code limit}
    */
   public synchronized boolean awaitService(Duration limit) throws InterruptedException {
+    return await(() -> !isOutageInProgress, limit);
+  }
+
+  private synchronized boolean await(BooleanSupplier condition, Duration limit)
+      throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
-    while (isOutageInProgress) {
+    while (!condition.getAsBoolean()) {
       long remaining = (deadline - System.nanoTime()) / 1_000_000;
       if (remaining <= 0) {
         return false;

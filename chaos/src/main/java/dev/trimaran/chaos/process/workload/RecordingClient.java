@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordingClient implements AutoCloseable {
 
-  private final KvClient client;
+  private volatile KvClient client;
   private final HistoryRecorder recorder;
   private final OutageMeter meter;
 
@@ -80,6 +80,13 @@ public final class RecordingClient implements AutoCloseable {
     } else {
       recorder.info(id);
     }
+  }
+
+  /** Sends further commands through another client, and returns the previous client. */
+  KvClient switchTo(KvClient next) {
+    KvClient previous = client;
+    client = next;
+    return previous;
   }
 
   @Override

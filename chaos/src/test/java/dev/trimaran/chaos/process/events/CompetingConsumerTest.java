@@ -83,7 +83,7 @@ class CompetingConsumerTest {
             .start();
     gossip.port = server.getPort();
     var connection =
-        new Connection(List.of("127.0.0.1:" + gossip.port), Connection.Preference.LEADER);
+        new Connection(() -> List.of("127.0.0.1:" + gossip.port), Connection.Preference.LEADER);
     Thread consumer =
         Thread.ofVirtual()
             .start(new CompetingConsumer(connection, new ConsumerReplies(new SplittableRandom(1))));

@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.OutageMeter;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,9 +23,25 @@ class EventLoadTest {
 
   private static final Duration SHORT = Duration.ofMillis(100);
 
-  /** At a cluster where nobody answers. */
+  /** Reserves a port without listening on it, so that every connection is refused. */
+  private final Socket reserved = new Socket();
+
   private final EventLoad load =
-      new EventLoad(List.of("127.0.0.1:1"), new OutageMeter(), Duration.ZERO, 1);
+      new EventLoad(
+          () -> List.of("127.0.0.1:" + reserved.getLocalPort()),
+          new OutageMeter(),
+          Duration.ZERO,
+          1);
+
+  @BeforeEach
+  void reservePort() throws IOException {
+    reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+  }
+
+  @AfterEach
+  void releasePort() throws IOException {
+    reserved.close();
+  }
 
   @Test
   @Tag("slow")

@@ -34,6 +34,25 @@ class OutageMeterTest {
   }
 
   @Test
+  void aPauseIsTheGapBetweenAcknowledgmentsEvenIfTheyAreReportedOutOfOrder() {
+    meter.recordAcknowledgment(90, 100);
+    meter.recordAcknowledgment(100, 140);
+    meter.recordAcknowledgment(95, 110);
+    meter.recordAcknowledgment(140, 170);
+    assertThat(meter.getAndResetLongestPause()).isEqualTo(Duration.ofNanos(40));
+    meter.recordAcknowledgment(170, 175);
+    assertThat(meter.getAndResetLongestPause()).isEqualTo(Duration.ofNanos(5));
+  }
+
+  @Test
+  void onlyAWriteThatStartedLaterShowsAvailability() throws InterruptedException {
+    assertThat(meter.awaitWriteAfter(0, Duration.ZERO)).isFalse();
+    meter.recordAcknowledgment(10, 30);
+    assertThat(meter.awaitWriteAfter(10, Duration.ZERO)).isTrue();
+    assertThat(meter.awaitWriteAfter(20, Duration.ZERO)).isFalse();
+  }
+
+  @Test
   void everyHitIsMeasured() {
     meter.faultInjected(0, 0);
     meter.recordAcknowledgment(1, 10);

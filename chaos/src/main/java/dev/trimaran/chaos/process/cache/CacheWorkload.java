@@ -1,27 +1,42 @@
 package dev.trimaran.chaos.process.cache;
 
-import dev.trimaran.chaos.process.cluster.UnavailableException;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
+import dev.trimaran.chaos.process.cluster.Node;
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.resp.RespClient;
+import dev.trimaran.chaos.process.run.Workload;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The clients of a cache fault test. They append to a fixed set of Redis lists, and each list has
+ * The workload of the cache. Its clients append to a fixed set of Redis lists, and each list has
  * three writers. Two writers act as ordinary Redis clients and connect to different nodes, so a
  * fault in one node cannot disconnect both. The third writer acts as a Redis Cluster client.
  * Additional keys are written once at the start, so that there is data to move when nodes join or
  * leave.
  */
-final class CacheLoad implements AutoCloseable {
+public final class CacheWorkload implements Workload {
+
+  /** The conditions under which the loss of an acknowledged write is not a violation. */
+  public enum Losses {
+    NEVER,
+    /** If the servers' write consistency is {@code ONE}, which does not survive a failover. */
+    AT_LEVEL_ONE
+  }
+
+  /** The rate at which data moves between nodes, in bytes per second. */
+  private static final String MOVE_RATE = "512kb";
 
   private static final int STATIC_KEY_COUNT = 5_000;
 
@@ -34,26 +49,55 @@ final class CacheLoad implements AutoCloseable {
     void run() throws IOException;
   }
 
-  private final CacheCluster cluster;
+  private final ClusterUnderTest cluster;
+  private final Losses losses;
   private final Errors errors = new Errors();
   private final SlotChecker slots = new SlotChecker(errors);
   private final List<ListWriter.Target> lists = new ArrayList<>();
-  private final List<FutureTask<Boolean>> running = new ArrayList<>();
+  private final List<FutureTask<Boolean>> running = new CopyOnWriteArrayList<>();
+  private final Set<Node> polled = new HashSet<>();
+  private String level = "unknown";
+  private int lost;
   private volatile boolean stopped;
 
-  CacheLoad(CacheCluster cluster) {
+  /** Creates the clients without starting them. */
+  public CacheWorkload(ClusterUnderTest cluster, Losses losses) {
     this.cluster = cluster;
+    this.losses = losses;
     for (int i = 0; i < LIST_COUNT; i++) {
       lists.add(new ListWriter.Target(new KeyLedger("list:" + i), new OutageMeter(), errors));
     }
+  }
+
+  /**
+   * Returns a program that moves cache data slowly, so that a move is still in progress when a
+   * fault is injected. A program that already sets the rate is returned unchanged.
+   */
+  public static Program withSlowMoves(Program program) {
+    return program.command().stream().anyMatch(word -> word.startsWith("--cache-move-rate"))
+        ? program
+        : program.with(List.of("--cache-move-rate", MOVE_RATE));
+  }
+
+  @Override
+  public String name() {
+    return "cache";
+  }
+
+  @Override
+  public List<OutageMeter> meters() {
+    return lists.stream().map(ListWriter.Target::meter).toList();
   }
 
   private static String staticValue(int number) {
     return String.format(Locale.ROOT, "%08d", number).repeat(25);
   }
 
-  void start() throws IOException {
-    try (var client = new RespClient(cluster.members().getFirst().clientAddress())) {
+  @Override
+  public void start() throws IOException {
+    try (var client = new RespClient(cluster.members().getFirst().cacheAddress())) {
+      client.send("CLIENT", "CONSISTENCY");
+      level = client.reply().get(1);
       for (int first = 0; first < STATIC_KEY_COUNT; first += BATCH_SIZE) {
         Stream<String> pairs =
             IntStream.range(first, first + BATCH_SIZE)
@@ -64,12 +108,25 @@ final class CacheLoad implements AutoCloseable {
     }
     for (int i = 0; i < LIST_COUNT; i++) {
       for (int j = 0; j < 3; j++) {
-        var writer = new ListWriter(lists.get(i), cluster::members, i + j, j == 2);
+        var writer = new ListWriter(lists.get(i), cluster::serving, i + j, j == 2);
         repeat(writer::step, WRITE_PAUSE, writer::close);
       }
     }
-    for (CacheCluster.Node node : cluster.all()) {
-      repeat(() -> slots.poll(node.name(), node.cluster()), SLOTS_PAUSE, () -> {});
+    repeat(this::pollNewNodes, SLOTS_PAUSE, () -> {});
+  }
+
+  /** Starts a thread for each new node, so that a paused node does not delay the other polls. */
+  private void pollNewNodes() {
+    for (Node node : cluster.nodes()) {
+      if (polled.add(node)) {
+        repeat(() -> pollSlots(node), SLOTS_PAUSE, () -> {});
+      }
+    }
+  }
+
+  private void pollSlots(Node node) {
+    if (node.process().isAlive()) {
+      slots.poll(node.name(), node.cacheClusterAddress());
     }
   }
 
@@ -87,48 +144,18 @@ final class CacheLoad implements AutoCloseable {
     Thread.startVirtualThread(task);
   }
 
-  List<String> keys() {
+  /** Returns the keys of the lists. */
+  public List<String> keys() {
     return lists.stream().map(list -> list.ledger().key()).toList();
   }
 
-  /**
-   * Waits until every list has accepted a new write. Only writes that start after this method is
-   * called are counted.
-   *
-   * @param signalledNanos the time at which the fault was injected
-   * @return the time from {@code signalledNanos} until the last list accepted a write
-   */
-  Duration awaitService(long signalledNanos) throws InterruptedException {
-    long now = System.nanoTime();
-    lists.forEach(list -> list.meter().faultInjected(signalledNanos, now));
-    List<Duration> outages = new ArrayList<>();
-    for (ListWriter.Target list : lists) {
-      if (!list.meter().awaitService(CacheCluster.TIMEOUT)) {
-        throw new UnavailableException(
-            list.ledger().key()
-                + " has accepted no write for "
-                + CacheCluster.TIMEOUT.toSeconds()
-                + " s");
-      }
-      outages.add(list.meter().outages().getLast());
-    }
-    return outages.stream().max(Comparator.naturalOrder()).orElseThrow();
+  @Override
+  public void stop() {
+    stopped = true;
   }
 
-  /**
-   * Returns the longest time for which any list has gone without an acknowledged write. Each call
-   * restarts the measurement.
-   */
-  Duration getAndResetLongestStall() {
-    return lists.stream()
-        .map(list -> list.ledger().getAndResetLongestStall())
-        .max(Comparator.naturalOrder())
-        .orElseThrow();
-  }
-
-  /** Stops the clients, reads all keys from every node, and returns the violations. */
-  List<String> check() throws IOException, InterruptedException {
-    close();
+  @Override
+  public List<String> checkNodes() throws IOException, InterruptedException {
     for (FutureTask<Boolean> task : running) {
       try {
         task.get();
@@ -137,16 +164,38 @@ final class CacheLoad implements AutoCloseable {
       }
     }
     List<String> found = new ArrayList<>();
-    for (CacheCluster.Node node : cluster.members()) {
-      try (var client = new RespClient(node.clientAddress())) {
+    for (Node node : cluster.members()) {
+      try (var client = new RespClient(node.cacheAddress())) {
+        lost = 0;
         for (ListWriter.Target list : lists) {
           client.send("LRANGE", list.ledger().key(), "0", "-1");
-          found.addAll(list.ledger().violations(client.reply()));
+          List<String> words = client.reply();
+          found.addAll(list.ledger().violations(words, mayLoseWrites()));
+          lost += list.ledger().lost(words);
         }
         found.addAll(checkStaticKeys(client));
       }
     }
+    found.addAll(slots.violations());
     return found.stream().distinct().toList();
+  }
+
+  @Override
+  public List<String> checkHistory() {
+    return errors.violations();
+  }
+
+  private boolean mayLoseWrites() {
+    return losses == Losses.AT_LEVEL_ONE && level.equals("ONE");
+  }
+
+  /** Describes the servers' write consistency, and the guarantee that was checked. */
+  public String guarantee() {
+    return "write consistency "
+        + level
+        + (mayLoseWrites()
+            ? ": a failover may lose acknowledged writes (" + lost + " were lost)"
+            : ": no acknowledged write may be lost");
   }
 
   private static List<String> checkStaticKeys(RespClient client) throws IOException {
@@ -162,7 +211,8 @@ final class CacheLoad implements AutoCloseable {
         : List.of(wrong + " keys that were never modified are lost or wrong");
   }
 
-  CacheReport.Writes writes() {
+  /** Returns the number of writes with each outcome. */
+  public CacheReport.Writes writes() {
     return lists.stream()
         .map(list -> list.ledger().writes())
         .reduce(CacheReport.Writes::plus)
@@ -177,9 +227,8 @@ final class CacheLoad implements AutoCloseable {
     return slots;
   }
 
-  /** Signals the clients to stop after their current requests. */
   @Override
   public void close() {
-    stopped = true;
+    stop();
   }
 }

@@ -1,4 +1,4 @@
-package dev.trimaran.chaos.process.cache;
+package dev.trimaran.chaos.process.cluster;
 
 import java.io.Closeable;
 import java.io.IOException;

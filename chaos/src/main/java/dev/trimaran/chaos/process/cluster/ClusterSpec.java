@@ -1,0 +1,55 @@
+package dev.trimaran.chaos.process.cluster;
+
+import dev.trimaran.base.Checks;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * The description of a cluster under test.
+ *
+ * @param roles the systems that every member runs
+ * @param nodes the number of initial members
+ * @param vnodes the number of the cache's virtual nodes (shards), 1 or 256
+ * @param isPartitionable whether traffic between nodes passes through proxies, which {@link
+ *     FaultKind#CUT} requires. The program must then run on a JVM
+ * @param timeout the maximum time to wait for the cluster to recover from a fault or to complete a
+ *     membership change
+ */
+public record ClusterSpec(
+    Program program,
+    Set<Role> roles,
+    int nodes,
+    int vnodes,
+    boolean isPartitionable,
+    Duration timeout) {
+
+  public ClusterSpec {
+    roles = Set.copyOf(roles);
+    Checks.argument(nodes >= 1, "a cluster must have at least one node");
+    Checks.argument(!roles.isEmpty(), "a cluster must run at least one role");
+    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 virtual nodes");
+    Checks.argument(timeout.isPositive(), "the timeout must be positive");
+    Checks.argument(
+        program.flags() != Program.Flags.ETCD
+            || (roles.equals(Set.of(Role.KV)) && !isPartitionable),
+        "a program with etcd's flags runs only the key-value store and cannot be partitioned");
+  }
+
+  /**
+   * Returns a cluster that runs the key-value store, and also the event store if the program
+   * accepts the flags of {@code trimaran server}. The timeout is 60 seconds.
+   */
+  public static ClusterSpec of(Program program, int nodes) {
+    Set<Role> roles =
+        program.flags() == Program.Flags.ETCD ? Set.of(Role.KV) : Set.of(Role.KV, Role.EVENTS);
+    return new ClusterSpec(program, roles, nodes, 1, false, Duration.ofSeconds(60));
+  }
+
+  public ClusterSpec withTimeout(Duration newTimeout) {
+    return new ClusterSpec(program, roles, nodes, vnodes, isPartitionable, newTimeout);
+  }
+
+  boolean runs(Role role) {
+    return roles.contains(role);
+  }
+}

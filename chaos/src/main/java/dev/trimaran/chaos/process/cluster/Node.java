@@ -1,0 +1,102 @@
+package dev.trimaran.chaos.process.cluster;
+
+import static java.net.InetAddress.getLoopbackAddress;
+
+import dev.trimaran.base.Checks;
+import java.net.InetSocketAddress;
+
+/**
+ * A node of a {@link ClusterUnderTest}: its addresses, its process and its progress through the
+ * cluster's membership. Any thread may call the public methods.
+ */
+public final class Node {
+
+  /** The state as the test knows it, which may lag behind the cluster. It only moves forward. */
+  public enum State {
+    /** The node was added, but it is not known to be a full member yet. */
+    JOINING,
+    MEMBER,
+    /** The node's removal was requested, so its process may exit at any time. */
+    LEAVING,
+    /** The node was removed, and its process has exited. */
+    REMOVED
+  }
+
+  private final Ports ports;
+  private final ServerProcess process;
+  private final NodeProbe probe;
+  private final boolean isVoter;
+  private volatile State state;
+  private boolean hasLostData;
+
+  Node(Ports ports, ServerProcess process, boolean isVoter, State state) {
+    this.ports = ports;
+    this.process = process;
+    this.probe = new NodeProbe(ports.member().endpoint());
+    this.isVoter = isVoter;
+    this.state = state;
+  }
+
+  public String name() {
+    return member().name();
+  }
+
+  /** Returns the addresses of the key-value store and of the event store. */
+  public Member member() {
+    return ports.member();
+  }
+
+  /** Returns the cache's address for ordinary Redis clients. */
+  public InetSocketAddress cacheAddress() {
+    return new InetSocketAddress(getLoopbackAddress(), ports.cache());
+  }
+
+  /** Returns the cache's address for Redis Cluster clients. */
+  public InetSocketAddress cacheClusterAddress() {
+    return new InetSocketAddress(getLoopbackAddress(), ports.cacheCluster());
+  }
+
+  public State state() {
+    return state;
+  }
+
+  /** Returns false if the node only stores cache data and belongs to no Raft group. */
+  public boolean isVoter() {
+    return isVoter;
+  }
+
+  public ServerProcess process() {
+    return process;
+  }
+
+  NodeProbe probe() {
+    return probe;
+  }
+
+  Ports ports() {
+    return ports;
+  }
+
+  void advanceTo(State next) {
+    Checks.that(next.compareTo(state) > 0, name() + " cannot go from " + state + " to " + next);
+    state = next;
+  }
+
+  void markDataLost() {
+    hasLostData = true;
+  }
+
+  /** Starts the process. The rejoin flag is ignored by a server that has regained its data. */
+  void start() {
+    if (hasLostData) {
+      process.start("--initial-cluster-state", "rejoin");
+    } else {
+      process.start();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}
