@@ -6,7 +6,6 @@ import dev.trimaran.chaos.process.cache.CacheRun;
 import dev.trimaran.chaos.process.cache.Fault;
 import dev.trimaran.chaos.process.cluster.Program;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,7 +28,7 @@ import picocli.CommandLine.Spec;
     footer = {"", "Example:", "  trimaran chaos cache --faults kill,cut --seconds 120"})
 final class CacheCommand implements Callable<Integer> {
 
-  @Mixin private final RunOptions options = new RunOptions();
+  @Mixin private final RunOptions.Timed options = new RunOptions.Timed();
 
   @Option(
       names = "--vnodes",
@@ -63,10 +62,8 @@ final class CacheCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    CacheReport report =
-        CacheRun.run(plan(), fault -> print(spec.commandLine().getErr(), List.of(fault.line())));
-    print(spec.commandLine().getOut(), report.lines());
-    return report.ok() ? 0 : 1;
+    CacheReport report = CacheRun.run(plan(), fault -> Main.printProgress(spec, fault.line()));
+    return Main.printReport(spec, report.lines(), report.ok());
   }
 
   private CachePlan plan() {
@@ -83,10 +80,5 @@ final class CacheCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }
-  }
-
-  private static void print(PrintWriter writer, List<String> lines) {
-    lines.forEach(writer::println);
-    writer.flush();
   }
 }

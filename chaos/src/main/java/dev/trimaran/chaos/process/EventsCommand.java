@@ -5,7 +5,6 @@ import dev.trimaran.chaos.process.events.EventPlan;
 import dev.trimaran.chaos.process.events.EventReport;
 import dev.trimaran.chaos.process.events.EventRun;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -27,7 +26,7 @@ import picocli.CommandLine.Spec;
     footer = {"", "Example:", "  trimaran chaos events --seconds 120"})
 final class EventsCommand implements Callable<Integer> {
 
-  @Mixin private final RunOptions options = new RunOptions();
+  @Mixin private final RunOptions.Timed options = new RunOptions.Timed();
 
   @Option(
       names = "--pause",
@@ -56,9 +55,6 @@ final class EventsCommand implements Callable<Integer> {
             keep,
             options.directory);
     EventReport report = EventRun.run(plan);
-    PrintWriter out = spec.commandLine().getOut();
-    report.lines().forEach(out::println);
-    out.flush();
-    return report.ok() ? 0 : 1;
+    return Main.printReport(spec, report.lines(), report.ok());
   }
 }

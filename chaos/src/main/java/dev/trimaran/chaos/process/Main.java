@@ -30,8 +30,10 @@ import picocli.CommandLine.Spec;
       "Each scenario starts its own temporary cluster. The exit code is 0 if all checks pass and 1"
           + " otherwise."
     },
-    footer = {"", "Example:", "  trimaran chaos kill-leader --seconds 60"},
+    footer = {"", "Example:", "  trimaran chaos all --seconds 60"},
     subcommands = {
+      MixedCommand.All.class,
+      MixedCommand.Members.class,
       Main.KillLeader.class,
       Main.KillRandom.class,
       Main.KillStorm.class,
@@ -53,6 +55,20 @@ public final class Main {
     System.exit(line.execute(args));
   }
 
+  static void printProgress(CommandSpec spec, String line) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println(line);
+    err.flush();
+  }
+
+  /** Prints a report and returns the exit code. */
+  static int printReport(CommandSpec spec, List<String> lines, boolean ok) {
+    PrintWriter out = spec.commandLine().getOut();
+    lines.forEach(out::println);
+    out.flush();
+    return ok ? 0 : 1;
+  }
+
   /** The programs that can be tested. */
   enum Target {
     TRIMARAN,
@@ -62,7 +78,7 @@ public final class Main {
   /** The options shared by the key-value scenarios. */
   static final class Options {
 
-    @Mixin private final RunOptions common = new RunOptions();
+    @Mixin private final RunOptions.Timed common = new RunOptions.Timed();
 
     @Option(
         names = "--target",
@@ -131,10 +147,7 @@ public final class Main {
   private static int run(Options options, Scenario scenario, CommandSpec spec)
       throws IOException, InterruptedException {
     RunReport report = FaultRun.run(options.plan(scenario));
-    PrintWriter out = spec.commandLine().getOut();
-    report.lines().forEach(out::println);
-    out.flush();
-    return report.ok() ? 0 : 1;
+    return printReport(spec, report.lines(), report.ok());
   }
 
   @Command(

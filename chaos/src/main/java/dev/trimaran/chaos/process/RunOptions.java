@@ -5,16 +5,24 @@ import java.time.Duration;
 import picocli.CommandLine.Option;
 
 /** The options shared by all scenarios. */
-final class RunOptions {
+class RunOptions {
 
-  @Option(
-      names = "--seconds",
-      converter = Durations.Seconds.class,
-      paramLabel = "SECONDS",
-      defaultValue = "60",
-      description =
-          "Duration of the fault injection phase, in seconds (default: ${DEFAULT-VALUE}).")
-  private Duration length = Duration.ZERO;
+  /** The options of the scenarios that run for a given time. */
+  static final class Timed extends RunOptions {
+
+    @Option(
+        names = "--seconds",
+        converter = Durations.Seconds.class,
+        paramLabel = "SECONDS",
+        defaultValue = "60",
+        description =
+            "Duration of the fault injection phase, in seconds (default: ${DEFAULT-VALUE}).")
+    private Duration length = Duration.ZERO;
+
+    Duration length() {
+      return length;
+    }
+  }
 
   @Option(
       names = "--every",
@@ -48,12 +56,8 @@ final class RunOptions {
       defaultValue = "${sys:java.io.tmpdir}",
       description =
           "Parent directory for logs and data (default: the system's temporary directory). The"
-              + " files are deleted unless the run fails or --keep is given.")
+              + " data is deleted unless the run fails or --keep is given.")
   Path directory = Path.of("");
-
-  Duration length() {
-    return length;
-  }
 
   Duration every() {
     return every;

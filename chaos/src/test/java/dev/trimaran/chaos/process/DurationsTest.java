@@ -10,7 +10,8 @@ class DurationsTest {
 
   @Test
   void optionsAcceptUnitsAndBareNumbers() {
-    RunOptions options = CommandLine.populateCommand(new RunOptions(), "--seconds=2m", "--every=3");
+    RunOptions.Timed options =
+        CommandLine.populateCommand(new RunOptions.Timed(), "--seconds=2m", "--every=3");
     assertThat(options.length()).isEqualTo(Duration.ofMinutes(2));
     assertThat(options.every()).isEqualTo(Duration.ofSeconds(3));
   }

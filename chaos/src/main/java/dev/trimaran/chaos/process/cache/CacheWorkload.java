@@ -107,8 +107,8 @@ public final class CacheWorkload implements Workload {
       }
     }
     for (int i = 0; i < LIST_COUNT; i++) {
-      for (int j = 0; j < 3; j++) {
-        var writer = new ListWriter(lists.get(i), cluster::serving, i + j, j == 2);
+      for (ListWriter.Mode mode : ListWriter.Mode.values()) {
+        var writer = new ListWriter(lists.get(i), cluster::serving, i + mode.ordinal(), mode);
         repeat(writer::step, WRITE_PAUSE, writer::close);
       }
     }

@@ -23,10 +23,22 @@ final class ListWriter {
   /** The state shared by the writers of one list. */
   record Target(KeyLedger ledger, OutageMeter meter, Errors errors) {}
 
+  /**
+   * The way in which a writer connects. The two ordinary writers of a list start at neighboring
+   * nodes. If its node leaves the cluster, each moves away from the other, so that one paused node
+   * can never block both.
+   */
+  enum Mode {
+    PLAIN_BACKWARD,
+    PLAIN_FORWARD,
+    CLUSTER
+  }
+
   private final String name;
   private final Target target;
   private final Supplier<List<Node>> members;
   private final boolean onClusterPort;
+  private final int direction;
   private int node;
   private int steps;
   private @Nullable InetSocketAddress movedTo;
@@ -38,12 +50,13 @@ final class ListWriter {
    *
    * @param node the index of the member to connect to, modulo the number of members
    */
-  ListWriter(Target target, Supplier<List<Node>> members, int node, boolean onClusterPort) {
+  ListWriter(Target target, Supplier<List<Node>> members, int node, Mode mode) {
+    this.onClusterPort = mode == Mode.CLUSTER;
+    this.direction = mode == Mode.PLAIN_BACKWARD ? -1 : 1;
     this.name = (onClusterPort ? "c" : "p") + node;
     this.target = target;
     this.members = members;
     this.node = node;
-    this.onClusterPort = onClusterPort;
   }
 
   /** Sends one request and records its outcome. */
@@ -99,8 +112,7 @@ final class ListWriter {
   }
 
   private RespClient connection() throws IOException {
-    List<Node> all = members.get();
-    Node home = all.get(node % all.size());
+    Node home = home();
     InetSocketAddress wanted =
         movedTo != null
             ? movedTo
@@ -114,6 +126,15 @@ final class ListWriter {
       open.call("CLIENT", "CONSISTENCY", "READ", "QUORUM");
     }
     return open;
+  }
+
+  private Node home() {
+    List<Node> all = members.get();
+    Node home = all.get(node % all.size());
+    for (int i = 1; i < all.size() && home.hasLeft(); i++) {
+      home = all.get(Math.floorMod(node + i * direction, all.size()));
+    }
+    return home;
   }
 
   private void handleConnectionFailure() throws IOException {

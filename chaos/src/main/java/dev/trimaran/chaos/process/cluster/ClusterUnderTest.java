@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterUnderTest implements AutoCloseable {
 
-  private static final long POLL_MILLIS = 50;
+  private static final long MIN_POLL_MILLIS = 50;
+  private static final long MAX_POLL_MILLIS = 250;
 
   private final ClusterSpec spec;
   private final ServerGroup group;
@@ -227,7 +228,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   public void restart(Node node) throws IOException {
     network.listen(node.ports().number());
     node.start();
-    trace.record(node, "alive", List.of());
+    trace.record(node, "starting", List.of());
   }
 
   /** Deletes the data directory of a stopped server. */
@@ -414,6 +415,14 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
   }
 
+  /** Returns whether a membership change, or the move of its cache data, is still in progress. */
+  public boolean isChanging() {
+    return nodesIn(State.LEAVING).stream().anyMatch(node -> node.process().isAlive())
+        || (spec.runs(Role.CACHE) && CacheProbe.moving(members().getFirst()) > 0)
+        || !firstReason(nodesIn(State.JOINING), at -> memberService().checkVoter(at.name()))
+            .isEmpty();
+  }
+
   private void awaitRemoval(Node node) throws IOException, InterruptedException {
     ServerProcess process = node.process();
     if (node.isVoter()) {
@@ -463,13 +472,15 @@ public final class ClusterUnderTest implements AutoCloseable {
    */
   private static void await(Duration limit, List<Node> required, Supplier<String> obstacle)
       throws InterruptedException {
-    long deadline = System.nanoTime() + limit.toNanos();
+    long start = System.nanoTime();
     for (String reason = obstacle.get(); !reason.isEmpty(); reason = obstacle.get()) {
       requireRunning(required);
-      if (System.nanoTime() - deadline > 0) {
+      Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+      if (elapsed.compareTo(limit) > 0) {
         throw new UnavailableException("timed out after " + limit.toSeconds() + " s: " + reason);
       }
-      Thread.sleep(POLL_MILLIS);
+      // A long wait polls less often, so that the polls do not slow the servers down.
+      Thread.sleep(Math.clamp(elapsed.toMillis() / 10, MIN_POLL_MILLIS, MAX_POLL_MILLIS));
     }
   }
 

@@ -26,7 +26,8 @@ final class FaultTrace {
   /**
    * Records a node's health.
    *
-   * @param health {@code alive}, {@code silent} or {@code dead}
+   * @param health {@code alive}, {@code starting}, {@code silent} or {@code dead}. The viewer shows
+   *     a node as alive again once the node has traced its state
    * @param cutOff the nodes from which the node is partitioned
    */
   void record(Node node, String health, List<Node> cutOff) throws IOException {

@@ -60,6 +60,11 @@ public final class Node {
     return state;
   }
 
+  /** Returns whether the node's removal was requested and its process is not running. */
+  public boolean hasLeft() {
+    return state.compareTo(State.LEAVING) >= 0 && !process.isAlive();
+  }
+
   /** Returns false if the node only stores cache data and belongs to no Raft group. */
   public boolean isVoter() {
     return isVoter;
