@@ -18,6 +18,7 @@ import dev.trimaran.raft.core.state.PendingTransfer;
 import dev.trimaran.raft.core.state.Transitions;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -200,7 +201,12 @@ public final class Reconfiguration {
     byte[] data = ConfigurationCodec.encode(configuration);
     leader.addUncommittedBytes(data.length);
     state.append(new Entry(index, state.term(), EntryKind.CONFIGURATION, data));
+    List<NodeId> added =
+        configuration.members().stream().filter(id -> !leader.isMember(id)).toList();
     leader.configure(configuration, index, state.limits());
+    // A node that is added again may still be using a barrier from its earlier membership, and then
+    // does not ask for one. Assume that every added node is rejoining until it shows otherwise.
+    added.forEach(id -> Objects.requireNonNull(leader.follower(id)).startRejoin(index));
     LeaderReads.completeIfConfirmed(state, leader); // the new quorum may have responded already
   }
 }

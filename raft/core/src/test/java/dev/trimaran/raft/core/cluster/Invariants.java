@@ -3,16 +3,22 @@ package dev.trimaran.raft.core.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.membership.ConfigurationCodec;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The guarantees of figure 3 and some more, checked after every step. */
@@ -22,11 +28,29 @@ public final class Invariants implements Observer {
   private final TreeMap<Long, Entry> committed = new TreeMap<>();
   private final Map<Long, Long> digests = new HashMap<>();
   private final Map<Long, Long> readFloors = new HashMap<>();
+  private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
   private List<TestNode> nodes = List.of();
   private long readsServed;
 
   public void watch(TestCluster cluster) {
     nodes = cluster.nodes();
+    configurations.put(0L, nodes.getFirst().view().configuration());
+  }
+
+  /** Returns the number of committed configuration entries. */
+  public int committedConfigurations() {
+    return configurations.size() - 1;
+  }
+
+  /** Returns the latest committed configuration and all later ones in any log. */
+  List<Configuration> configurationsInPlay() {
+    return configurationsFrom(highestCommitted());
+  }
+
+  private List<Configuration> configurationsFrom(long index) {
+    var found = new ArrayList<>(List.of(configurations.lastEntry().getValue()));
+    nodes.forEach(node -> found.addAll(node.configurations().tailMap(index, false).values()));
+    return found;
   }
 
   /** Highest index that any node ever showed as committed. */
@@ -59,6 +83,10 @@ public final class Invariants implements Observer {
         }
         default -> {}
       }
+    }
+    if (input instanceof Input.SnapshotInstalled
+        || effects.stream().anyMatch(Effect.Persist.class::isInstance)) {
+      usesLatestConfiguration(node);
     }
     newlyCommitted(node, after);
     sameState(node);
@@ -144,16 +172,53 @@ public final class Invariants implements Observer {
         throw new AssertionError("committed entry " + index + " is not in the log");
       }
       committed.put(index, entry);
-      long holders = nodes.stream().filter(n -> n.disk().holds(entry)).count();
-      assertThat(holders)
+      if (entry.kind() == EntryKind.CONFIGURATION) {
+        Configuration next = ConfigurationCodec.decode(entry.data());
+        quorumsOverlap(configurations.lastEntry().getValue(), next);
+        configurations.put(index, next);
+      }
+      assertThat(isDurableOnQuorum(entry))
           .as("committed %d is durable on a quorum", index)
-          .isGreaterThan(nodes.size() / 2);
+          .isTrue();
     }
     Entry last = node.log().get(view.committed());
     Entry known = committed.get(view.committed());
     assertThat(last == null || known == null || same(last, known))
         .as("nodes commit the same entry at %d", view.committed())
         .isTrue();
+  }
+
+  /**
+   * A configuration is committed under its own quorum, and other entries possibly under a later
+   * one.
+   */
+  private boolean isDurableOnQuorum(Entry entry) {
+    Predicate<NodeId> backs = id -> nodes.get((int) id.value() - 1).backs(entry);
+    return isQuorum(configurations.lastEntry().getValue(), backs)
+        || (entry.kind() != EntryKind.CONFIGURATION
+            && configurationsFrom(entry.index()).stream().anyMatch(each -> isQuorum(each, backs)));
+  }
+
+  private static boolean isQuorum(Configuration configuration, Predicate<NodeId> nodes) {
+    return Stream.of(configuration.voters(), configuration.outgoing())
+        .allMatch(half -> half.isEmpty() || 2 * half.stream().filter(nodes).count() > half.size());
+  }
+
+  /** Tries every split of the nodes into two sides. */
+  private void quorumsOverlap(Configuration previous, Configuration next) {
+    for (int split = 0; split < 1 << nodes.size(); split++) {
+      int bits = split;
+      Predicate<NodeId> side = id -> (bits >> (id.value() - 1) & 1) == 1;
+      assertThat(isQuorum(previous, side) && isQuorum(next, side.negate()))
+          .as("successive quorums overlap: %s, then %s", previous, next)
+          .isFalse();
+    }
+  }
+
+  private static void usesLatestConfiguration(TestNode node) {
+    assertThat(node.view().configuration())
+        .as("%s uses the latest configuration in its log", node.id())
+        .isEqualTo(node.configurations().lastEntry().getValue());
   }
 
   private void sameState(TestNode node) {

@@ -3,6 +3,8 @@ package dev.trimaran.raft.core.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.membership.MembershipBug;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Proposal;
@@ -12,16 +14,17 @@ import dev.trimaran.raft.core.model.Settings;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** One life of a cluster drawn from a seed: faults first, then peace, in which it must recover. */
 public final class RandomRun {
 
   private final Random random;
-  private final int size;
   private final Invariants invariants = new Invariants();
   private final TestCluster cluster;
   private final int crashiness;
   private final int unrest;
+  private @Nullable Churn churn;
   private long nextId = 1;
 
   public RandomRun(long seed, int size, Set<PlantedBug> bugs) {
@@ -30,7 +33,6 @@ public final class RandomRun {
 
   public RandomRun(long seed, int size, Set<PlantedBug> bugs, Retention retention) {
     this.random = new Random(seed);
-    this.size = size;
     this.crashiness = random.nextInt(40);
     this.unrest = random.nextInt(3) * 25;
     var limits = new RaftLimits(10, 2, 64, 1 + random.nextInt(4), 3, 96, 256, 3);
@@ -38,8 +40,23 @@ public final class RandomRun {
     invariants.watch(cluster);
   }
 
+  /** Returns a run on five nodes, one to three of them first voters, whose members change. */
+  public static RandomRun withChurn(long seed, Retention retention, @Nullable MembershipBug bug) {
+    int founders = 1 + (int) (seed % 3);
+    var run = new RandomRun(seed, founders, Set.of(), retention);
+    run.cluster.addEmptyNodes(5 - founders);
+    if (bug != null) {
+      run.cluster.nodes().forEach(node -> node.plant(bug));
+    }
+    run.churn = new Churn(run.cluster, run.invariants, run.random);
+    return run;
+  }
+
   public void run(int events) {
     for (int i = 0; i < events; i++) {
+      if (churn != null) {
+        churn(churn, i);
+      }
       event();
     }
     peace();
@@ -53,8 +70,30 @@ public final class RandomRun {
     return invariants;
   }
 
+  /** Changes members, and lets the cluster recover now and then so that changes can finish. */
+  private void churn(Churn changes, int event) {
+    if (event % 250 == 0 && random.nextBoolean()) {
+      cluster.network().heal();
+      rounds(random.nextInt(25));
+    }
+    if (random.nextInt(25) == 0) {
+      TestNode node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
+      changes.act(random.nextBoolean() ? node : leaderOr(node));
+    }
+    for (int i = random.nextInt(3); i > 0; i--) {
+      network(); // five nodes send more than the other events deliver
+    }
+  }
+
+  private void rounds(int count) {
+    for (int round = 0; round < count; round++) {
+      cluster.settle();
+      cluster.tickAll();
+    }
+  }
+
   private void event() {
-    TestNode node = cluster.nodes().get(random.nextInt(size));
+    TestNode node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
     int dice = random.nextInt(1000 + unrest);
     if (dice >= 1000) {
       haste(node);
@@ -82,11 +121,11 @@ public final class RandomRun {
   }
 
   private void fault(TestNode node, int dice) {
-    NodeId other = cluster.nodes().get(random.nextInt(size)).id();
+    NodeId other = cluster.nodes().get(random.nextInt(cluster.nodes().size())).id();
     if (dice < 953) {
       cluster.network().cut(node.id(), other);
     } else if (dice < 957) {
-      isolate(random.nextBoolean() ? node : leaderOr(node));
+      cluster.isolate(random.nextBoolean() ? node : leaderOr(node));
     } else if (dice < 960) {
       cluster.network().heal();
     } else if (dice < 970) {
@@ -103,13 +142,6 @@ public final class RandomRun {
   private TestNode leaderOr(TestNode node) {
     TestNode leader = cluster.leader();
     return leader == null ? node : leader;
-  }
-
-  private void isolate(TestNode node) {
-    for (TestNode other : cluster.nodes()) {
-      cluster.network().cut(node.id(), other.id());
-      cluster.network().cut(other.id(), node.id());
-    }
   }
 
   /** A run of ticks on one node: the others stand still, or this one was ahead. */
@@ -152,17 +184,17 @@ public final class RandomRun {
   private void peace() {
     cluster.network().heal();
     long before = invariants.highestCommitted();
-    for (int round = 0; round < 400; round++) {
-      cluster.settle();
-      cluster.tickAll();
-      if (round == 200) {
-        propose(cluster.node(1));
-      }
-    }
+    rounds(201);
+    propose(churn == null ? cluster.node(1) : leaderOr(cluster.node(1)));
+    rounds(199);
     cluster.settle();
-    assertThat(cluster.leader()).as("a leader emerged").isNotNull();
+    assertThat(cluster.leader()).as("a leader emerged: %s", cluster.nodes()).isNotNull();
     assertThat(invariants.highestCommitted()).as("it commits").isGreaterThan(before);
-    for (TestNode node : cluster.nodes()) {
+    Configuration last = leaderOr(cluster.node(1)).view().configuration();
+    assertThat(last.joint()).as("the last change has finished").isFalse();
+    for (NodeId member : last.members()) {
+      TestNode node = cluster.node(member.value());
+      assertThat(node.isRejoining()).as("%s is still rejoining", member).isFalse();
       assertThat(node.applied())
           .as("all applied: %s", cluster.nodes().stream().map(TestNode::view).toList())
           .isEqualTo(invariants.highestCommitted());

@@ -3,6 +3,7 @@ package dev.trimaran.raft.core.cluster;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.Settings;
@@ -16,6 +17,8 @@ public final class TestCluster {
 
   private final List<TestNode> nodes = new ArrayList<>();
   private final TestNetwork network = new TestNetwork();
+  private final Observer observer;
+  private final TestContext context;
 
   public TestCluster(int size, Settings settings, long seed, Observer observer) {
     this(size, settings, Retention.COMPACT, seed, observer);
@@ -27,9 +30,27 @@ public final class TestCluster {
     for (int i = 1; i <= size; i++) {
       ids.add(new NodeId(i));
     }
-    var context = new TestContext(Configuration.of(ids), settings, retention, seed);
+    this.observer = observer;
+    context = new TestContext(Configuration.of(ids), settings, retention, seed);
     for (int i = 1; i <= size; i++) {
       nodes.add(new TestNode(i, network, observer, context));
+    }
+  }
+
+  /** Adds nodes that are not among the first voters. They enter through a barrier. */
+  public void addEmptyNodes(int count) {
+    for (int i = 0; i < count; i++) {
+      var node = new TestNode(nodes.size() + 1, network, observer, context);
+      nodes.add(node);
+      node.wipe();
+    }
+  }
+
+  /** Cuts all links of a node. Packets that are already on their way still arrive. */
+  public void isolate(TestNode node) {
+    for (TestNode other : nodes) {
+      network.cut(node.id(), other.id());
+      network.cut(other.id(), node.id());
     }
   }
 
@@ -51,6 +72,12 @@ public final class TestCluster {
   }
 
   public void deliver(TestNetwork.Packet packet) {
+    if (packet.message() instanceof Message.RejoinRequest) {
+      // In production, the new storage ID makes the receiver drop messages from the lost disk.
+      network
+          .packets()
+          .removeIf(old -> old.from().equals(packet.from()) && old.to().equals(packet.to()));
+    }
     node(packet.to().value()).step(new Input.Received(packet.from(), packet.message()));
   }
 

@@ -36,4 +36,14 @@ public final class TestNetwork {
   public void heal() {
     cut.clear();
   }
+
+  /**
+   * Drops the packets to a node that lost its disk. Packets from the node stay on their way, except
+   * for those of an earlier rejoin.
+   */
+  void closeConnections(NodeId node) {
+    packets.removeIf(packet ->
+        packet.to().equals(node)
+            || (packet.from().equals(node) && packet.message() instanceof Message.RejoinRequest));
+  }
 }

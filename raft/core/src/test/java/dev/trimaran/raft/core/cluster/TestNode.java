@@ -4,18 +4,24 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.core.membership.ConfigurationCodec;
+import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Settings;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.model.View;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** One core with a disk that is a queue of writes, and a machine that is a running digest. */
 public final class TestNode {
@@ -26,13 +32,18 @@ public final class TestNode {
   private final SeededRandomness randomness;
   private final TestNetwork network;
   private final Observer observer;
-  private final TestDisk disk;
+  private final Retention retention;
+  private final List<TestDisk> lostDisks = new ArrayList<>();
   private final ArrayDeque<Effect> diskQueue = new ArrayDeque<>();
   private final ArrayDeque<Entry> applyQueue = new ArrayDeque<>();
   private final ArrayDeque<Input> completions = new ArrayDeque<>();
   private final TreeMap<Long, Entry> log = new TreeMap<>();
   private ByteBuffer pending = ByteBuffer.allocate(0);
+  private TestDisk disk;
   private RaftCore core;
+  private @Nullable MembershipBug bug;
+  private @Nullable RejoinGate gate;
+  private Configuration appliedConfiguration;
   private long applied;
   private long digest;
   private int reads;
@@ -45,6 +56,8 @@ public final class TestNode {
     this.initial = context.configuration();
     this.settings = context.settings();
     this.randomness = new SeededRandomness(context.seed() * 31 + id);
+    this.retention = context.retention();
+    this.appliedConfiguration = initial;
     this.disk = new TestDisk(context.retention());
     core = new RaftCore(this.id, initial, settings, disk.restore(), randomness);
   }
@@ -82,11 +95,71 @@ public final class TestNode {
     }
   }
 
-  private void stepOnce(Input input) {
+  /** Begins a membership change, which observers see as a step with an empty proposal. */
+  public void changeMembers(View seen, Configuration target) {
     View before = core.view();
-    List<Effect> effects = core.step(input);
+    finishStep(before, new Input.Proposed(List.of()), core.changeMembers(seen, target));
+  }
+
+  private void stepOnce(Input input) {
+    if (gate == null || gate.admits(input)) {
+      View before = core.view();
+      finishStep(before, input, core.step(input));
+    }
+  }
+
+  private void finishStep(View before, Input input, List<Effect> effects) {
     effects.forEach(this::execute);
     observer.stepped(this, before, input, effects);
+    if (gate != null && gate.isPassed(core.view())) {
+      gate = null;
+    }
+  }
+
+  public void plant(MembershipBug planted) {
+    bug = planted;
+    core.plant(planted);
+  }
+
+  /** Replaces the disk with an empty one. The node then has to rejoin. */
+  public void wipe() {
+    lostDisks.add(disk);
+    disk = new TestDisk(retention);
+    gate = new RejoinGate(id, network);
+    network.closeConnections(id);
+    restart();
+  }
+
+  boolean isRejoining() {
+    return gate != null;
+  }
+
+  /** Returns false if this node has lost its disk and the leader of {@code term} is unaware. */
+  boolean isLossKnownIn(long term) {
+    return gate == null || gate.term() == term;
+  }
+
+  /**
+   * Returns whether this node may count toward the commit of an entry. A lost disk counts, as that
+   * of a crashed node would, whereas the new disk counts only for entries after the barrier.
+   */
+  boolean backs(Entry entry) {
+    return lostDisks.stream().anyMatch(lost -> lost.holds(entry))
+        || (disk.holds(entry) && (gate == null || entry.index() > gate.barrier()));
+  }
+
+  /** Returns the configurations of the snapshot, or the first one, and of the log after it. */
+  TreeMap<Long, Configuration> configurations() {
+    SnapshotMeta meta = disk.snapshot();
+    long base = meta == null ? 0 : meta.index();
+    var all = new TreeMap<Long, Configuration>();
+    all.put(base, meta == null ? initial : meta.configuration());
+    for (Entry entry : log.tailMap(base, false).values()) {
+      if (entry.kind() == EntryKind.CONFIGURATION) {
+        all.put(entry.index(), ConfigurationCodec.decode(entry.data()));
+      }
+    }
+    return all;
   }
 
   private void execute(Effect effect) {
@@ -172,6 +245,7 @@ public final class TestNode {
       case Effect.InstallSnapshot e -> {
         digest = pending.flip().getLong();
         applied = e.meta().index();
+        appliedConfiguration = e.meta().configuration();
         disk.install(e.meta(), digest);
         log.clear();
         step(new Input.SnapshotInstalled(e.meta()));
@@ -190,6 +264,9 @@ public final class TestNode {
       Entry entry = applyQueue.removeFirst();
       Checks.that(entry.index() == applied + 1, "each entry is applied once, in order");
       applied = entry.index();
+      if (entry.kind() == EntryKind.CONFIGURATION) {
+        appliedConfiguration = ConfigurationCodec.decode(entry.data());
+      }
       digest = digest * 31 + Arrays.hashCode(entry.data()) + entry.term();
     }
     step(new Input.Applied(applied));
@@ -205,7 +282,7 @@ public final class TestNode {
     if (last == null) {
       return;
     }
-    var meta = new SnapshotMeta(applied, last.term(), view.configuration());
+    var meta = new SnapshotMeta(applied, last.term(), appliedConfiguration);
     disk.take(meta, digest);
     step(new Input.SnapshotTaken(meta, applied + 1 - retained, Long.MAX_VALUE));
   }
@@ -226,6 +303,17 @@ public final class TestNode {
     applied = meta == null ? 0 : meta.index();
     digest = meta == null ? 0 : disk.snapshotDigest();
     core = new RaftCore(id, initial, settings, restored, randomness);
+    appliedConfiguration = meta == null ? initial : meta.configuration();
+    if (bug != null) {
+      core.plant(bug);
+    }
     observer.restarted(this);
+  }
+
+  @Override
+  public String toString() {
+    return "\n"
+        + view()
+        + (gate == null ? "" : ", rejoining at " + gate.barrier() + " in term " + gate.term());
   }
 }

@@ -1,0 +1,82 @@
+package dev.trimaran.raft.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.raft.core.cluster.RandomRun;
+import dev.trimaran.raft.core.membership.MembershipBug;
+import dev.trimaran.raft.core.model.Retention;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Random runs in which the members change and disks are lost, in addition to all other faults.
+ * {@code -Dseed=N} replays one seed, and {@code -Dseeds=N} runs more of them.
+ */
+class MembershipChurnTest {
+
+  private static final int EVENTS = 4000;
+  private static final int MAX_HUNTED_SEEDS = 300;
+
+  @Test
+  void guaranteesHoldWhileMembersChange() {
+    long first = Long.getLong("seed", 1);
+    long count = Long.getLong("seed") == null ? Integer.getInteger("seeds", 12) : 1;
+    long configurations = 0;
+    for (long seed = first; seed < first + count; seed++) {
+      try {
+        configurations += run(seed, null).invariants().committedConfigurations();
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("replay with -Dseed=" + seed, e);
+      }
+    }
+    assertThat(configurations).as("committed configurations").isGreaterThanOrEqualTo(count);
+  }
+
+  /** Random runs rarely reach the excluded bug; {@link ReconfigurationTest} has a scenario. */
+  @ParameterizedTest
+  @EnumSource(
+      value = MembershipBug.class,
+      mode = EnumSource.Mode.EXCLUDE,
+      names = "REJOINING_COUNTS_AS_OUTGOING")
+  void aRandomRunFindsTheBug(MembershipBug bug) {
+    String found = "";
+    for (int i = 0; i < MAX_HUNTED_SEEDS && found.isEmpty(); i++) {
+      long seed = recordedSeed(bug) + i;
+      try {
+        run(seed, bug);
+      } catch (AssertionError | RuntimeException broken) {
+        found = broken + " (seed " + seed + ")";
+        run(seed, null); // the same seed passes without the bug
+      }
+    }
+    assertThat(found).as("the failure under %s", bug).contains(guarantee(bug));
+  }
+
+  /** Returns a seed that finds the bug. The search goes on from there if it no longer does. */
+  private static long recordedSeed(MembershipBug bug) {
+    return switch (bug) {
+      case LEAVING_LEADER_COUNTS_ITSELF -> 14;
+      case DEMOTED_VOTER_NEVER_STANDS -> 25;
+      default -> 1;
+    };
+  }
+
+  private static String guarantee(MembershipBug bug) {
+    return switch (bug) {
+      case NO_JOINT_STEP -> "quorums overlap";
+      case IN_FORCE_AT_COMMIT, LEAVING_LEADER_COUNTS_ITSELF, REJOINING_COUNTS_AS_OUTGOING ->
+          "durable on a quorum";
+      case SURVIVES_TRUNCATION, SURVIVES_SNAPSHOT -> "latest configuration in its log";
+      case DEMOTED_VOTER_NEVER_STANDS -> "a leader emerged";
+    };
+  }
+
+  private static RandomRun run(long seed, @Nullable MembershipBug bug) {
+    Retention retention = seed % 4 == 0 ? Retention.KEEP : Retention.COMPACT;
+    RandomRun run = RandomRun.withChurn(seed, retention, bug);
+    run.run(EVENTS);
+    return run;
+  }
+}
