@@ -12,10 +12,14 @@ import dev.trimaran.raft.node.kept.LogImport;
 import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.member.MemberRecord;
 import dev.trimaran.raft.node.model.DamagedFileException;
+import dev.trimaran.raft.node.model.StoredLog;
+import dev.trimaran.raft.node.recovery.GroupRecovery;
+import dev.trimaran.raft.node.recovery.Survivor;
 import dev.trimaran.raft.node.shared.SharedNetwork;
 import dev.trimaran.raft.node.shared.Subdirectory;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -150,7 +154,7 @@ public final class RaftGroups implements AutoCloseable {
       World world, RaftNodeConfig config, StateMachine machine, EntrySource source)
       throws IOException {
     return LogImport.start(
-        importWorld(world, config), config.settings(), new MachineAdapter(machine), source::next);
+        offlineWorld(world, config), config.settings(), new MachineAdapter(machine), source::next);
   }
 
   /**
@@ -168,11 +172,43 @@ public final class RaftGroups implements AutoCloseable {
         config.voters().equals(Set.of(config.self())) && config.retention() == Retention.COMPACT,
         "a state can be imported only by the only voter of a group with Retention.COMPACT");
     return LogImport.startWithoutLog(
-            importWorld(world, config), config.settings(), new MachineAdapter(machine))
+            offlineWorld(world, config), config.settings(), new MachineAdapter(machine))
         .thenAccept(_ -> {});
   }
 
-  private static World importWorld(World world, RaftNodeConfig config) {
+  /**
+   * Describes the log of a stopped node, in order to choose the survivor for {@link #recover}. This
+   * method blocks and changes nothing.
+   *
+   * @throws IOException if the files are damaged or belong to another node
+   */
+  public static StoredLog inspect(World world, RaftNodeConfig config) throws IOException {
+    return Survivor.read(offlineWorld(world, config), config.settings()).describe();
+  }
+
+  /**
+   * Makes a stopped node the only voter of its group, after a majority of the voters has been lost
+   * for good. <b>Committed entries that never reached this node are lost</b>, and uncommitted
+   * entries in its log become committed. Stop all other nodes first, and recover only one node.
+   *
+   * <p>Afterwards, start the node with the same configuration as before, and add new members with
+   * new IDs. A former member that reaches the node stops with a {@link
+   * dev.trimaran.raft.node.model.RemovedByRecoveryException}. A group without files becomes an
+   * empty group. If the future does not complete normally, call this method again.
+   *
+   * @param config the configuration with which the node normally starts
+   * @param commands commands to apply after all existing entries and before any new proposal, for
+   *     example to advance counters past the values that the lost entries may have issued. A
+   *     repeated recovery may apply them again.
+   * @return a future that completes once the change is durable
+   * @throws IOException if the files are damaged or belong to another node
+   */
+  public static CompletableFuture<Void> recover(
+      World world, RaftNodeConfig config, List<byte[]> commands) throws IOException {
+    return GroupRecovery.start(offlineWorld(world, config), config.settings(), commands);
+  }
+
+  private static World offlineWorld(World world, RaftNodeConfig config) {
     return new World(
         world.clock(),
         world.randomness(),

@@ -104,6 +104,11 @@ public final class MemberFile {
     processNext();
   }
 
+  /** Returns whether an update has been postponed until {@link #checkSpace} is called. */
+  public boolean isWaiting() {
+    return !writing && !waiting.isEmpty();
+  }
+
   /** Retries an update that is waiting for disk space. Called periodically. */
   public void checkSpace() {
     processNext();

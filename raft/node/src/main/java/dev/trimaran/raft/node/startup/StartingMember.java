@@ -3,6 +3,7 @@ package dev.trimaran.raft.node.startup;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.node.member.Fence;
 import dev.trimaran.raft.node.member.LogConfiguration;
 import dev.trimaran.raft.node.member.MemberFile;
@@ -115,7 +116,9 @@ public record StartingMember(@Nullable MemberRecord stored, MemberRecord initial
     if (fence != null
         && found.state().participates()
         && stored.log().truncation() == null
-        && stored.restored().entries().stream().allMatch(entry -> entry.term() < fence.term())
+        && stored.restored().entries().stream()
+            .noneMatch(
+                entry -> entry.kind() == EntryKind.CONFIGURATION && entry.term() >= fence.term())
         && (stored.snapshot() == null || stored.snapshot().meta().term() < fence.term())) {
       throw new IOException(
           "the log in "
