@@ -22,8 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,7 +57,7 @@ public final class RaftGroups implements AutoCloseable {
   private final World world;
   private final SharedNetwork network;
   private final Loops.Loop loop;
-  private final Map<Long, RaftNode> nodes = new TreeMap<>();
+  private final Map<Long, RaftNode> nodes = new ConcurrentSkipListMap<>();
 
   private BiFunction<Long, ConsensusFactory, ConsensusFactory> decorator = (_, factory) -> factory;
 
@@ -256,7 +256,7 @@ public final class RaftGroups implements AutoCloseable {
    * Returns the {@link RaftNode} that runs the given group here, or null if the group has not been
    * started.
    */
-  public synchronized @Nullable RaftNode node(long group) {
+  public @Nullable RaftNode node(long group) {
     return nodes.get(group);
   }
 
@@ -269,7 +269,14 @@ public final class RaftGroups implements AutoCloseable {
     network.close();
   }
 
-  private World worldOf(long group) {
+  /** Stops all groups and the network without waiting. To peers, this looks like a crash. */
+  void abort() {
+    nodes.values().forEach(node -> ((RunningNode) node).abort());
+    loop.stop();
+    network.close();
+  }
+
+  World worldOf(long group) {
     return new World(
         world.clock(),
         world.randomness(),
