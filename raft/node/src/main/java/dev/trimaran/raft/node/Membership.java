@@ -41,7 +41,7 @@ public interface Membership {
    * @throws IOException in the same cases as {@link RaftNode#start}
    */
   static Membership start(RaftGroups groups, MembershipConfig config) throws IOException {
-    throw new UnsupportedOperationException("not written yet");
+    return RunningMembership.start(groups, config);
   }
 
   /** Returns the latest list that this node knows, which may be stale. Never blocks. */
@@ -99,6 +99,14 @@ public interface Membership {
    * complete if this node's list contains the group, and otherwise needs a quorum.
    */
   CompletableFuture<RaftNodeConfig> configure(RaftNodeConfig group);
+
+  /**
+   * Sets an attribute of this node, such as its client address, which other members get from {@link
+   * #status}. Attributes are neither stored nor replicated, so publish them at every start.
+   *
+   * @throws IllegalArgumentException if this node's attributes would exceed 4,096 characters
+   */
+  void publish(String name, String value);
 
   /** Adds a condition that members must meet before they finish joining or leaving. */
   void addGate(Gate gate);

@@ -85,6 +85,12 @@ public record RaftNodeConfig(
         other, clusterId, group, voters, tick, raft, wal, snapshots, limits, retention, rejoin);
   }
 
+  /** Returns a copy with the given first voters. */
+  public RaftNodeConfig withVoters(Set<NodeId> first) {
+    return new RaftNodeConfig(
+        self, clusterId, group, first, tick, raft, wal, snapshots, limits, retention, rejoin);
+  }
+
   /** Returns a copy with the given group ID. */
   public RaftNodeConfig withGroup(long newGroup) {
     return new RaftNodeConfig(

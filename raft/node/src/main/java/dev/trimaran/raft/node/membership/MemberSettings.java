@@ -1,0 +1,29 @@
+package dev.trimaran.raft.node.membership;
+
+import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.node.logging.GroupLog;
+import dev.trimaran.raft.node.member.list.GroupNames;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * The facts about this node that do not change while it runs.
+ *
+ * @param name the name to report, or empty to keep the listed name
+ * @param groups the groups that this node runs, without the list's own group
+ * @param storedGroups the groups that had files on this node when it started
+ */
+public record MemberSettings(
+    NodeId self,
+    String name,
+    Set<Long> groups,
+    Set<Long> storedGroups,
+    GroupNames groupNames,
+    Duration electionTimeout,
+    GroupLog logger) {
+
+  /** Returns the time between two comparisons of the list with this node's state. */
+  Duration checkInterval() {
+    return electionTimeout.dividedBy(10);
+  }
+}
