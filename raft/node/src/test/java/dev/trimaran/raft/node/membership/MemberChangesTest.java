@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Membership changes on simulated nodes that run several groups. */
-class MembershipTest {
+class MemberChangesTest {
 
   private static SimulatedMembers started(int size) {
     return SimulatedMembers.started(new Simulation(1), size);
@@ -251,7 +251,7 @@ class MembershipTest {
   @Tag("slow")
   void aLeaderWithAStaleListDoesNotUndoARemoval() {
     assertThat(staleLeaderRestoresAVoter()).isFalse();
-    assertThat(NodeBug.STALE_LIST.plantIn(MembershipTest::staleLeaderRestoresAVoter)).isTrue();
+    assertThat(NodeBug.STALE_LIST.plantIn(MemberChangesTest::staleLeaderRestoresAVoter)).isTrue();
   }
 
   private static boolean staleLeaderRestoresAVoter() {

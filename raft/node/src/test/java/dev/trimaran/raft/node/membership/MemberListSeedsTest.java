@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Concurrent membership changes in three groups, with crashes, partitions and stale lists. */
-class MembershipSeedsTest {
+class MemberListSeedsTest {
 
   private static final List<Long> ALL_GROUPS = List.of(1L, 2L, MemberList.GROUP);
 
