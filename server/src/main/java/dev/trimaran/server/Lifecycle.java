@@ -3,6 +3,7 @@ package dev.trimaran.server;
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
 import dev.trimaran.server.node.KvServer;
@@ -41,6 +42,10 @@ final class Lifecycle {
     RunningRoles node;
     try {
       node = RunningRoles.start(config);
+    } catch (NodeRemovedException _) {
+      logRemoval(config);
+      Thread.ofPlatform().start(() -> System.exit(0));
+      return true;
     } catch (IOException | RuntimeException e) {
       LOG.error("{} cannot start: {}", name, StartupErrors.explain(config, e));
       LOG.debug("cause of the startup failure", e);
@@ -57,9 +62,11 @@ final class Lifecycle {
     var unusedStopped =
         node.anyStopped()
             .whenComplete((_, failure) -> {
-              if (failure == null) {
-                // A client requested a shutdown, or removed this node from its cache cluster. Stop
-                // the other roles as well.
+              if (node.isRemoved()) {
+                logRemoval(config);
+              }
+              if (failure == null || node.isRemoved()) {
+                // A client requested a shutdown, or this node was removed. Stop all roles.
                 Thread.ofPlatform().start(() -> System.exit(0));
               } else if (stopping.compareAndSet(false, true)) {
                 report(name, failure);
@@ -68,6 +75,15 @@ final class Lifecycle {
             });
     var unusedPublished = node.ready().thenRun(() -> announce(config, node, dialect, out));
     return true;
+  }
+
+  private static void logRemoval(ServerConfig config) {
+    LOG.warn(
+        "{} has been removed from its cluster and exits. Its data directory {} was kept, and cannot"
+            + " be used again; delete it, because it holds a copy of the cluster's data. To add this"
+            + " machine again, run 'trimaran member add' and start it on an empty directory",
+        config.member().name(),
+        config.member().dataDir());
   }
 
   private static void report(String name, Throwable failure) {

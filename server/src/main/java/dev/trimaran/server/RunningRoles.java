@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ final class RunningRoles implements AutoCloseable {
   private @Nullable RaftHost host;
   private @Nullable EventServer events;
   private @Nullable KvServer store;
+
+  private CompletableFuture<Void> membershipEnded = new CompletableFuture<>();
 
   private final Dashboard dashboard;
 
@@ -59,6 +62,9 @@ final class RunningRoles implements AutoCloseable {
     RaftHost opened =
         config.runsRaftGroup() ? RaftHost.open(config, dashboard.instruments()) : null;
     host = opened;
+    if (opened != null) {
+      membershipEnded = opened.ended();
+    }
     if (config.roles().contains(Role.CACHE)) {
       CacheServer started = CacheServer.start(config, opened, dashboard.instruments().faults());
       cache = started;
@@ -80,6 +86,11 @@ final class RunningRoles implements AutoCloseable {
     if (config.roles().contains(Role.KV)) {
       store = KvServer.start(opened, config, List.copyOf(metrics), checks);
     }
+  }
+
+  /** Returns the host of the Raft groups, or null if this node runs none. */
+  @Nullable RaftHost host() {
+    return host;
   }
 
   /** Returns the key-value store, or null if this node does not have that role. */
@@ -115,12 +126,14 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when any role stops. It completes exceptionally if the role
-   * stopped because of a fatal error.
+   * Returns a future that completes when any role stops or this node is removed from its cluster.
+   * It completes exceptionally if the role stopped because of a fatal error.
    */
   CompletableFuture<Void> anyStopped() {
     CompletableFuture<Void> any = new CompletableFuture<>();
-    for (CompletableFuture<Void> each : stopFutures()) {
+    List<CompletableFuture<Void>> causes = new ArrayList<>(stopFutures());
+    causes.add(membershipEnded);
+    for (CompletableFuture<Void> each : causes) {
       var unused =
           each.whenComplete((_, failure) -> {
             if (failure == null) {
@@ -131,6 +144,11 @@ final class RunningRoles implements AutoCloseable {
           });
     }
     return any;
+  }
+
+  /** Returns whether this node has learned that it was removed from its cluster. */
+  boolean isRemoved() {
+    return host != null && host.members().removed().state() == Future.State.SUCCESS;
   }
 
   /** Returns a future that completes when all roles have stopped. */

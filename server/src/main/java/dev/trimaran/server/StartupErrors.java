@@ -17,7 +17,8 @@ final class StartupErrors {
     return switch (failure) {
       case WrongDirectoryException wrong ->
           wrong.getMessage()
-              + " A server's identity is derived from --initial-cluster, --initial-cluster-token"
+              + " Without the file member/cluster, a server's identity is derived from"
+              + " --initial-cluster, --initial-cluster-token"
               + " and its advertised peer address (--advertise-peer, by default --listen-peer)."
               + " Restore the values that they had when "
               + config.member().dataDir()

@@ -16,6 +16,7 @@ import dev.trimaran.server.node.EventRestore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,8 @@ class StartupErrorsTest {
   }
 
   @Test
-  void aNodeWhosePeerPortIsTakenKeepsItsDataByFollowingTheAdvice() throws IOException {
+  void aNodeWhosePeerPortIsTakenKeepsItsDataByFollowingTheAdvice(@TempDir Path aside)
+      throws IOException {
     String anyPort = "--listen-peer=127.0.0.1:0";
     try (var other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String taken = "127.0.0.1:" + other.getLocalPort();
@@ -61,10 +63,19 @@ class StartupErrorsTest {
 
       assertThat(errorOf(config("--listen-peer=" + taken)))
           .contains("--listen-peer", "--advertise-peer " + taken);
+      startAndStop(config(anyPort)); // The directory, not the address, now provides the IDs.
+
+      // A directory of an earlier release still depends on the flags of its first start.
+      for (String added :
+          List.of("member/cluster", "member/cluster.copy", "group-0000000000000005")) {
+        Files.move(directory.resolve(added), aside.resolve(Path.of(added).getFileName()));
+      }
       assertThat(errorOf(config(anyPort)))
           .contains(directory + "/", "belongs to node", "--advertise-peer")
           .doesNotContain("empty");
+      assertThat(directory.resolve("member/cluster")).doesNotExist();
       startAndStop(advised);
+      assertThat(directory.resolve("member/cluster")).exists();
     }
   }
 

@@ -73,23 +73,68 @@ public final class ConfigReader {
     if (isVoter && settings.isGiven(Setting.CLUSTER_INITIAL)) {
       checkMembers(name, members, parser.addresses(Setting.PEER_ADVERTISE));
     }
-    ServerConfig.Cluster cluster = new ServerConfig.Cluster(members, token(), start());
+    ServerConfig.Cluster cluster =
+        new ServerConfig.Cluster(
+            members,
+            token(),
+            settings.isGiven(Setting.CLUSTER_TOKEN),
+            start(),
+            parser.addresses(Setting.CLUSTER_JOIN));
     ServerConfig.Client client = client();
     checkBinds(peerListen, client);
     String text = settings.text(Setting.DATA_DIR);
     Path dataDir = Path.of(text.isEmpty() ? name + ".trimaran" : text);
     Optional<ServerConfig.Ring> ring = rings.read(name, isVoter ? members : List.of());
-    return new ServerConfig(
-        ring.isPresent() ? rolesInRing(isVoter) : roles(),
-        new ServerConfig.Member(name, dataDir, peerListen),
-        cluster,
-        client,
-        raft(),
-        store(),
-        new CacheConfigReader(settings, parser).read(dataDir, ring),
-        new EventsConfigReader(settings, parser).read(),
-        log(),
-        new InspectionConfigReader(settings, parser).read());
+    ServerConfig config =
+        new ServerConfig(
+            ring.isPresent() ? rolesInRing(isVoter) : roles(),
+            new ServerConfig.Member(name, dataDir, peerListen),
+            cluster,
+            client,
+            raft(),
+            store(),
+            new CacheConfigReader(settings, parser).read(dataDir, ring),
+            new EventsConfigReader(settings, parser).read(),
+            log(),
+            new InspectionConfigReader(settings, parser).read());
+    if (!cluster.join().isEmpty()) {
+      checkJoin(config);
+    }
+    return config;
+  }
+
+  private void checkJoin(ServerConfig config) {
+    String join = settings.sourceName(Setting.CLUSTER_JOIN);
+    if (!config.runsRaftGroup()) {
+      throw new ConfigException(
+          ("%s is set, but this node runs no Raft group and cannot be a member. Add kv or events to"
+                  + " --roles, or run the cache with --cache-vnodes and without --cache-seeds")
+              .formatted(join));
+    }
+    if (!settings.isGiven(Setting.NAME)) {
+      throw new ConfigException(
+          "%s is set, but this node has no name; set --name to the name given to 'trimaran member add'"
+              .formatted(join));
+    }
+    HostPort own = config.selfSpec().peers().getFirst();
+    if (own.isWildcard() || own.port() == 0) {
+      throw new ConfigException(
+          ("%s is set, but other members cannot connect to %s; set --advertise-peer to the address"
+                  + " given to 'trimaran member add'")
+              .formatted(join, own));
+    }
+    for (HostPort address : config.cluster().join()) {
+      if (address.isWildcard() || address.port() == 0) {
+        throw new ConfigException(
+            "%s contains %s, which cannot be connected to; give the peer address of a running member"
+                .formatted(join, address));
+      }
+    }
+    if (config.otherPeers().isEmpty()) {
+      throw new ConfigException(
+          "%s lists only this node's own address, %s; give the peer address of a running member"
+              .formatted(join, own));
+    }
   }
 
   /**

@@ -77,7 +77,7 @@ public record HostPort(String host, int port) {
   }
 
   /** Returns whether this is the wildcard address, which matches every network interface. */
-  boolean isWildcard() {
+  public boolean isWildcard() {
     return host.matches("0\\.0\\.0\\.0|[0:]*:[0:]*");
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The complete, validated configuration of one server.
@@ -59,6 +60,25 @@ public record ServerConfig(
     return roles.contains(Role.KV)
         || roles.contains(Role.EVENTS)
         || cache.ring().filter(ring -> ring.node().facts().voter()).isPresent();
+  }
+
+  /** Returns this node's name and peer addresses according to the settings. */
+  public MemberSpec selfSpec() {
+    return cluster.members().stream()
+        .filter(spec -> spec.name().equals(member.name()))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalArgumentException("the initial cluster does not include this node"));
+  }
+
+  /** Returns the other nodes' addresses in {@code cluster.join} and {@code cluster.initial}. */
+  public List<HostPort> otherPeers() {
+    List<HostPort> own = selfSpec().peers();
+    Stream<HostPort> founders = cluster.members().stream().map(spec -> spec.peers().getFirst());
+    return Stream.concat(cluster.join().stream(), founders)
+        .filter(address -> !own.contains(address))
+        .distinct()
+        .toList();
   }
 
   /**
@@ -134,7 +154,7 @@ public record ServerConfig(
   public enum Start {
     /** Start as a member of a new cluster. */
     NEW,
-    /** Fail, because existing data was expected. */
+    /** Join as a member that was added, and otherwise fail because data was expected. */
     EXISTING,
     /**
      * Rejoin as a member that has lost its data. The member does not vote until it has caught up.
@@ -147,12 +167,20 @@ public record ServerConfig(
    *
    * @param members all members at the first start
    * @param token the token that, together with the members' addresses, determines the cluster ID
+   * @param isTokenGiven whether the token was set explicitly
    * @param start how to treat an empty data directory
+   * @param join the peer addresses of running members whose cluster an empty directory joins
    */
-  public record Cluster(List<MemberSpec> members, String token, Start start) {
+  public record Cluster(
+      List<MemberSpec> members,
+      String token,
+      boolean isTokenGiven,
+      Start start,
+      List<HostPort> join) {
 
     public Cluster {
       members = List.copyOf(members);
+      join = List.copyOf(join);
     }
   }
 

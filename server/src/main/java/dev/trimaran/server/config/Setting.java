@@ -66,9 +66,15 @@ public enum Setting {
       "cluster.initial",
       "initial-cluster",
       "",
-      "Names and peer addresses of all cluster members, as a comma-separated list of"
-          + " name=host:port. The list must be the same on every member. Default: a single-node"
+      "Names and peer addresses of the founding members, as a comma-separated list of"
+          + " name=host:port. The list must be the same on every founder. Default: a single-node"
           + " cluster."),
+  CLUSTER_JOIN(
+      "cluster.join",
+      "join",
+      "",
+      "Comma-separated peer addresses of running members. A node with an empty data directory joins"
+          + " their cluster, and waits until 'trimaran member add' has added it."),
   CLUSTER_TOKEN(
       "cluster.token",
       "initial-cluster-token",
@@ -79,8 +85,9 @@ public enum Setting {
       "cluster.state",
       "initial-cluster-state",
       "new",
-      "What to do if the data directory is empty: 'new' starts a new cluster, 'existing' exits with"
-          + " an error, and 'rejoin' recovers a member that has lost its data."),
+      "What to do if the data directory is empty: 'new' starts a new cluster, 'existing' joins as"
+          + " a member that was added and otherwise exits with an error, and"
+          + " 'rejoin' recovers a member that has lost its data."),
   RAFT_HEARTBEAT_MS(
       "raft.heartbeat-interval-ms",
       "heartbeat-interval-ms",

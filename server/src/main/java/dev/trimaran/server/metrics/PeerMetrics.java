@@ -22,10 +22,9 @@ public final class PeerMetrics implements Network, MultiCollector {
   private final Network network;
   private final Map<NodeId, Counts> peers = new ConcurrentHashMap<>();
 
-  /** Counts the traffic to and from the given peers, and later those of {@link #updatePeers}. */
-  public PeerMetrics(Network network, Set<NodeId> peers) {
+  /** Counts the traffic to and from the peers that {@link #updatePeers} names. */
+  public PeerMetrics(Network network) {
     this.network = network;
-    peers.forEach(this::add);
   }
 
   private void add(NodeId peer) {

@@ -33,16 +33,6 @@ final class DataDirectory {
     return content(directory).isEmpty();
   }
 
-  /**
-   * Returns whether the directory is empty apart from the cache's files. Those files may be left
-   * from an earlier start with only the cache role.
-   */
-  static boolean isEmptyExcept(Path cache, Path directory) throws IOException {
-    Path excluded = cache.toAbsolutePath().normalize();
-    return content(directory).stream()
-        .allMatch(file -> excluded.startsWith(file.toAbsolutePath().normalize()));
-  }
-
   /** Rejects a directory that an interrupted restore has left incomplete. */
   static void requireComplete(Path directory) throws IOException {
     if (Files.exists(directory.resolve(MARKER_FILE))) {

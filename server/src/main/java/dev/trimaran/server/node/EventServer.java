@@ -117,7 +117,7 @@ public final class EventServer implements AutoCloseable {
         EventNode.start(
             host.groups(),
             host.world(),
-            EventNodeConfig.of(host.nodeConfig(), config.events().limits())
+            EventNodeConfig.of(host.nodeConfig(HostedGroups.EVENTS), config.events().limits())
                 .withScavenge(ScavengeConfig.DEFAULT.withEndpoint(advertised.toString())));
     this.vault = vault(host, config.events());
     this.decrypting =
@@ -194,7 +194,9 @@ public final class EventServer implements AutoCloseable {
             "this node stores encryption keys for data subjects, but no master key is configured;"
                 + " start it with the same --events-master-key-file as before");
       }
-      return masters == null ? null : Vault.start(host.groups(), host.nodeConfig(), masters);
+      return masters == null
+          ? null
+          : Vault.start(host.groups(), host.nodeConfig(HostedGroups.SUBJECT_KEYS), masters);
     } catch (IOException | RuntimeException e) {
       node.close();
       throw e;

@@ -7,18 +7,30 @@ import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.identity.ClusterFile;
+import dev.trimaran.server.identity.IdentityKeeper;
+import dev.trimaran.server.identity.IdentityResolver;
+import dev.trimaran.server.identity.NodeIdentity;
+import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.metrics.PeerMetrics;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +38,8 @@ import org.slf4j.LoggerFactory;
  * The resources that all Raft groups of a server share: the data directory, the connections to the
  * other members, and the protocol timing. Group 1 replicates the key-value store, and group 2
  * replicates the event store. Group 3 replicates the keys that encrypt personal data. Group 4
- * replicates the cache's cluster table, which records which nodes store which keys.
+ * replicates the cache's cluster table, which records which nodes store which keys. Group 5
+ * replicates the member list, which the other groups follow.
  */
 public final class RaftHost implements AutoCloseable {
 
@@ -49,35 +62,72 @@ public final class RaftHost implements AutoCloseable {
 
   private final Topology topology;
   private final RealWorld world;
+  private final IdentityKeeper keeper;
+  private final HostedGroups hosted;
   private final PeerMetrics peers;
   private final RaftGroups groups;
   private final ServerConfig.Raft raft;
-  private final boolean rejoin;
 
-  private RaftHost(Topology topology, RealWorld world, ServerConfig config, Instruments instruments)
+  /** The first voters and rejoin setting of each group that the roles run. */
+  private final Map<Long, RaftNodeConfig> configured = new HashMap<>();
+
+  /** The member list's runtime, or null if the host was opened for a restore. */
+  private @Nullable Membership members;
+
+  private RaftHost(
+      NodeIdentity identity, RealWorld world, ServerConfig config, Instruments instruments)
       throws IOException {
-    this.topology = topology;
     this.world = world;
     this.raft = config.raft();
-    this.rejoin =
-        config.cluster().start() == ServerConfig.Start.REJOIN && !hasRaftState(topology, world);
+    this.keeper = new IdentityKeeper(config.member().dataDir(), identity);
+    this.topology = new Topology(keeper::identity, config);
+    World real = world.world();
+    this.hosted = new HostedGroups(config, identity, real.disk());
     ServerConfig.Consensus consensusConfig = raft.consensus().orElse(null);
     ConsensusFactory custom =
         consensusConfig == null ? null : CustomConsensus.load(consensusConfig);
-    World real = world.world();
-    this.peers = new PeerMetrics(networkWith(instruments.faults()), topology.peers().keySet());
-    World counted = new World(real.clock(), real.randomness(), real.disk(), peers, real.loops());
+    this.peers = new PeerMetrics(networkWith(instruments.faults()));
+    Network network = new FallbackAddresses(peers, identity, config.cluster().members());
+    world.answerInquiries(keeper::answer);
+    World counted = new World(real.clock(), real.randomness(), real.disk(), network, real.loops());
     this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
-    LOG.info(
-        "{} is node {}; depending on its roles, it runs the Raft groups 1 (key-value store), 2"
-            + " (event store), 3 (encryption keys) and 4 (cache cluster)",
-        topology.name(topology.self()),
-        topology.self());
     groups.decorate((group, builtIn) -> {
-      ConsensusFactory chosen = group == 1 && custom != null ? custom : builtIn;
+      ConsensusFactory chosen = group == HostedGroups.KV && custom != null ? custom : builtIn;
       Consumer<String> lines = instruments.trace();
-      return lines == null ? chosen : traced(chosen, GROUP_NAMES.get(group.intValue() - 1), lines);
+      return lines == null || group == MemberList.GROUP
+          ? chosen
+          : traced(chosen, GROUP_NAMES.get(group.intValue() - 1), lines);
     });
+  }
+
+  /** Stores this node's identity, starts the member list, and prepares the roles' groups. */
+  private void startMembership() throws IOException {
+    LOG.info(
+        "{} is node {} of cluster {}; depending on its roles, it runs the Raft groups 1 (key-value"
+            + " store), 2 (event store), 3 (encryption keys) and 4 (cache cluster), and always 5"
+            + " (member list)",
+        topology.name(topology.self()),
+        topology.self(),
+        Long.toHexString(topology.clusterId()));
+    // The identity must be durable before a log carries its IDs, which the flags may not yield.
+    if (hosted.hasFiles()) {
+      keeper.trySave();
+    } else {
+      keeper.save();
+    }
+    Membership started = hosted.startList(groups, nodeConfig(MemberList.GROUP));
+    members = started;
+    started.onChange(keeper::update);
+    for (long group : hosted.ids()) {
+      configured.put(group, hosted.configure(group, started));
+    }
+    // After a crash, a group with files that the stored list lacks would start with the founders.
+    keeper.update(started.list());
+    if (hosted.hasFilesForAll()) {
+      keeper.trySave();
+    } else {
+      keeper.save();
+    }
   }
 
   private Network networkWith(LinkFaults faults) {
@@ -110,9 +160,11 @@ public final class RaftHost implements AutoCloseable {
   }
 
   /**
-   * Opens the data directory and the TCP port for peers.
+   * Opens the data directory and the TCP port for peers, and starts the member list. A node that is
+   * to join a cluster blocks here until it has been added.
    *
-   * @throws IOException if either cannot be opened; the message suggests a remedy
+   * @throws NodeRemovedException if this node has been removed from its cluster
+   * @throws IOException if the node cannot start; the message suggests a remedy
    */
   public static RaftHost open(ServerConfig config) throws IOException {
     return open(config, Instruments.NONE);
@@ -120,79 +172,106 @@ public final class RaftHost implements AutoCloseable {
 
   /** Same as {@link #open(ServerConfig)}, but with tracing and fault injection. */
   public static RaftHost open(ServerConfig config, Instruments instruments) throws IOException {
-    DataDirectory.requireComplete(config.member().dataDir());
-    return openForRestore(config, instruments);
+    Path directory = config.member().dataDir();
+    DataDirectory.requireComplete(directory);
+    try {
+      NodeIdentity identity = IdentityResolver.resolve(config, StartupProbes::reportWait);
+      StartupProbes.reportWait("");
+      return open(identity, config, instruments);
+    } catch (NodeRemovedException e) {
+      new ClusterFile(directory).setRemoved(true);
+      throw e;
+    }
   }
 
-  /** Opens the host without rejecting a directory that is still being restored. */
-  static RaftHost openForRestore(ServerConfig config, Instruments instruments) throws IOException {
-    return open(Topology.of(config), config, instruments);
+  /** Opens the host with an identity that the caller has already checked. */
+  static RaftHost open(NodeIdentity identity, ServerConfig config, Instruments instruments)
+      throws IOException {
+    RaftHost host = openWithoutList(identity, config, instruments);
+    try {
+      host.startMembership();
+      return host;
+    } catch (IOException | RuntimeException e) {
+      host.close();
+      throw e;
+    }
   }
 
   /**
-   * Opens the host, taking the members' IDs and addresses from {@code topology} instead of {@code
-   * config}.
+   * Opens a directory that is being restored, without a member list and without contacting peers.
+   * The identity comes from {@code member/cluster} if the restore has written that file, and
+   * otherwise from the flags.
    */
-  static RaftHost open(Topology topology, ServerConfig config, Instruments instruments)
-      throws IOException {
-    Path directory = config.member().dataDir();
-    if (config.cluster().start() == ServerConfig.Start.EXISTING
-        && DataDirectory.isEmptyExcept(config.cache().directory(), directory)) {
-      throw new IOException(
-          "the data directory "
-              + directory
-              + " is empty, but --initial-cluster-state is existing. Check --data-dir, and that its"
-              + " volume is mounted. If this member has lost its data and the other members are"
-              + " running, start it with --initial-cluster-state rejoin. Use"
-              + " --initial-cluster-state new only to create a cluster without any data; members"
-              + " cannot be added to an existing cluster");
-    }
-    RealWorld world = openWorld(config, topology);
+  static RaftHost openForRestore(ServerConfig config, Instruments instruments) throws IOException {
+    NodeIdentity identity =
+        new ClusterFile(config.member().dataDir())
+            .read()
+            .orElseGet(() -> NodeIdentity.fromFlags(config));
+    return openWithoutList(identity, config, instruments);
+  }
+
+  private static RaftHost openWithoutList(
+      NodeIdentity identity, ServerConfig config, Instruments instruments) throws IOException {
+    RealWorld world = openWorld(config, identity);
     try {
-      return new RaftHost(topology, world, config, instruments);
+      return new RaftHost(identity, world, config, instruments);
     } catch (IOException | RuntimeException e) {
       world.close();
       throw e;
     }
   }
 
-  private static RealWorld openWorld(ServerConfig config, Topology topology) throws IOException {
+  private static RealWorld openWorld(ServerConfig config, NodeIdentity identity)
+      throws IOException {
     try {
       return RealWorld.open(
           new RealWorldConfig(
-              topology.self(),
-              topology.clusterId(),
+              identity.self(),
+              identity.clusterId(),
               config.member().dataDir(),
               config.member().peerListen().resolve(),
-              topology.peers()));
+              Map.of()));
     } catch (BindException e) {
-      // The member ID is derived from the advertised address, which defaults to the listen address.
-      // Changing only --listen-peer would therefore change the ID, and the message warns about
-      // that.
       throw new IOException(
           e.getMessage()
               + "; is another server running there? Free the port, or choose another address with"
-              + " --listen-peer. A node that already has data must keep its advertised peer address"
+              + " --listen-peer. The other members keep using this node's advertised peer address"
               + " (--advertise-peer "
-              + topology.selfSpec().peers().getFirst()
-              + ")",
+              + identity.member().addresses().getFirst()
+              + ") until 'trimaran member update' changes it",
           e);
     }
   }
 
+  /** Returns the runtime of the member list, which adds and removes members. */
+  public Membership members() {
+    return Objects.requireNonNull(
+        members, "a host that was opened for a restore has no member list");
+  }
+
   /**
-   * Returns whether the data directory contains this node's state for at least one group. If it
-   * does, the node has not lost its data.
+   * Returns a future that completes when this node has been removed from its cluster, and that
+   * fails if the member list's group has failed. The removal is recorded on disk first.
    */
-  private static boolean hasRaftState(Topology topology, RealWorld world) throws IOException {
-    RaftNodeConfig any =
-        RaftNodeConfig.of(topology.self(), topology.clusterId(), topology.voters());
-    for (int group = 1; group <= GROUP_NAMES.size(); group++) {
-      if (RaftGroups.participates(world.world(), any.withGroup(group))) {
-        return true;
-      }
-    }
-    return false;
+  public CompletableFuture<Void> ended() {
+    CompletableFuture<Void> ended = members().removed().thenRun(keeper::markRemoved);
+    var unused =
+        members()
+            .stopped()
+            .exceptionally(failure -> {
+              ended.completeExceptionally(failure);
+              return null;
+            });
+    return ended;
+  }
+
+  /**
+   * Rewrites {@code member/cluster} if a copy is damaged. Blocks, and may be called on any thread.
+   *
+   * @return whether a copy was damaged
+   */
+  public boolean repairClusterFile() throws IOException {
+    return keeper.repair();
   }
 
   Topology topology() {
@@ -211,19 +290,25 @@ public final class RaftHost implements AutoCloseable {
     return groups;
   }
 
-  /**
-   * Returns the configuration of the key-value store's Raft group (group 1). The other groups
-   * derive their configurations from it.
-   */
+  /** Returns the configuration of the key-value store's Raft group (group 1). */
   RaftNodeConfig nodeConfig() {
-    return nodeConfig(raft.heartbeat(), raft.election());
+    return nodeConfig(HostedGroups.KV);
   }
 
   /**
-   * Returns the same configuration as {@link #nodeConfig()}, but with the given heartbeat interval
-   * and election timeout.
+   * Returns the configuration of one of the {@link HostedGroups}. Do not derive it from another
+   * group's configuration, because the groups may have different first voters.
    */
+  RaftNodeConfig nodeConfig(long group) {
+    return nodeConfig(group, raft.heartbeat(), raft.election());
+  }
+
+  /** Returns the configuration of the cache's table (group 4), which has its own timeouts. */
   RaftNodeConfig nodeConfig(Duration heartbeat, Duration election) {
+    return nodeConfig(HostedGroups.CACHE_TABLE, heartbeat, election);
+  }
+
+  private RaftNodeConfig nodeConfig(long group, Duration heartbeat, Duration election) {
     RaftLimits defaults = RaftLimits.DEFAULT;
     Duration tick = heartbeat.dividedBy(defaults.heartbeatTicks());
     RaftLimits limits =
@@ -238,9 +323,9 @@ public final class RaftHost implements AutoCloseable {
             defaults.snapshotChunkBytes());
     SnapshotPolicy snapshots = SnapshotPolicy.DEFAULT;
     long logBytes = Runtime.getRuntime().maxMemory() / LOG_HEAP_DIVISOR;
-    return RaftNodeConfig.of(topology.self(), topology.clusterId(), topology.voters())
+    return configured
+        .getOrDefault(group, hosted.founded(group))
         .withRaft(tick, limits)
-        .withRejoin(rejoin)
         .withSnapshots(
             new SnapshotPolicy(
                 raft.snapshotCount(),
@@ -252,6 +337,7 @@ public final class RaftHost implements AutoCloseable {
   @Override
   public void close() {
     groups.close();
+    keeper.close();
     world.close();
   }
 }

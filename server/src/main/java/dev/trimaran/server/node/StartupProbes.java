@@ -14,8 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers health probes while a node's roles load their data, which can take minutes. Without a
- * response, an orchestrator would keep restarting the node before loading could finish.
+ * Answers health probes while a node's roles load their data or the node waits to be added to a
+ * cluster, which can take minutes. Without a response, an orchestrator would keep restarting the
+ * node before loading could finish.
  *
  * <p>This class temporarily listens on every address that will later serve {@code /livez}, and
  * reports "alive, but not ready". When a role is ready to bind an address, it first calls {@link
@@ -37,6 +38,9 @@ public final class StartupProbes implements AutoCloseable {
    * only once.
    */
   private static final Map<HostPort, StartupPort> OPEN_PORTS = new ConcurrentHashMap<>();
+
+  /** The reason why this process is not ready. */
+  private static volatile String status = STARTING;
 
   private final Map<HostPort, StartupPort> openedPorts = new HashMap<>();
   private final HttpLimits limits;
@@ -68,6 +72,15 @@ public final class StartupProbes implements AutoCloseable {
     return probes;
   }
 
+  /**
+   * Makes failing probes explain what this node is waiting for.
+   *
+   * @param reason the explanation, or an empty string if the wait is over
+   */
+  static void reportWait(String reason) {
+    status = reason.isEmpty() ? STARTING : "this node is starting: " + reason;
+  }
+
   private void listenOn(
       HostPort address, ServerConfig.@Nullable Tls tls, StartupPort.Responder responder) {
     if (address.port() == 0) {
@@ -95,7 +108,7 @@ public final class StartupProbes implements AutoCloseable {
     }
     return method.equals("POST")
         ? HttpReply.json(503, NO_LEADER)
-        : HttpReply.text(503, STARTING + "\n");
+        : HttpReply.text(503, status + "\n");
   }
 
   /**
@@ -106,7 +119,7 @@ public final class StartupProbes implements AutoCloseable {
     String[] parts = uri.split("\\?", 2);
     return parts[0].equals("/livez")
         ? EventProbes.success(parts.length == 2 ? parts[1] : "")
-        : HttpReply.text(503, STARTING + "\n");
+        : HttpReply.text(503, status + "\n");
   }
 
   /**
@@ -115,7 +128,7 @@ public final class StartupProbes implements AutoCloseable {
    * treats the node as not running.
    */
   private static @Nullable HttpReply asDashboard(String method, String uri) {
-    return method.equals("GET") ? HttpReply.text(503, STARTING + "\n") : null;
+    return method.equals("GET") ? HttpReply.text(503, status + "\n") : null;
   }
 
   /**

@@ -2,68 +2,43 @@ package dev.trimaran.server.node;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.client.etcd.Member;
-import dev.trimaran.raft.kv.cluster.Identities;
+import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.server.config.MemberSpec;
 import dev.trimaran.server.config.ServerConfig;
-import java.net.InetSocketAddress;
-import java.util.LinkedHashMap;
+import dev.trimaran.server.identity.NodeIdentity;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.function.Supplier;
 
-/**
- * The cluster as this node's configuration describes it.
- *
- * @param clusterId the cluster ID, which is the same on all nodes with the same configuration
- * @param self this node's ID
- * @param specs all members, including this node
- */
-record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
+/** The cluster according to the latest member list that this node knows. Thread-safe. */
+final class Topology {
 
-  static Topology of(ServerConfig config) {
-    Map<NodeId, MemberSpec> specs = new LinkedHashMap<>();
-    NodeId self = null;
-    for (MemberSpec spec : config.cluster().members()) {
-      NodeId id = Identities.member(spec.peerUrls(), config.cluster().token());
-      specs.put(id, spec);
-      if (spec.name().equals(config.member().name())) {
-        self = id;
-      }
-    }
-    if (self == null) {
-      throw new IllegalArgumentException("the initial cluster does not include this node");
-    }
-    return new Topology(Identities.cluster(specs.keySet()), self, specs);
+  private final Supplier<NodeIdentity> identity;
+  private final MemberSpec selfSpec;
+
+  Topology(Supplier<NodeIdentity> identity, ServerConfig config) {
+    this.identity = identity;
+    this.selfSpec = config.selfSpec();
   }
 
-  /** Returns this node's entry in the configuration. */
+  long clusterId() {
+    return identity.get().clusterId();
+  }
+
+  NodeId self() {
+    return identity.get().self();
+  }
+
+  /** Returns this node's name and peer addresses according to its flags. */
   MemberSpec selfSpec() {
-    return Objects.requireNonNull(specs.get(self));
+    return selfSpec;
   }
 
-  /** Returns a member's configured name, or its ID if it is unknown. */
+  /** Returns a member's name, or its ID if the member is unknown or has no name yet. */
   String name(NodeId id) {
-    MemberSpec spec = specs.get(id);
-    return spec == null ? id.toString() : spec.name();
-  }
-
-  Set<NodeId> voters() {
-    return specs.keySet();
-  }
-
-  /**
-   * Returns the other members' addresses. They are unresolved, so host names are looked up for each
-   * connection.
-   */
-  Map<NodeId, InetSocketAddress> peers() {
-    Map<NodeId, InetSocketAddress> peers = new LinkedHashMap<>();
-    specs.forEach((id, spec) -> {
-      if (!id.equals(self)) {
-        peers.put(id, spec.peers().getFirst().unresolved());
-      }
-    });
-    return peers;
+    NodeIdentity current = identity.get();
+    return id.equals(current.self())
+        ? current.name()
+        : current.list().member(id).map(ClusterMember::label).orElseGet(id::toString);
   }
 
   /**
@@ -71,11 +46,12 @@ record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
    * publishes its own name after it starts.
    */
   List<Member> members() {
-    return specs.entrySet().stream()
-        .map(entry ->
+    return identity.get().list().active().stream()
+        .map(member ->
             Member.newBuilder()
-                .setID(entry.getKey().value())
-                .addAllPeerURLs(entry.getValue().peerUrls())
+                .setID(member.id().value())
+                .addAllPeerURLs(
+                    member.addresses().stream().map(one -> "http://" + one).sorted().toList())
                 .build())
         .toList();
   }

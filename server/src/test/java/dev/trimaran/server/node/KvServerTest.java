@@ -24,6 +24,7 @@ import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.identity.NodeIdentity;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
@@ -237,20 +238,20 @@ class KvServerTest {
   @Test
   void aDirectoryOfAStoreThatRanAloneGoesOn() throws Exception {
     ServerConfig config = config("--roles=kv,events", "--events-listen=127.0.0.1:0");
-    Topology topology = Topology.of(config);
+    NodeIdentity identity = NodeIdentity.fromFlags(config);
     KvMachine machine = new KvMachine(KvLimits.DEFAULT);
     try (RealWorld world =
             RealWorld.open(
                 new RealWorldConfig(
-                    topology.self(),
-                    topology.clusterId(),
+                    identity.self(),
+                    identity.clusterId(),
                     config.member().dataDir(),
                     config.member().peerListen().resolve(),
-                    topology.peers()));
+                    Map.of()));
         RaftNode alone =
             RaftNode.start(
                 world.world(),
-                RaftNodeConfig.of(topology.self(), topology.clusterId(), topology.voters()),
+                RaftNodeConfig.of(identity.self(), identity.clusterId(), identity.founders()),
                 machine)) {
       var put =
           PutRequest.newBuilder()

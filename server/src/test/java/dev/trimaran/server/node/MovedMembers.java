@@ -2,15 +2,15 @@ package dev.trimaran.server.node;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimaran.base.NodeId;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.node.cluster.TableGroup;
+import dev.trimaran.raft.node.model.ClusterMember;
+import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.server.config.HostPort;
-import dev.trimaran.server.config.MemberSpec;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.identity.NodeIdentity;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -29,16 +29,35 @@ public final class MovedMembers {
    */
   public static RaftHost open(ServerConfig config, Map<String, HostPort> addresses)
       throws IOException {
-    Topology original = Topology.of(config);
-    Map<NodeId, MemberSpec> moved = new LinkedHashMap<>();
-    original
-        .specs()
-        .forEach((id, spec) ->
-            moved.put(
-                id,
-                new MemberSpec(spec.name(), List.of(requireNonNull(addresses.get(spec.name()))))));
-    var topology = new Topology(original.clusterId(), original.self(), moved);
-    return RaftHost.open(topology, config, Instruments.NONE);
+    NodeIdentity original = NodeIdentity.fromFlags(config);
+    List<ClusterMember> moved =
+        original.list().members().stream()
+            .map(member ->
+                member.withAddresses(
+                    List.of(requireNonNull(addresses.get(member.name())).toString())))
+            .toList();
+    // Without the other members in the flags, their original addresses are not tried either.
+    var alone =
+        new ServerConfig.Cluster(
+            List.of(config.selfSpec()),
+            config.cluster().token(),
+            false,
+            config.cluster().start(),
+            List.of());
+    return RaftHost.open(
+        original.withList(MemberList.founding(moved)),
+        new ServerConfig(
+            config.roles(),
+            config.member(),
+            alone,
+            config.client(),
+            config.raft(),
+            config.store(),
+            config.cache(),
+            config.events(),
+            config.log(),
+            config.inspection()),
+        Instruments.NONE);
   }
 
   /** Starts the Raft group of the cache's ownership table alone; the host closes it. */

@@ -26,7 +26,7 @@ public final class PrivateFiles {
   }
 
   /** Durably creates a directory and its parents. Existing directories are left unchanged. */
-  static void createDirectories(Path directory) throws IOException {
+  public static void createDirectories(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
     }

@@ -2,6 +2,8 @@ package dev.trimaran.raft.node.model;
 
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when the data directory belongs to another cluster, group or node, or was created with a
@@ -11,11 +13,14 @@ public final class WrongDirectoryException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
+  private final transient @Nullable StorageIdentity owner;
+
   public WrongDirectoryException(String file, StorageIdentity found, StorageIdentity expected) {
     super(
         "%s belongs to %s, but this is %s.".formatted(file, text(found), text(expected))
             + " Nothing was changed. Start this node with its own data directory or, if this"
             + " directory is correct, with its original identity.");
+    owner = found;
   }
 
   /**
@@ -32,6 +37,12 @@ public final class WrongDirectoryException extends IOException {
             + " Nothing was changed. Start the group with Retention."
             + (kept ? "KEEP" : "COMPACT")
             + ", the setting that was used to create it.");
+    owner = null;
+  }
+
+  /** Returns the identity found in the directory, or empty if only the retention differs. */
+  public Optional<StorageIdentity> owner() {
+    return Optional.ofNullable(owner);
   }
 
   private static String text(StorageIdentity identity) {

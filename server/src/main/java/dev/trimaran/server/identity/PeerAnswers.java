@@ -1,0 +1,101 @@
+package dev.trimaran.server.identity;
+
+import dev.trimaran.io.net.Inquiry;
+import dev.trimaran.server.config.HostPort;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The result of asking several peer addresses for their {@link ClusterFile}.
+ *
+ * @param members the answers of running members, with the newest member list first
+ * @param oldReleases the addresses of nodes whose release does not answer this question
+ * @param failures for each other address, the reason why there is no answer
+ */
+public record PeerAnswers(List<Answer> members, List<HostPort> oldReleases, List<String> failures) {
+
+  /** How long to wait for the slowest address. */
+  static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /** The identity of the member that runs at {@code address}. */
+  public record Answer(HostPort address, NodeIdentity identity) {}
+
+  public PeerAnswers {
+    members =
+        members.stream()
+            .sorted(Comparator.comparingLong(answer -> -answer.identity().list().version()))
+            .toList();
+    oldReleases = List.copyOf(oldReleases);
+    failures = List.copyOf(failures);
+  }
+
+  /**
+   * Asks all addresses in parallel, and blocks for at most a second.
+   *
+   * @param own this node's peer address, which the members log
+   */
+  public static PeerAnswers ask(Collection<HostPort> addresses, HostPort own) {
+    Executor threads = task -> Thread.ofPlatform().daemon().name("inquiry").start(task);
+    List<CompletableFuture<PeerAnswers>> pending = new ArrayList<>();
+    for (HostPort address : addresses) {
+      pending.add(
+          CompletableFuture.supplyAsync(() -> askOne(address, own), threads)
+              .completeOnTimeout(
+                  failure(address, "no answer"), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+    }
+    List<PeerAnswers> all = pending.stream().map(CompletableFuture::join).toList();
+    return new PeerAnswers(
+        all.stream().flatMap(one -> one.members.stream()).toList(),
+        all.stream().flatMap(one -> one.oldReleases.stream()).toList(),
+        all.stream().flatMap(one -> one.failures.stream()).toList());
+  }
+
+  private static PeerAnswers askOne(HostPort address, HostPort own) {
+    try {
+      Optional<ByteBuffer> bytes = Inquiry.ask(address.resolve(), own.toString(), TIMEOUT);
+      if (bytes.isEmpty()) {
+        return new PeerAnswers(List.of(), List.of(address), List.of());
+      }
+      Answer answer = new Answer(address, ClusterFile.decode(bytes.get(), "its member list"));
+      return new PeerAnswers(List.of(answer), List.of(), List.of());
+    } catch (UnknownHostException _) {
+      return failure(address, "unknown host");
+    } catch (SocketTimeoutException _) {
+      return failure(address, "no answer");
+    } catch (ProtocolException | EOFException _) {
+      return failure(address, "not the peer port of a Trimaran server");
+    } catch (IOException e) {
+      return failure(address, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static PeerAnswers failure(HostPort address, String reason) {
+    return new PeerAnswers(List.of(), List.of(), List.of(address + ": " + reason));
+  }
+
+  /** Returns the answer with the newest list among the members of the given cluster. */
+  public Optional<Answer> ofCluster(long clusterId) {
+    return members.stream().filter(one -> one.identity().clusterId() == clusterId).findFirst();
+  }
+
+  /** Lists the cluster of each member that answered, for messages. */
+  String describeClusters() {
+    return members.stream()
+        .map(one -> one.address() + " belongs to cluster " + one.identity().cluster())
+        .collect(Collectors.joining(", "));
+  }
+}
