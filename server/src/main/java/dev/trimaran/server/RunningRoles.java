@@ -183,6 +183,9 @@ final class RunningRoles implements AutoCloseable {
    */
   @Override
   public void close() {
+    if (host != null) {
+      host.beginClose();
+    }
     if (cache != null) {
       cache.leave();
     }

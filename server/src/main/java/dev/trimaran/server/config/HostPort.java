@@ -17,7 +17,7 @@ public record HostPort(String host, int port) {
    * Parses {@code host:port}, {@code [v6]:port} or {@code :port}, with an optional {@code http://}
    * prefix.
    */
-  static HostPort parse(String settingName, String text) {
+  public static HostPort parse(String settingName, String text) {
     String rest = text.strip();
     String lower = rest.toLowerCase(Locale.ROOT);
     if (lower.startsWith("https://") || lower.startsWith("unix")) {

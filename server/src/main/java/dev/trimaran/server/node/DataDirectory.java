@@ -17,7 +17,7 @@ import java.util.Set;
  * directory may be a mount point or a symbolic link. Instead, the restore writes directly into the
  * directory, and a marker file prevents servers from starting until the restore is complete.
  */
-final class DataDirectory {
+public final class DataDirectory {
 
   private static final String MARKER_FILE = "restore.unfinished";
 
@@ -34,7 +34,7 @@ final class DataDirectory {
   }
 
   /** Rejects a directory that an interrupted restore has left incomplete. */
-  static void requireComplete(Path directory) throws IOException {
+  public static void requireComplete(Path directory) throws IOException {
     if (Files.exists(directory.resolve(MARKER_FILE))) {
       throw new IOException(
           "the data directory "

@@ -9,6 +9,7 @@ import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftGroups;
+import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
@@ -331,6 +332,17 @@ public final class RaftHost implements AutoCloseable {
                 raft.snapshotCount(),
                 Math.min(snapshots.everyLogBytes(), logBytes),
                 snapshots.retainedEntries()));
+  }
+
+  /**
+   * Starts to stop the member list's group, without waiting. Its leadership transfer then overlaps
+   * with those of the roles' groups, instead of adding to the time that a shutdown takes.
+   */
+  public void beginClose() {
+    RaftNode list = groups.node(MemberList.GROUP);
+    if (list != null) {
+      list.shutdown();
+    }
   }
 
   /** Closes the Raft groups, and then the files and connections. */
