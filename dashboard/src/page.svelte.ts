@@ -134,7 +134,8 @@ class Page {
     const timeline = this.timeline(group);
     const reports = new Map(this.statistics.map((report) => [report.node, report]));
     const recorded = timeline.moment(timeline.lines.length - 1, false);
-    return present(recorded, (node) => this.freshness.of(node, this.now), reports);
+    const nodes = recorded.nodes.filter((node) => this.hello?.file || node.name in (this.hello?.nodes ?? {}));
+    return present({ ...recorded, nodes }, (node) => this.freshness.of(node, this.now), reports);
   }
 
   /** Returns a node of the majority to read from, or undefined if the serving node should be used. */

@@ -8,6 +8,8 @@ export interface Hello {
   node?: string;
   nodes: Record<string, string>;
   chaos?: boolean;
+  /** Whether the node serves the member list. */
+  members?: boolean;
   file?: boolean;
   /** The node's monotonic clock, in milliseconds. */
   now?: number;

@@ -86,7 +86,9 @@ export class Timeline {
       if (line.kind === "health" && !healths.has(line.node)) healths.set(line.node, line);
     }
     const names = [...this.names].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
-    const nodes = names.map((name) => nodeOf(name, this.lines[index]?.t, states.get(name), healths.get(name)));
+    const nodes = names
+      .map((name) => nodeOf(name, this.lines[index]?.t, states.get(name), healths.get(name)))
+      .filter((node) => node.health !== "removed");
     const leader = leaderOf(nodes);
     for (const node of nodes) {
       const isDescribed = isShown && node.state === this.lines[index];

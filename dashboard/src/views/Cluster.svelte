@@ -2,6 +2,7 @@
   import { ago } from "../api/freshness";
   import { count, page, polled } from "../page.svelte";
   import Form from "../parts/Form.svelte";
+  import Members from "../parts/Members.svelte";
   import Scene from "../parts/Scene.svelte";
   import Status from "../parts/Status.svelte";
   import Table from "../parts/Table.svelte";
@@ -53,6 +54,7 @@
     />
   </section>
 {/each}
+{#if page.hello?.members}<Members />{/if}
 {#if page.hello?.chaos}
   <section class="wide">
     <h2>Faults <span class="faint">The same faults as <code>trimaran fault</code>. Each one heals after 30 s.</span></h2>

@@ -46,7 +46,9 @@ final class RunningRoles implements AutoCloseable {
     RunningRoles running = new RunningRoles(config);
     try {
       running.startAll(config);
-      running.dashboard.serve(new Dashboard.Systems(running.store, running.cache, running.events));
+      running.dashboard.serve(
+          new Dashboard.Systems(running.store, running.cache, running.events),
+          running.host == null ? null : running.host.members());
       return running;
     } catch (IOException | RuntimeException e) {
       running.close();

@@ -18,8 +18,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -52,18 +52,32 @@ final class Collector {
 
   private final ServerConfig.Dashboard config;
   private final FlightRecorder lines = new FlightRecorder(RETAINED_TRACE_BYTES);
-  private final List<Source> sources = new ArrayList<>();
+  private final DashboardNodes nodes;
+  private final Map<String, Source> byName = new LinkedHashMap<>();
   private final AtomicInteger connectedBrowsers = new AtomicInteger();
   private @Nullable HttpClient client;
 
-  Collector(ServerConfig.Dashboard config) {
+  Collector(ServerConfig.Dashboard config, DashboardNodes nodes) {
     this.config = config;
-    config.nodes().forEach((name, address) -> sources.add(new Source(name, address)));
+    this.nodes = nodes;
+  }
+
+  /** Returns a source for each current node, and retires the sources of all other nodes. */
+  private synchronized List<Source> sources() {
+    Map<String, HostPort> addresses = nodes.addresses();
+    byName
+        .values()
+        .forEach(source -> source.isRetired = !source.address.equals(addresses.get(source.name)));
+    byName.values().removeIf(source -> source.isRetired);
+    addresses.forEach(
+        (name, address) -> byName.computeIfAbsent(name, _ -> new Source(name, address)));
+    return List.copyOf(byName.values());
   }
 
   /**
-   * Sends server-sent events to a browser until it disconnects. The first event is {@code hello}.
-   * The retained trace lines follow, and then new lines are sent in batches.
+   * Sends server-sent events to a browser until it disconnects. The first event is {@code hello},
+   * which is repeated when the set of nodes changes. The retained trace lines follow, and then new
+   * lines are sent in batches.
    *
    * <p>Each batch ends with a <em>checkpoint</em>, which is an event that contains the current time
    * and the time of the last contact with each node. The checkpoint lets the browser determine the
@@ -72,15 +86,18 @@ final class Collector {
   void feed(OutputStream out, Map<String, Object> hello) throws IOException, InterruptedException {
     connectedBrowsers.incrementAndGet();
     try {
-      sources.forEach(source -> source.start(client()));
-      Map<String, Object> helloEvent = new HashMap<>(hello);
-      helloEvent.put("now", millis());
-      writeEvent(out, Request.JSON.writeValueAsString(helloEvent));
+      List<Source> sources = List.of();
       long offset = 0;
       for (int turn = 0; ; turn++) {
+        List<Source> current = sources();
+        if (!current.equals(sources)) {
+          sources = current;
+          sources.forEach(source -> source.start(client()));
+          writeEvent(out, hello(hello, sources));
+        }
         // Create the checkpoint before reading the trace lines. Otherwise it could report a contact
         // with a node whose lines are not in this batch.
-        String checkpoint = checkpoint();
+        String checkpoint = checkpoint(sources);
         List<String> metrics = sources.stream().map(source -> source.metrics).toList();
         offset = writeEvents(out, lines, offset);
         if (turn % BATCHES_PER_METRICS_UPDATE == 0) {
@@ -97,6 +114,14 @@ final class Collector {
     }
   }
 
+  private static String hello(Map<String, Object> fields, List<Source> sources) {
+    Map<String, String> urls = new LinkedHashMap<>();
+    sources.forEach(source -> urls.put(source.name, source.address.url()));
+    Map<String, Object> event = new HashMap<>(fields);
+    event.putAll(Map.of("nodes", urls, "now", millis()));
+    return Request.JSON.writeValueAsString(event);
+  }
+
   /** Returns the current time of a monotonic clock, in milliseconds. */
   private static long millis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
@@ -106,7 +131,7 @@ final class Collector {
    * Returns a checkpoint (see {@link #feed}) as one line of JSON. The line has no {@code kind}
    * field, so dashboards of older releases ignore it.
    */
-  private String checkpoint() {
+  private static String checkpoint(List<Source> sources) {
     Map<String, Contact> contacts = new HashMap<>();
     sources.forEach(source -> contacts.put(source.name, source.contact));
     return Request.JSON.writeValueAsString(Map.of("now", millis(), "contacts", contacts));
@@ -161,6 +186,7 @@ final class Collector {
     private final ReentrantLock polling = new ReentrantLock();
     private volatile String metrics = "{}";
     private volatile Contact contact = new Contact("unknown", null, null);
+    private volatile boolean isRetired;
     private String incarnation = "";
     private long offset;
     private long lastResponseMicros;
@@ -185,9 +211,12 @@ final class Collector {
       polling.lock();
       try {
         lastResponseMicros = Instruments.micros();
-        while (connectedBrowsers.get() > 0) {
+        while (connectedBrowsers.get() > 0 && !isRetired) {
           poll(http);
           Thread.sleep(POLL_INTERVAL);
+        }
+        if (isRetired) {
+          recordHealth("removed", "");
         }
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();

@@ -1,8 +1,8 @@
 package dev.trimaran.server.dashboard;
 
 import dev.trimaran.base.port.LinkFaults;
+import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.trace.FlightRecorder;
-import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
@@ -13,9 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -53,25 +51,25 @@ public final class Dashboard implements AutoCloseable {
   /**
    * Opens the trace file and the dashboard's TCP port, if they are configured.
    *
+   * @param membership the member list, or null if this node runs no Raft group
    * @throws IOException if either cannot be opened; the message suggests a remedy
    */
-  public void serve(Systems systems) throws IOException {
+  public void serve(Systems systems, @Nullable Membership membership) throws IOException {
     Path path = config.inspection().traceFile().orElse(null);
     if (path != null && recorder != null) {
       file = new TraceFile(recorder, path);
     }
     ServerConfig.Dashboard given = config.inspection().dashboard().orElse(null);
     if (given != null) {
-      SequencedMap<String, HostPort> nodes = new LinkedHashMap<>(given.nodes());
-      nodes.putIfAbsent(config.member().name(), given.listen());
-      var completeConfig = new ServerConfig.Dashboard(given.listen(), nodes, given.password());
-      Map<String, Route> routes = routes(completeConfig, systems);
+      var nodes = new DashboardNodes(given, config.member().name(), membership);
+      Map<String, Route> routes = routes(given, nodes, systems);
       StartupProbes.release(given.listen());
-      server = new WebServer(completeConfig, routes);
+      server = new WebServer(given, nodes, routes);
     }
   }
 
-  private Map<String, Route> routes(ServerConfig.Dashboard dashboardConfig, Systems systems) {
+  private Map<String, Route> routes(
+      ServerConfig.Dashboard dashboardConfig, DashboardNodes nodes, Systems systems) {
     Map<String, Route> routes = new HashMap<>();
     boolean hasPassword = dashboardConfig.password().isPresent();
     addKeys(routes, systems.store());
@@ -80,12 +78,13 @@ public final class Dashboard implements AutoCloseable {
             systems,
             addCache(routes, systems.cache(), hasPassword),
             addEvents(routes, systems.events(), hasPassword));
-    var collector = new Collector(dashboardConfig);
+    var collector = new Collector(dashboardConfig, nodes);
+    routes.put("GET /api/members", _ -> nodes.members());
     routes.put("GET /api/node", request -> node(request, report));
     routes.put(
         "GET /api/feed",
         request -> {
-          collector.feed(request.stream("text/event-stream"), hello(dashboardConfig));
+          collector.feed(request.stream("text/event-stream"), hello());
           return null;
         });
     routes.put(
@@ -160,13 +159,18 @@ public final class Dashboard implements AutoCloseable {
     more.forEach((path, route) -> routes.put(path, isOpen ? route : closed));
   }
 
-  private Map<String, Object> hello(ServerConfig.Dashboard dashboardConfig) {
-    Map<String, String> urls = new LinkedHashMap<>();
-    dashboardConfig.nodes().forEach((name, address) -> urls.put(name, address.url()));
+  private Map<String, Object> hello() {
     boolean acceptsFaults =
         config.inspection().chaos() && config.inspection().chaosCluster().isPresent();
     return Map.of(
-        "kind", "hello", "node", config.member().name(), "nodes", urls, "chaos", acceptsFaults);
+        "kind",
+        "hello",
+        "node",
+        config.member().name(),
+        "chaos",
+        acceptsFaults,
+        "members",
+        config.runsRaftGroup());
   }
 
   /** Sends the trace lines that the caller has not seen yet, followed by one line of metrics. */

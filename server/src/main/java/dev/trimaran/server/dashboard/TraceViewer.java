@@ -130,8 +130,8 @@ public final class TraceViewer {
           return null;
         };
     var listen = new HostPort("127.0.0.1", port);
+    var config = new ServerConfig.Dashboard(listen, new LinkedHashMap<>(), Optional.empty());
     return new WebServer(
-        new ServerConfig.Dashboard(listen, new LinkedHashMap<>(), Optional.empty()),
-        Map.of("GET /api/feed", feed));
+        config, new DashboardNodes(config, "viewer", null), Map.of("GET /api/feed", feed));
   }
 }

@@ -11,13 +11,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,8 +39,7 @@ final class WebServer implements AutoCloseable {
           "html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
 
   private final HttpServer server;
-  private final Set<String> origins = new LinkedHashSet<>();
-  private final String policy;
+  private final DashboardNodes nodes;
   private final Optional<ServerConfig.Secret> password;
   private final Map<String, Route> routes;
 
@@ -50,17 +48,11 @@ final class WebServer implements AutoCloseable {
    *
    * @param routes the handlers, keyed by method and path, such as {@code GET /api/feed}
    */
-  WebServer(ServerConfig.Dashboard config, Map<String, Route> routes) throws IOException {
+  WebServer(ServerConfig.Dashboard config, DashboardNodes nodes, Map<String, Route> routes)
+      throws IOException {
     this.password = config.password();
     this.routes = Map.copyOf(routes);
-    config.nodes().values().forEach(node -> origins.add(node.url()));
-    policy =
-        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none';"
-            + " form-action 'none'; frame-ancestors 'none'; connect-src 'self' "
-            + String.join(" ", origins);
-    config.nodes().values().stream()
-        .filter(HostPort::isLoopback)
-        .forEach(node -> origins.add("http://localhost:" + node.port()));
+    this.nodes = nodes;
     // Limit the connections, so that idle clients cannot exhaust the file descriptors. The JDK's
     // server reads its limits from system properties.
     System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "256");
@@ -86,7 +78,7 @@ final class WebServer implements AutoCloseable {
   private void serve(HttpExchange exchange) {
     try (exchange) {
       Headers headers = exchange.getResponseHeaders();
-      headers.set("Content-Security-Policy", policy);
+      headers.set("Content-Security-Policy", contentSecurityPolicy());
       headers.set("X-Content-Type-Options", "nosniff");
       headers.set("Cache-Control", "no-store");
       try {
@@ -131,12 +123,23 @@ final class WebServer implements AutoCloseable {
     if (origin == null || origin.equals("http://" + host) || origin.equals("https://" + host)) {
       return;
     }
-    if (!origins.contains(origin)) {
+    if (nodes.addresses().values().stream().noneMatch(node -> isOriginOf(origin, node))) {
       throw new RejectedRequestException(
           403, "cross-origin requests from other sites are not allowed");
     }
     exchange.getResponseHeaders().set("Access-Control-Allow-Origin", origin);
     exchange.getResponseHeaders().set("Access-Control-Allow-Headers", "Authorization");
+  }
+
+  private static boolean isOriginOf(String origin, HostPort node) {
+    return origin.equals(node.url())
+        || (node.isLoopback() && origin.equals("http://localhost:" + node.port()));
+  }
+
+  private String contentSecurityPolicy() {
+    return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none';"
+        + " form-action 'none'; frame-ancestors 'none'; connect-src 'self' "
+        + nodes.addresses().values().stream().map(HostPort::url).collect(Collectors.joining(" "));
   }
 
   private void checkPassword(HttpExchange exchange) throws RejectedRequestException {

@@ -9,6 +9,7 @@ import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.HttpReply;
@@ -87,7 +88,11 @@ public final class CacheServer implements AutoCloseable {
 
   private void onNodeStopped(@Nullable Throwable fault, boolean isOnlyRole) {
     if (fault == null) {
-      stopped.complete(null);
+      // A leaving member keeps running without its cache, because the Raft groups still have to
+      // remove it.
+      if (table == null || !table.isDeparting()) {
+        stopped.complete(null);
+      }
     } else if (isOnlyRole || fault instanceof RefusedByClusterException) {
       stopped.completeExceptionally(fault);
     } else {
@@ -131,18 +136,45 @@ public final class CacheServer implements AutoCloseable {
       RaftTable table = host == null ? null : new RaftTable(host, ring.node().rules());
       ClusterSetup setup =
           new ClusterSetup(
-              ring.node(),
+              table == null ? ring.node() : ring.node().withFounders(table.voters()),
               ring.clusterListen().resolve(),
               ring.busListen().resolve(),
               ring.secret().value(),
               table,
               faults);
-      return new CacheServer(
-          disk, CacheNode.start(config.cache().config(), outside, share, setup), table, isOnlyRole);
+      CacheServer server =
+          new CacheServer(
+              disk,
+              CacheNode.start(config.cache().config(), outside, share, setup),
+              table,
+              isOnlyRole);
+      if (host != null) {
+        host.members().addGate(server::waitsFor);
+      }
+      return server;
     } catch (IOException | RuntimeException e) {
       disk.close();
       throw e;
     }
+  }
+
+  /**
+   * A joining member waits for its share of the data, and a leaving member for its data to move.
+   */
+  private @Nullable String waitsFor(ClusterMember member) {
+    if (table != null && !member.isActive()) {
+      return table.departureWaitsFor(member.name());
+    }
+    String reason = notReadyReason();
+    return reason.isEmpty() ? null : "cache: " + reason;
+  }
+
+  /**
+   * Gives up the data that only the named member has, so that a member that will never return can
+   * be removed. A standalone cache has nothing to give up.
+   */
+  public CompletableFuture<Void> declareLost(String name) {
+    return table == null ? CompletableFuture.completedFuture(null) : table.declareLost(name);
   }
 
   /** Opens a TCP port for health probes and metrics, for a server whose only role is the cache. */

@@ -1,9 +1,15 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.cache.cluster.failover.Departures;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.TableCodec;
+import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.node.cluster.TableGroup;
 import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
@@ -12,13 +18,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The Raft group that replicates the cache's cluster table ({@link OwnershipTable}), which records
- * which nodes store which keys. The group runs only on the cache nodes that are listed in {@code
- * --initial-cluster}. This class is thread-safe.
+ * which nodes store which keys. The group runs on the cluster's members, but not on nodes that join
+ * through seeds. The group's leader takes departing members out of the table. This class is
+ * thread-safe.
  */
 final class RaftTable implements TableGroup, AutoCloseable {
 
@@ -33,14 +42,19 @@ final class RaftTable implements TableGroup, AutoCloseable {
    * the event store have started to reject them. Without these writes, a failed cache node could
    * not be replaced.
    */
-  private static final WalConfig WAL_CONFIG = new WalConfig(4 << 20, 1 << 20, 0, 16L << 20);
+  static final WalConfig WAL_CONFIG = new WalConfig(4 << 20, 1 << 20, 0, 16L << 20);
 
   private static final SnapshotPolicy SNAPSHOTS = new SnapshotPolicy(1_000, 4 << 20, 100);
 
+  /** The delay before the leader checks again whether a departing member needs a command. */
+  private static final long DEPARTURE_RETRY_MS = 50;
+
   private final Object lock = new Object();
   private final RaftNode raft;
-  private OwnershipTable table = OwnershipTable.EMPTY;
-  private boolean leads;
+  private final Membership members;
+  private final AtomicBoolean isProposingDeparture = new AtomicBoolean();
+  private volatile OwnershipTable table = OwnershipTable.EMPTY;
+  private volatile boolean leads;
   private @Nullable Listener listener;
 
   /**
@@ -56,9 +70,11 @@ final class RaftTable implements TableGroup, AutoCloseable {
             .withGroup(GROUP)
             .withWal(WAL_CONFIG)
             .withSnapshots(SNAPSHOTS);
+    members = host.members();
     raft = host.groups().start(config, new TableMachine(this::onTableApplied));
     raft.onRoleChange(_ -> roleChanged());
     roleChanged();
+    members.onChange(_ -> proposeDeparture());
   }
 
   /**
@@ -77,6 +93,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
         notifyListener(target -> target.changed(next));
       }
     }
+    proposeDeparture();
   }
 
   private void roleChanged() {
@@ -87,6 +104,59 @@ final class RaftTable implements TableGroup, AutoCloseable {
         notifyListener(target -> target.leads(isLeader));
       }
     }
+    proposeDeparture();
+  }
+
+  /** Proposes one command at a time. See {@link Departures} for the order of the two reads. */
+  private void proposeDeparture() {
+    OwnershipTable seen = table;
+    if (!leads
+        || raft.stopped().isDone()
+        || RingMembership.next(members.list(), seen) == null
+        || isProposingDeparture.getAndSet(true)) {
+      return;
+    }
+    var unused =
+        members
+            .read()
+            .thenCompose(list -> commit(RingMembership.next(list, seen)))
+            .whenCompleteAsync(
+                (_, _) -> {
+                  isProposingDeparture.set(false);
+                  proposeDeparture();
+                },
+                CompletableFuture.delayedExecutor(DEPARTURE_RETRY_MS, TimeUnit.MILLISECONDS));
+  }
+
+  private CompletableFuture<Void> commit(@Nullable TableCommand command) {
+    return command == null
+        ? CompletableFuture.completedFuture(null)
+        : raft.propose(TableCodec.encode(command)).thenRun(() -> {});
+  }
+
+  /** Gives up the data that only the named member has, like {@code RING REMOVE name LOST}. */
+  CompletableFuture<Void> declareLost(String name) {
+    return raft.readIndex()
+        .thenCompose(_ -> {
+          RingNode node = table.nodes().get(name);
+          return commit(
+              node == null ? null : new TableCommand.SetState(node.member(), RingNode.State.LOST));
+        });
+  }
+
+  /** Describes the event that a leaving member waits for, or returns null if there is none. */
+  @Nullable String departureWaitsFor(String name) {
+    return Departures.waitsFor(table, name);
+  }
+
+  /** Returns the number of voters of this group. */
+  int voters() {
+    return raft.view().configuration().voters().size();
+  }
+
+  /** Returns whether this node is leaving the cluster or has been removed from it. */
+  boolean isDeparting() {
+    return members.list().member(raft.view().self()).filter(self -> !self.isActive()).isPresent();
   }
 
   private void notifyListener(Consumer<Listener> notification) {
@@ -112,7 +182,20 @@ final class RaftTable implements TableGroup, AutoCloseable {
   public void propose(byte[] command) {
     // The result can be ignored, because the cache proposes a command again if the table does not
     // change.
-    var unused = raft.propose(command);
+    if (!isPrematureJoin(command)) {
+      var unused = raft.propose(command);
+    }
+  }
+
+  private boolean isPrematureJoin(byte[] command) {
+    try {
+      return TableCodec.decodeCommand(command) instanceof TableCommand.Join join
+          && join.facts().voter()
+          && !RingMembership.mayJoin(
+              members.list(), table, raft.view().self(), join.facts().name());
+    } catch (DecodeException e) {
+      throw new IllegalArgumentException("the cache proposed a malformed command", e);
+    }
   }
 
   /**
