@@ -18,8 +18,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +46,7 @@ class CacheClusterTest {
 
   @TempDir Path directory;
 
-  private final Map<Integer, RunningRoles> running = new TreeMap<>();
+  private final Map<Integer, RunningRoles> running = new ConcurrentSkipListMap<>();
   private List<Integer> ports = List.of();
 
   @BeforeEach
@@ -148,9 +150,15 @@ class CacheClusterTest {
     }
     stopAll();
 
-    for (int node = 3; node >= 1; node--) {
-      start(node, "--roles=kv,cache", WHOLE, "--initial-cluster-state=existing");
-    }
+    // A node with a new role waits for a majority, so the nodes must be started concurrently.
+    List<FutureTask<RunningRoles>> starting =
+        IntStream.of(3, 2, 1)
+            .mapToObj(node ->
+                new FutureTask<>(() ->
+                    start(node, "--roles=kv,cache", WHOLE, "--initial-cluster-state=existing")))
+            .toList();
+    starting.forEach(Thread.ofPlatform().daemon()::start);
+    starting.forEach(node -> assertThat(node).succeedsWithin(TIMEOUT));
     awaitReady();
     assertThat(get(2, Port.CLIENT, "/readyz?verbose").body()).contains("[+]cache ok");
     assertThat(awaitMetric(2, "trimaran_cache_ring_nodes 3"))

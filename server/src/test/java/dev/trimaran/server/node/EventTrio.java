@@ -23,7 +23,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 /** An event store of three nodes in this process. */
@@ -79,8 +82,18 @@ final class EventTrio implements AutoCloseable {
   }
 
   EventTrio start() throws IOException {
-    for (ServerConfig config : configs) {
-      RaftHost host = RaftHost.open(config);
+    // A node with a new role waits for a majority, so the hosts must be opened concurrently.
+    List<FutureTask<RaftHost>> opening =
+        configs.stream().map(config -> new FutureTask<>(() -> RaftHost.open(config))).toList();
+    opening.forEach(Thread.ofPlatform().daemon()::start);
+    for (int i = 0; i < configs.size(); i++) {
+      ServerConfig config = configs.get(i);
+      RaftHost host;
+      try {
+        host = opening.get(i).get(60, TimeUnit.SECONDS);
+      } catch (ExecutionException | InterruptedException | TimeoutException e) {
+        throw new IOException(config.member().name() + " did not start", e);
+      }
       hosts.add(host);
       EventServer server = EventServer.start(host, config, List.of());
       servers.add(server);
