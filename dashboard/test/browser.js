@@ -156,6 +156,7 @@ async function live() {
   const [cut] = await leaderIn(page, "kv");
   await page.keyboard.press("c");
   await shows(page, ".notice", `cut ${cut}`);
+  await row(page, "Members", ([node, state]) => node === cut && state === "voter");
   await check("a cut is seen", () => row(page, "kv", (cells) => cells[0] === cut && /cut to/.test(cells[5])));
   await leaderIn(page, "kv", cut);
   await check("its node shows the majority's view", () => fromTheMinority(urlOf(cut), cut));

@@ -49,10 +49,18 @@ function* batch(cluster, isFirst) {
 
 function feed(cluster, response) {
   const send = (lines) => response.write([...lines].map((line) => `data: ${JSON.stringify(line)}\n\n`).join(""));
-  const nodes = Object.fromEntries(NAMES.map((name) => [name, `/${name}`]));
-  send([{ kind: "hello", node: "n1", nodes, now: Date.now() }]);
+  let announced = "";
+  const hello = () => {
+    const names = Object.keys(cluster.nodes);
+    if (announced === names.join()) return;
+    announced = names.join();
+    const nodes = Object.fromEntries(names.map((name) => [name, `/${name}`]));
+    send([{ kind: "hello", node: "n1", nodes, members: cluster.hasMembers, now: Date.now() }]);
+  };
+  hello();
   let isFirst = true;
   const timer = setInterval(() => {
+    hello();
     if (!cluster.hasData) return send([{}]);
     send(batch(cluster, isFirst));
     isFirst = false;

@@ -113,6 +113,25 @@ async function aRateSurvivesANodeThatJoins(cluster, visit) {
   assert.ok(Math.max(...seen) < 40, `${Math.max(...seen)} commands per second`);
 }
 
+async function aMemberIsReplaced(cluster, visit) {
+  const member = (name, state, waitsFor = "") => ({ name, state, address: `${name}:2380`, reachable: true, waitsFor });
+  const names = async (table) => (await rows(page, table)).map(([name]) => name).join();
+  const { n1, n3 } = cluster.nodes;
+  cluster.hasMembers = true;
+  n1.answers.members = [member("n1", "voter"), member("n2", "voter"), member("n3", "voter")];
+  const page = await visit("cluster");
+  await until("three members", async () => (await names("Members")) === "n1,n2,n3");
+
+  cluster.nodes.n4 = structuredClone(n3);
+  n1.answers.members.push(member("n4", "joining", "events: 61 % copied"));
+  await row(page, "Members", (cells) => cells.join() === "n4,joining,n4:2380,yes,events: 61 % copied");
+  await until("n4 in the group", async () => (await names("kv")) === "n1,n2,n3,n4");
+
+  delete cluster.nodes.n3;
+  await until("n3 has left the group", async () => (await names("kv")) === "n1,n2,n4");
+  assert.doesNotMatch(await text(page), /nodes respond/);
+}
+
 /** Each story is a function without arguments. */
 export const stories = Object.entries({
   "values are unknown before any data": beforeAnyData,
@@ -122,6 +141,7 @@ export const stories = Object.entries({
   "a page that is behind is not live": aFeedThatIsAMinuteBehind,
   "no follower is ahead of its leader": aFollowerSampledAfterItsLeader,
   "a rate does not jump when a node joins": aRateSurvivesANodeThatJoins,
+  "members join and leave": aMemberIsReplaced,
 }).map(([name, story]) => [
   name,
   async () => {

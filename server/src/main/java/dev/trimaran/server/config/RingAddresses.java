@@ -72,6 +72,10 @@ final class RingAddresses {
         .toList();
   }
 
+  private List<HostPort> join() {
+    return parser.addresses(Setting.CLUSTER_JOIN);
+  }
+
   private HostPort defaultBus() {
     if (clusterListen.port() + BUS_PORT_OFFSET > MAX_PORT) {
       throw new ConfigException(
@@ -103,7 +107,9 @@ final class RingAddresses {
    */
   private void requireAllNodesLocal() {
     Optional<HostPort> other =
-        Stream.concat(seeds().stream(), voters.stream().flatMap(voter -> voter.peers().stream()))
+        Stream.concat(
+                Stream.concat(seeds().stream(), join().stream()),
+                voters.stream().flatMap(voter -> voter.peers().stream()))
             .filter(address -> !address.isLoopback() && !address.isWildcard())
             .findFirst();
     if (other.isPresent()) {
@@ -130,9 +136,10 @@ final class RingAddresses {
                 Setting.CACHE_ADVERTISE,
                 Setting.CACHE_BUS_ADVERTISE)
             .flatMap(other -> given(other).stream());
+    boolean hasPeers = settings.isGiven(Setting.CLUSTER_INITIAL) || !join().isEmpty();
     Stream<HostPort> asMember =
         voters.stream()
-            .filter(voter -> voter.name().equals(name) && settings.isGiven(Setting.CLUSTER_INITIAL))
+            .filter(voter -> voter.name().equals(name) && hasPeers)
             .flatMap(voter -> voter.peers().stream());
     return Stream.concat(advertised, asMember)
         .filter(address -> !address.isWildcard())

@@ -174,6 +174,7 @@ class RingConfigTest {
           --cache-listen=                         | must listen on this port
           --cache-bus-advertise :17001            | specify a host
           --cache-seeds 192.0.2.1:17001           | which a node at 192.0.2.1 cannot reach
+          --join 192.0.2.1:2380                   | which a node at 192.0.2.1 cannot reach
           --cache-cluster-secret sesame           | visible to every user
           --cache-bus-listen 192.0.2.1:1 --insecure-bind | there is no cluster secret
           --cache-cluster-listen 192.0.2.1:1 --cache-bus-listen [::1]:2 | no password is required
