@@ -50,7 +50,10 @@ public interface Membership {
   /** Reads the list linearizably. */
   CompletableFuture<MemberList> read();
 
-  /** Adds a listener, which is called with the current list and then with each newer list. */
+  /**
+   * Adds a listener, which is called with the current list and then with each newer list. Versions
+   * may be skipped. An exception from the listener stops the membership.
+   */
   void onChange(Consumer<MemberList> listener);
 
   /** Returns a future that completes with the first list that satisfies the condition. */
@@ -113,7 +116,7 @@ public interface Membership {
 
   /**
    * Returns a future that completes when this node learns that it has been removed. The application
-   * should then close the node.
+   * should then close the node, on a thread of its own.
    */
   CompletableFuture<Void> removed();
 

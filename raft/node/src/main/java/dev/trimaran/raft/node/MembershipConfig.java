@@ -62,6 +62,14 @@ public final class MembershipConfig {
     return new MembershipConfig(raft, known, name, groups, names);
   }
 
+  /**
+   * Returns the configuration of the list's own group, for {@link RaftGroups#inspect} and {@link
+   * RaftGroups#recover}.
+   */
+  public RaftNodeConfig listGroup() {
+    return ListGroup.config(raft, known);
+  }
+
   RaftNodeConfig raft() {
     return raft;
   }

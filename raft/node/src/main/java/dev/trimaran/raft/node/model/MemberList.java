@@ -8,10 +8,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -40,11 +38,13 @@ public record MemberList(
   /**
    * A Raft group that follows the list.
    *
-   * @param firstVoters the configuration with which the group's log begins; never changes
+   * @param firstVoters the configuration with which the group's log begins
+   * @param established whether a majority of the first voters has ever run the group, so that it
+   *     may hold data. The first voters of an established group never change.
    * @param settledAt the latest list version whose configuration the group is known to have
    *     committed
    */
-  public record Group(long id, Set<NodeId> firstVoters, long settledAt) {
+  public record Group(long id, Set<NodeId> firstVoters, boolean established, long settledAt) {
     public Group {
       firstVoters = Collections.unmodifiableSet(new TreeSet<>(firstVoters));
     }
@@ -65,7 +65,7 @@ public record MemberList(
   /** Returns the list of a new cluster. See {@link ClusterMember#founder}. */
   public static MemberList founding(Collection<ClusterMember> founders) {
     Set<NodeId> ids = new TreeSet<>(founders.stream().map(ClusterMember::id).toList());
-    return new MemberList(1, 0, List.copyOf(founders), List.of(new Group(GROUP, ids, 0)));
+    return new MemberList(1, 0, List.copyOf(founders), List.of(new Group(GROUP, ids, true, 0)));
   }
 
   /** Returns the member with the given ID, in any state. */
@@ -91,17 +91,6 @@ public record MemberList(
   /** Returns the IDs of the removed members. */
   public Set<NodeId> removed() {
     return ids(state -> state == State.REMOVED);
-  }
-
-  /** Returns the first peer address of every member that has not been removed. */
-  public Map<NodeId, String> addresses() {
-    Map<NodeId, String> addresses = new TreeMap<>();
-    for (ClusterMember member : members) {
-      if (member.state() != State.REMOVED && !member.addresses().isEmpty()) {
-        addresses.put(member.id(), member.addresses().getFirst());
-      }
-    }
-    return addresses;
   }
 
   /** Returns whether a member has ever been added or removed. */

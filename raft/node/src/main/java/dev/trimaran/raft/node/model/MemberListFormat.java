@@ -21,7 +21,7 @@ import java.util.Set;
  *   list    u8 format, u64 version, u64 changedAt, u32 count, member..., u32 count, group...
  *   member  u64 id, name, u32 count, address..., u8 state, u32 release, u32 count, u64 group...,
  *           u64 replaced ID or 0
- *   group   u64 id, u32 count, u64 first voter..., u64 settledAt
+ *   group   u64 id, u32 count, u64 first voter..., u8 established, u64 settledAt
  * </pre>
  */
 final class MemberListFormat {
@@ -47,6 +47,7 @@ final class MemberListFormat {
         for (NodeId voter : group.firstVoters()) {
           out.writeLong(voter.value());
         }
+        out.writeBoolean(group.established());
         out.writeLong(group.settledAt());
       }
     } catch (IOException e) {
@@ -129,7 +130,7 @@ final class MemberListFormat {
     for (int left = in.readInt(); left > 0; left--) {
       voters.add(new NodeId(in.readLong()));
     }
-    return new MemberList.Group(id, voters, in.readLong());
+    return new MemberList.Group(id, voters, in.readBoolean(), in.readLong());
   }
 
   private static int code(ClusterMember.State state) {

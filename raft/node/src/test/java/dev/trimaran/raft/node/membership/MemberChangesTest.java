@@ -234,6 +234,27 @@ class MemberChangesTest {
   }
 
   @Test
+  @Tag("slow")
+  void aRoleThatWasEnabledByMistakeWorksAfterTheMachinesAreReplaced() {
+    var cluster = started(1);
+    Set<Long> withSubjects = Set.of(1L, 2L, 3L);
+    cluster.get(cluster.on(1).add(newMember(2)));
+    cluster.start(id(2), withSubjects, cluster.founders);
+    cluster.simulation.run(Duration.ofSeconds(3));
+    assertThat(waitsFor(cluster, 1)).containsExactly("", "the role subjects on the voters");
+    cluster.get(cluster.on(1).remove(id(2)));
+    cluster.get(cluster.on(1).replace(id(1), newMember(3)));
+    cluster.start(id(3));
+    cluster.awaitVoters(3);
+    cluster.simulation.run(Duration.ofSeconds(1));
+
+    cluster.crash(id(3));
+    cluster.start(id(3), withSubjects, cluster.founders);
+
+    cluster.runUntil(() -> cluster.leader(3).isPresent());
+  }
+
+  @Test
   void aRecoveredListSupersedesTheReplicatedList() {
     var cluster = started(1);
     MemberList stored = cluster.on(1).list();

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A member is removed only after every group has demoted it. Peers reject a removed member,
  *       and a group that still counted it could lose its quorum.
  *   <li>A group's first voters are recorded once. Two different first configurations could elect
- *       two leaders.
+ *       two leaders. They are chosen again only if they can never elect one.
  * </ol>
  */
 public final class ListChanges {
@@ -133,11 +134,7 @@ public final class ListChanges {
     Set<Long> groups = new TreeSet<>(next.requiredGroups());
     for (long group : list.requiredGroups()) {
       // A group that works today must not be abandoned by removing all the members that run it.
-      long running =
-          list.members().stream()
-              .filter(member -> member.state() == State.VOTER && member.groups().contains(group))
-              .count();
-      if (running > list.voters().size() / 2) {
+      if (hasMajority(list, list.voters(), member -> member.groups().contains(group))) {
         groups.add(group);
       }
     }
@@ -172,12 +169,37 @@ public final class ListChanges {
     if (!list.isSettled()) {
       return list;
     }
-    return with(
-        list,
+    List<ClusterMember> removed =
         list.members().stream()
             .filter(member -> member.state() == State.LEAVING && ids.contains(member.id()))
             .map(member -> member.withState(State.REMOVED))
-            .toList());
+            .toList();
+    MemberList next = with(list, removed);
+    return with(
+        list, removed, list.groups().stream().map(group -> refounded(next, group)).toList());
+  }
+
+  /**
+   * Chooses new first voters for a group that was never established and whose first voters no
+   * longer have a majority. A role that one node once enabled by mistake could otherwise never be
+   * used after the machines have been replaced.
+   */
+  private static Group refounded(MemberList list, Group group) {
+    boolean canElect =
+        hasMajority(list, group.firstVoters(), member -> member.state() != State.REMOVED);
+    return group.established() || canElect ? group : new Group(group.id(), list.voters(), false, 0);
+  }
+
+  private static Group established(MemberList list, Group group) {
+    return hasMajority(list, group.firstVoters(), member -> member.groups().contains(group.id()))
+        ? new Group(group.id(), group.firstVoters(), true, group.settledAt())
+        : group;
+  }
+
+  private static boolean hasMajority(
+      MemberList list, Set<NodeId> voters, Predicate<ClusterMember> condition) {
+    return voters.stream().flatMap(id -> list.member(id).stream()).filter(condition).count()
+        > voters.size() / 2;
   }
 
   /** Changes a member's peer addresses. */
@@ -212,7 +234,9 @@ public final class ListChanges {
     List<Group> groups = new ArrayList<>(list.groups());
     known.stream()
         .filter(group -> list.group(group).isEmpty())
-        .forEach(group -> groups.add(new Group(group, list.voters(), 0)));
+        .forEach(group -> groups.add(new Group(group, list.voters(), stored.contains(group), 0)));
+    MemberList next = with(list, List.of(reported));
+    groups.replaceAll(group -> established(next, group));
     return with(list, List.of(reported), groups);
   }
 
@@ -224,7 +248,7 @@ public final class ListChanges {
         list.groups().stream()
             .map(each ->
                 each.id() == group && each.settledAt() < Math.min(version, list.changedAt())
-                    ? new Group(group, each.firstVoters(), version)
+                    ? new Group(group, each.firstVoters(), true, version)
                     : each)
             .toList());
   }

@@ -184,6 +184,17 @@ class ListChangesTest {
   }
 
   @Test
+  void onlyAGroupThatNeverHadAMajorityGetsNewFirstVoters() {
+    MemberList list = ListChanges.report(LIST, N1, "", Set.of(2L, 3L), Set.of());
+    list = settled(ListChanges.remove(reported(list, N1), Set.of(N2, N3)));
+    list = ListChanges.finishRemoval(list, Set.of(N2));
+    assertThat(list.group(3).orElseThrow().firstVoters()).containsExactly(N1, N2, N3);
+    list = ListChanges.finishRemoval(settled(list), Set.of(N3));
+    assertThat(list.group(3).orElseThrow().firstVoters()).containsExactly(N1);
+    assertThat(list.group(2).orElseThrow().firstVoters()).containsExactly(N1, N2, N3);
+  }
+
+  @Test
   void progressComparesAJoiningMemberWithTheCommitIndex() {
     MemberList list = reported(ListChanges.add(LIST, N4, FOURTH, null), N4);
     var progress = new Progress(list, Map.of(N1, report(1000, 1000), N4, report(619, 700)), NAMES);
@@ -225,6 +236,7 @@ class ListChangesTest {
                     + "0000000000000005"
                     + "00000001"
                     + "0000000000000001"
+                    + "01"
                     + "0000000000000000");
     MemberList list = MemberList.founding(List.of(ClusterMember.founder(N1, "a", List.of("b:1"))));
     assertThat(MemberList.decode(bytes)).isEqualTo(list);
