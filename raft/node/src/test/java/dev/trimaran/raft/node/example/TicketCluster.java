@@ -40,7 +40,7 @@ public final class TicketCluster {
         Node n2 = Node.start(new NodeId(2), args[2], directory, founders);
         Node n3 = Node.start(new NodeId(3), args[3], directory, founders)) {
       n1.members().await(list -> list.active().stream().allMatch(ClusterMember::hasStarted)).join();
-      System.out.println("n1 took ticket " + n1.take());
+      System.out.println("n1 took number " + n1.take());
 
       NodeId added = n2.members().add(NewMember.of("n4", HOST + ":" + args[4])).join().id();
       try (Node n4 = Node.start(added, args[4], directory, founders)) {
@@ -48,7 +48,7 @@ public final class TicketCluster {
 
         MemberList list = n3.members().remove(new NodeId(1)).join();
         System.out.println("members: " + list.active().stream().map(ClusterMember::name).toList());
-        System.out.println("n4 took ticket " + n4.take());
+        System.out.println("n4 took number " + n4.take());
       }
     }
   }

@@ -58,7 +58,7 @@ class TicketClusterTest {
     } finally {
       System.setOut(original);
     }
-    String[] expected = {"n1 took ticket 1", "members: [n2, n3, n4]", "n4 took ticket 2"};
+    String[] expected = {"n1 took number 1", "members: [n2, n3, n4]", "n4 took number 2"};
     assertThat(printed.toString(UTF_8).lines()).containsSubsequence(expected);
     assertThat(Files.readAllLines(PAGE)).containsSequence(expected);
   }
