@@ -1,10 +1,12 @@
 package dev.trimaran.cli;
 
+import dev.trimaran.cli.backup.ClusterBackupCommand;
 import dev.trimaran.cli.cache.CacheSubcommands;
 import dev.trimaran.cli.cluster.DownCommand;
 import dev.trimaran.cli.cluster.FaultCommand;
 import dev.trimaran.cli.cluster.LogsCommand;
 import dev.trimaran.cli.cluster.PsCommand;
+import dev.trimaran.cli.cluster.RestoreClusterCommand;
 import dev.trimaran.cli.cluster.UpCommand;
 import dev.trimaran.cli.completion.CompletionCommand;
 import dev.trimaran.cli.demo.DemoCommand;
@@ -54,6 +56,8 @@ final class Cli {
             Subcommand.leaf("logs", () -> new LogsCommand(console)),
             Subcommand.leaf("status", () -> new StatusCommand(console)),
             Subcommand.leaf("fault", () -> new FaultCommand(console)),
+            Subcommand.leaf("backup", () -> new ClusterBackupCommand(console)),
+            Subcommand.leaf("restore", () -> new RestoreClusterCommand(console)),
             KvSubcommands.of(console),
             CacheSubcommands.of(console),
             RingSubcommands.of(console),

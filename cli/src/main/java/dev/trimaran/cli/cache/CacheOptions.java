@@ -89,6 +89,29 @@ public final class CacheOptions {
 
   private List<String> fallbacks = List.of();
 
+  /**
+   * Returns options for a subcommand that connects to several systems, and therefore declares the
+   * flags itself. A null argument stands for a flag that was not given.
+   */
+  public static CacheOptions of(
+      @Nullable String endpoint,
+      @Nullable Path directory,
+      @Nullable String user,
+      Duration timeout) {
+    CacheOptions options = new CacheOptions();
+    options.endpoint = endpoint;
+    options.directory = directory;
+    options.user = user;
+    options.timeout = timeout;
+    return options;
+  }
+
+  /** Sets the values of {@code --tls} and {@code --tls-ca}. */
+  public void useTls(boolean isRequested, @Nullable Path trusted) {
+    tls = isRequested;
+    authority = trusted;
+  }
+
   /** Returns the directory of the local cluster, or empty if an endpoint was specified. */
   public Optional<Path> localDirectory() {
     return explicitEndpoints().isPresent()

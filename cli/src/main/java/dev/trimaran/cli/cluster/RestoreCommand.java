@@ -1,16 +1,12 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.events.client.archive.ClusterBackup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,50 +60,12 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    ClusterDirectory cluster = directory.open();
-    if (!cluster.isRestoreUnfinished()) {
-      requireEmpty(cluster.path());
-    }
-    Layout layout =
-        new Layout(
-            nodes, "127.0.0.1", portBase, Layout.cachePort(portBase), Layout.eventsPort(portBase));
-    Path source = backup.toAbsolutePath().normalize();
-    cluster.beginRestore(source);
-    PortCheck.requireFree(layout, layout.members());
-    cluster.clearUnfinishedRestore();
-    Output printer = output.on(console);
-    Spawner spawner = new Spawner(cluster, layout, List.of("--restore-events", source.toString()));
-    printer.progress("restoring " + nodes + (nodes == 1 ? " node" : " nodes") + " ...");
-    ClusterRestore restore = new ClusterRestore(cluster, spawner::startTask);
-    if (Files.isDirectory(source.resolve("events"))) {
-      for (Layout.Member member : layout.members()) {
-        // Restore one node at a time, because each process locks the source store.
-        restore.run(List.of(member));
-      }
+    LocalRestore restore = new LocalRestore(directory.open(), backup, portBase, output.on(console));
+    if (ClusterBackup.existsIn(backup)) {
+      restore.everything(nodes, List.of(), List.of());
     } else {
-      restore.run(layout.members());
+      restore.events(nodes);
     }
-    cluster.write(layout, new Transport.Plaintext());
-    cluster.endRestore();
-    String start = "trimaran up " + cluster.dirOption();
-    printer.result(
-        Map.of("directory", cluster.path().toString(), "nodes", nodes, "start", start),
-        "restored " + nodes + (nodes == 1 ? " node" : " nodes") + "; start with: " + start);
     return ExitCode.OK.number();
-  }
-
-  private static void requireEmpty(Path path) throws IOException {
-    if (!Files.exists(path)) {
-      return;
-    }
-    try (var files = Files.list(path)) {
-      if (files.findAny().isPresent()) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
-            "NOT_EMPTY",
-            path + " is not empty; a backup can only be restored into a new cluster",
-            "choose another --dir");
-      }
-    }
   }
 }

@@ -48,6 +48,11 @@ public final class ConnectionOptions {
       description = "Timeout for each request, in seconds (default: 5).")
   Duration timeout = Duration.ofSeconds(5);
 
+  /** Returns the value of {@code --dir}, or null if the flag was not given. */
+  public @Nullable Path directory() {
+    return directory;
+  }
+
   /** Returns the {@code host:port} addresses to connect to. */
   public List<String> endpoints() {
     if (endpoints != null) {

@@ -7,10 +7,7 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.events.client.archive.Backup;
-import dev.trimaran.events.client.archive.BackupTransfer;
-import dev.trimaran.events.client.archive.BackupWriter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -31,7 +28,6 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class BackupCommand implements Callable<Integer> {
 
-  private static final long PART_BYTES = 256L << 20;
   private static final long PROGRESS_INTERVAL_NANOS = 1_000_000_000L;
 
   private final Console console;
@@ -57,10 +53,9 @@ final class BackupCommand implements Callable<Integer> {
     Output printer = output.on(console);
     try {
       Backup before = Backup.open(directory);
-      long position;
-      try (BackupWriter writer = before.write(PART_BYTES)) {
-        position = transfer(writer, printer);
-      }
+      long position =
+          new EventBackups(connection)
+              .update(before, (last, targetIndex) -> reportProgress(printer, last, targetIndex));
       Backup after = Backup.open(directory);
       Map<String, Object> data = new LinkedHashMap<>();
       data.put("directory", directory.toString());
@@ -80,35 +75,6 @@ final class BackupCommand implements Callable<Integer> {
       return ExitCode.OK.number();
     } catch (IOException e) {
       throw new CliError(ExitCode.FAILED, "NO_BACKUP", Failures.describe(e), "");
-    }
-  }
-
-  /**
-   * Copies the event store's Raft log into the backup. After a connection failure, the copy is
-   * resumed, provided that the failed attempt copied at least one entry.
-   */
-  private long transfer(BackupWriter writer, Output printer) throws IOException {
-    var transfer =
-        new BackupTransfer(
-            writer, (last, targetIndex) -> reportProgress(printer, last, targetIndex));
-    while (true) {
-      long before = writer.lastIndex();
-      try {
-        return connection.execute(client -> {
-          try {
-            return transfer.run(client::log);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
-      } catch (UncheckedIOException e) {
-        IOException cause = e.getCause();
-        throw cause == null ? new IOException(e) : cause;
-      } catch (CliError e) {
-        if (e.exit() != ExitCode.UNREACHABLE || writer.lastIndex() == before) {
-          throw e;
-        }
-      }
     }
   }
 

@@ -61,7 +61,7 @@ public final class EventOptions {
       description = "Directory of the local cluster to connect to (default: ./.trimaran).")
   @Nullable Path directory;
 
-  @Mixin final EventLogin login = new EventLogin();
+  @Mixin EventLogin login = new EventLogin();
 
   @Option(
       names = "--tls",
@@ -83,6 +83,34 @@ public final class EventOptions {
       defaultValue = "5",
       description = "Timeout for each request, in seconds (default: 5).")
   Duration timeout = Duration.ofSeconds(5);
+
+  /**
+   * Returns options for a subcommand that connects to several systems, and therefore declares the
+   * flags itself. A null argument stands for a flag that was not given.
+   */
+  public static EventOptions of(
+      @Nullable List<String> endpoints,
+      @Nullable Path directory,
+      EventLogin login,
+      Duration timeout) {
+    EventOptions options = new EventOptions();
+    options.endpoints = endpoints;
+    options.directory = directory;
+    options.login = login;
+    options.timeout = timeout;
+    return options;
+  }
+
+  /** Sets the values of {@code --tls} and {@code --tls-ca}. */
+  public void useTls(boolean isRequested, @Nullable Path trusted) {
+    tls = isRequested;
+    authority = trusted;
+  }
+
+  /** Returns whether the addresses come from a flag or from the environment. */
+  public boolean hasExplicitEndpoints() {
+    return endpoints != null || (directory == null && variable(ENDPOINTS_VARIABLE).isPresent());
+  }
 
   /**
    * Returns the directory of the selected local cluster, or empty if no local cluster is selected.

@@ -9,7 +9,6 @@ import dev.trimaran.events.client.subjects.ImportResp;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -83,19 +82,7 @@ final class KeysCommand implements Callable<Integer> {
   }
 
   private void write(Path path) throws IOException {
-    List<SubjectKey> exported =
-        connection.execute(client -> {
-          List<SubjectKey> all = new ArrayList<>();
-          client.exportKeys().forEachRemaining(all::add);
-          return all;
-        });
-    KeyFile file = new KeyFile(path);
-    if (!force) {
-      file.checkNothingIsLost(exported);
-    }
-    List<SubjectKey> keys = exported.stream().filter(key -> !key.getWrapped().isEmpty()).toList();
-    file.write(keys);
-    long subjects = keys.stream().map(SubjectKey::getSubject).distinct().count();
+    long subjects = new EventBackups(connection).exportKeys(path, force);
     output
         .on(console)
         .result(

@@ -6,7 +6,7 @@ import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.events.client.archive.Backup;
-import dev.trimaran.events.client.archive.BackupReader;
+import dev.trimaran.events.client.archive.ClusterBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -38,6 +38,13 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (ClusterBackup.existsIn(path)) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "BAD_BACKUP",
+          path + " is the backup of a whole cluster",
+          "check it with: trimaran backup --verify " + path);
+    }
     try {
       Backup backup = Backup.open(path);
       if (backup.isEmpty()) {
@@ -47,11 +54,7 @@ final class VerifyCommand implements Callable<Integer> {
             "there is no backup in " + path,
             "create one with: trimaran stream backup --to " + path);
       }
-      try (BackupReader reader = backup.read()) {
-        while (reader.next() != null) {
-          // The reader verifies each entry.
-        }
-      }
+      backup.verifyEntries();
       if (!backup.isComplete()) {
         throw new CliError(
             ExitCode.FAILED,

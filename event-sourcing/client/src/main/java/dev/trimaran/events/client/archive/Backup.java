@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +42,19 @@ public final class Backup {
    *     does not continue the previous part
    */
   public static Backup open(Path directory) throws IOException {
+    return open(directory, files(directory));
+  }
+
+  /** Opens the backup as it was when it had {@code count} parts. Later parts are not read. */
+  static Backup openFirst(Path directory, int count) throws IOException {
+    return open(
+        directory,
+        IntStream.rangeClosed(1, count).mapToObj(n -> directory.resolve(name(n))).toList());
+  }
+
+  private static Backup open(Path directory, List<Path> files) throws IOException {
     List<BackupPart> parts = new ArrayList<>();
-    for (Path file : files(directory)) {
+    for (Path file : files) {
       BackupPart part = BackupPart.open(file);
       BackupPart previous = parts.isEmpty() ? null : parts.getLast();
       long number = parts.size() + 1L;
@@ -141,6 +153,19 @@ public final class Backup {
   }
 
   /**
+   * Reads all entries and checks their checksums.
+   *
+   * @throws BadBackupException if the backup is corrupt
+   */
+  public void verifyEntries() throws IOException {
+    try (BackupReader reader = read()) {
+      while (reader.next() != null) {
+        // The reader verifies each entry.
+      }
+    }
+  }
+
+  /**
    * Opens a writer that continues the backup. Only one writer can be open at a time.
    *
    * @param partBytes the amount of entry data after which a part is completed and a new one is
@@ -149,15 +174,20 @@ public final class Backup {
    */
   public BackupWriter write(long partBytes) throws IOException {
     PrivateFiles.createDirectories(directory);
+    return new BackupWriter(directory, last(), partBytes, lock(directory, LOCK));
+  }
+
+  /** Locks the file {@code name} in a backup directory, until the returned channel is closed. */
+  static FileChannel lock(Path directory, String name) throws IOException {
     FileChannel lock =
         FileChannel.open(
-            directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (!tryLock(lock)) {
       lock.close();
       throw new BadBackupException(
           directory, "another backup is writing to it", "wait for that backup to finish");
     }
-    return new BackupWriter(directory, last(), partBytes, lock);
+    return lock;
   }
 
   private static boolean tryLock(FileChannel lock) throws IOException {

@@ -87,6 +87,7 @@ public final class BackupWriter implements AutoCloseable {
         return;
       }
       part = new PartWriter(directory, header(clusterId));
+      writing = part;
     }
     seal(part, true, nextPosition);
   }

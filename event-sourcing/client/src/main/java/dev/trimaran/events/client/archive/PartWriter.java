@@ -76,8 +76,10 @@ final class PartWriter implements AutoCloseable {
     return new BackupPart(file, length, header, footer, checksum);
   }
 
+  /** Abandons the part, and frees its disk space. */
   @Override
   public void close() throws IOException {
     channel.close();
+    Files.deleteIfExists(directory.resolve(TEMPORARY));
   }
 }

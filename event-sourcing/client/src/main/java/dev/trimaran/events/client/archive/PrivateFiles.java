@@ -1,18 +1,34 @@
 package dev.trimaran.events.client.archive;
 
 import dev.trimaran.base.file.Platform;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
 import java.util.Set;
 
 /** Creates files that only their owner can read, if the file system supports that. */
 public final class PrivateFiles {
+
+  /** The suffix of the file that {@link #replace} writes before it renames the file. */
+  static final String TEMPORARY_SUFFIX = ".new";
+
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  /** Produces the content of a file. */
+  @FunctionalInterface
+  public interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
 
   private PrivateFiles() {}
 
@@ -44,6 +60,25 @@ public final class PrivateFiles {
     if (parent != null) {
       syncDirectory(parent);
     }
+  }
+
+  /**
+   * Replaces a file atomically and durably. After a failure, the file has its old or new content.
+   */
+  public static void replace(Path file, Content content) throws IOException {
+    Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
+    try {
+      try (FileChannel channel = create(temporary)) {
+        var out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+        content.writeTo(out);
+        out.flush();
+        channel.force(true);
+      }
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
+    syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
   }
 
   /** Syncs a directory's entries to disk. Does nothing on Windows, which has no such call. */

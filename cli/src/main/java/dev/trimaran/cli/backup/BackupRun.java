@@ -1,0 +1,155 @@
+package dev.trimaran.cli.backup;
+
+import dev.trimaran.cli.cache.CacheOptions;
+import dev.trimaran.cli.connection.ConnectionOptions;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
+import dev.trimaran.cli.output.ByteSize;
+import dev.trimaran.cli.stream.EventBackups;
+import dev.trimaran.cli.stream.EventOptions;
+import dev.trimaran.events.client.archive.Backup;
+import dev.trimaran.events.client.archive.BackupManifest.Contents;
+import dev.trimaran.events.client.archive.BackupManifest.Store;
+import dev.trimaran.events.client.archive.BadBackupException;
+import dev.trimaran.events.client.archive.ClusterBackup;
+import dev.trimaran.events.client.archive.ClusterBackupWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/** One backup of a cluster into a directory. */
+final class BackupRun {
+
+  /** One step of the backup. */
+  private interface Step<T> {
+    T run() throws IOException, InterruptedException;
+  }
+
+  private final Sources sources;
+  private final Path directory;
+  private final Progress progress;
+  private boolean hasPrevious;
+
+  BackupRun(Sources sources, Path directory, Progress progress) {
+    this.sources = sources;
+    this.directory = directory;
+    this.progress = progress;
+  }
+
+  /**
+   * Takes the backup.
+   *
+   * @throws CliError if the backup failed; the previous backup in the directory is then still valid
+   */
+  ClusterBackup run() throws IOException, InterruptedException {
+    Instant started = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    try (ClusterBackupWriter writer =
+        step("opening " + directory, () -> ClusterBackupWriter.open(directory))) {
+      hasPrevious = writer.previous().isPresent();
+      writer.previous().ifPresent(this::requireSameSystems);
+      Contents contents =
+          new Contents(
+              step("copying the cache", () -> copyCache(writer)),
+              step("copying the key-value store", () -> copyStore(writer)),
+              step("copying the event log", () -> copyEvents(writer)));
+      return step(
+          "verifying the backup",
+          () ->
+              writer.finish(
+                  started, contents, bytes -> progress.update(() -> ByteSize.text(bytes))));
+    }
+  }
+
+  /** Keeps a forgotten option from replacing a backup with one that lacks a whole system. */
+  private void requireSameSystems(Contents previous) {
+    requireKept(previous.cacheKeys(), sources.cache(), "the cache", "add --cache");
+    requireKept(previous.store(), sources.store(), "the key-value store", "remove --no-store");
+    requireKept(
+        previous.eventPosition(), sources.events(), "the event store", "remove --no-events");
+  }
+
+  private void requireKept(Optional<?> before, Optional<?> now, String system, String remedy) {
+    if (before.isPresent() && now.isEmpty()) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "OTHER_BACKUP",
+          "the backup in " + directory + " includes " + system + ", but the new backup would not",
+          remedy + ", or choose another directory");
+    }
+  }
+
+  private Optional<Long> copyCache(ClusterBackupWriter writer) throws IOException {
+    CacheOptions cache = sources.cache().orElse(null);
+    return cache == null
+        ? Optional.empty()
+        : Optional.of(new CacheDownload(cache, progress).saveTo(writer.cacheFile()));
+  }
+
+  private Optional<Store> copyStore(ClusterBackupWriter writer)
+      throws IOException, InterruptedException {
+    ConnectionOptions connection = sources.store().orElse(null);
+    if (connection == null) {
+      return Optional.empty();
+    }
+    Store store = new StoreDownload(connection, progress).saveTo(writer.storeFile());
+    Store previous = writer.previous().flatMap(Contents::store).orElse(store);
+    // A cluster that was wiped and started again with the same flags has the same ID, but its
+    // revision has gone back. Its empty store must not replace the only copy of the old data.
+    if (previous.clusterId() != store.clusterId() || previous.revision() > store.revision()) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "OTHER_BACKUP",
+          directory
+              + " has the backup of another cluster, or of an earlier cluster at this address",
+          "start a new backup in an empty directory");
+    }
+    return Optional.of(store);
+  }
+
+  private Optional<Long> copyEvents(ClusterBackupWriter writer) throws IOException {
+    EventOptions events = sources.events().orElse(null);
+    if (events == null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new EventBackups(events)
+            .update(
+                Backup.open(writer.eventLog()),
+                (last, goal) -> progress.update(() -> last + " of " + goal + " entries")));
+  }
+
+  /** Runs a step, and adds to any error which step failed and what the directory now contains. */
+  private <T> T step(String name, Step<T> step) throws InterruptedException {
+    progress.begin(name);
+    try {
+      return step.run();
+    } catch (BadBackupException e) {
+      throw new CliError(ExitCode.FAILED, "BAD_BACKUP", Failures.describe(e), "");
+    } catch (IOException e) {
+      String hint = "check the free space and the permissions of " + directory + ", then try again";
+      throw failed(name, new CliError(ExitCode.FAILED, "NO_BACKUP", Failures.describe(e), hint));
+    } catch (CliError e) {
+      throw failed(name, e);
+    }
+  }
+
+  private CliError failed(String step, CliError cause) {
+    // A backup only reads, so the advice for a write with an unknown outcome does not apply.
+    boolean isIndefinite = cause.exit() == ExitCode.INDEFINITE;
+    String message =
+        cause
+            .message()
+            .replaceAll(
+                "(; |the outcome is unknown, so )a write may or may not have happened(: )?", "");
+    String hint = isIndefinite ? "check trimaran status, then try again" : cause.hint();
+    String previous = hasPrevious ? "the previous backup in " + directory + " is unchanged" : "";
+    return new CliError(
+        isIndefinite ? ExitCode.FAILED : cause.exit(),
+        isIndefinite ? "NO_BACKUP" : cause.code(),
+        "the backup failed while " + step + ": " + message,
+        hint.isEmpty() || previous.isEmpty() ? hint + previous : hint + "; " + previous);
+  }
+}

@@ -1,0 +1,120 @@
+package dev.trimaran.cli.backup;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.trimaran.cli.cache.CacheOptions;
+import dev.trimaran.cli.cache.RedisReply;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * Copies the cache with {@code SCAN} and {@code DUMP}, which see all nodes of a cluster through one
+ * connection. The copy includes every key that exists from its start to its end. Different keys may
+ * be from different moments.
+ */
+final class CacheDownload {
+
+  private static final String KEYS_PER_SCAN = "256";
+  private static final String FIRST_CURSOR = "0";
+
+  private final CacheOptions options;
+  private final Progress progress;
+  private long keys;
+
+  CacheDownload(CacheOptions options, Progress progress) {
+    this.options = options;
+    this.progress = progress;
+  }
+
+  /** Writes all databases and function libraries to a file, and returns the number of keys. */
+  long saveTo(Path file) throws IOException {
+    try (RdbWriter out = new RdbWriter(file)) {
+      options.execute(connection -> {
+        try {
+          copy(connection, out);
+          return keys;
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      });
+      out.finish();
+      return keys;
+    } catch (UncheckedIOException e) {
+      throw Objects.requireNonNull(e.getCause());
+    }
+  }
+
+  private void copy(Connection connection, RdbWriter out) throws IOException {
+    Object cluster = RedisReply.request(connection, "INFO", List.of("cluster"));
+    if (String.valueOf(cluster).contains("cluster_enabled:1")) {
+      throw new CliError(
+          ExitCode.USAGE,
+          "CLUSTER_PORT",
+          "this port serves Redis Cluster clients, and shows only the keys of one node",
+          "pass the cache's regular port, normally 6379, to --cache-endpoint");
+    }
+    connection.sendCommand(Command.FUNCTION, "DUMP");
+    out.addFunctions(connection.getBinaryBulkReply());
+    for (int database = 0; select(connection, database); database++) {
+      String cursor = FIRST_CURSOR;
+      do {
+        connection.sendCommand(Command.SCAN, cursor, "COUNT", KEYS_PER_SCAN);
+        List<?> reply = (List<?>) connection.getOne();
+        cursor = new String((byte[]) reply.get(0), US_ASCII);
+        copyKeys(connection, database, (List<?>) reply.get(1), out);
+        progress.update(() -> keys + " keys");
+      } while (!cursor.equals(FIRST_CURSOR));
+    }
+  }
+
+  /** Selects a database, and returns false if the cache has no database with that number. */
+  private static boolean select(Connection connection, int database) {
+    try {
+      connection.select(database);
+      return true;
+    } catch (JedisDataException e) {
+      if (String.valueOf(e.getMessage()).contains("out of range")) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Reads each value and its expiry time in one transaction. Otherwise a concurrent write could
+   * leave an old value in the backup with the TTL of a new one, or with no TTL at all.
+   */
+  private void copyKeys(Connection connection, int database, List<?> names, RdbWriter out)
+      throws IOException {
+    for (Object name : names) {
+      connection.sendCommand(Command.MULTI);
+      connection.sendCommand(Command.DUMP, (byte[]) name);
+      connection.sendCommand(Command.PEXPIRETIME, (byte[]) name);
+      connection.sendCommand(Command.EXEC);
+    }
+    for (Object name : names) {
+      for (int acknowledgments = 0; acknowledgments < 3; acknowledgments++) {
+        connection.getOne();
+      }
+      List<?> results = (List<?>) connection.getOne();
+      for (Object result : results) {
+        if (result instanceof JedisDataException failure) {
+          throw failure;
+        }
+      }
+      // DUMP returns null for a key that has been deleted since the scan.
+      if (results.get(0) instanceof byte[] payload) {
+        out.addKey(database, (byte[]) name, (Long) results.get(1), payload);
+        keys++;
+      }
+    }
+  }
+}

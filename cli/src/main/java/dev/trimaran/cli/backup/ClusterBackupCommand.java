@@ -1,0 +1,175 @@
+package dev.trimaran.cli.backup;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
+import dev.trimaran.cli.output.ByteSize;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.Output;
+import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.stream.EventBackups;
+import dev.trimaran.events.client.archive.BackupManifest;
+import dev.trimaran.events.client.archive.ClusterBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code trimaran backup}. */
+@Command(
+    name = "backup",
+    description = {
+      "Backs up a running cluster, or verifies a backup.",
+      "The backup includes the key-value store and the event store, and optionally the cache. It"
+          + " replaces an earlier backup in the same directory only once it is complete, and copies"
+          + " only the events that the earlier backup lacks."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran backup --to ./backup",
+      "  trimaran backup --to ./backup --cache --keys-to subjects.keys",
+      "  trimaran backup --verify ./backup"
+    },
+    mixinStandardHelpOptions = true)
+public final class ClusterBackupCommand implements Callable<Integer> {
+
+  private final Console console;
+
+  @Option(
+      names = "--to",
+      paramLabel = "DIRECTORY",
+      description = "Directory to write the backup to.")
+  @Nullable Path to;
+
+  @Option(
+      names = "--verify",
+      paramLabel = "DIRECTORY",
+      description = "Check the backup in this directory instead of taking one. Needs no cluster.")
+  @Nullable Path verify;
+
+  @Option(
+      names = "--keys-to",
+      paramLabel = "FILE",
+      description =
+          "Also export the keys that encrypt personal data to this file, which must be outside the"
+              + " backup.")
+  @Nullable Path keysTo;
+
+  @Mixin private final Sources sources = new Sources();
+  @Mixin private final OutputOptions output = new OutputOptions();
+
+  private final Map<String, Object> data = new LinkedHashMap<>();
+  private final List<String> lines = new ArrayList<>();
+
+  public ClusterBackupCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Output printer = output.on(console);
+    try (Progress progress = new Progress(printer)) {
+      if (to != null && verify == null) {
+        backUp(to, progress);
+      } else if (verify != null && to == null && keysTo == null) {
+        verify(verify, progress);
+      } else {
+        throw Sources.usage(
+            "either --to or --verify is needed, and --keys-to goes only with --to",
+            "take a backup with --to DIRECTORY, or check one with --verify DIRECTORY");
+      }
+    }
+    printer.result(data, out -> lines.forEach(out::println));
+    return ExitCode.OK.number();
+  }
+
+  private void backUp(Path directory, Progress progress) throws IOException, InterruptedException {
+    sources.check();
+    if (keysTo != null) {
+      checkKeyFile(keysTo, directory);
+    }
+    describe(directory, new BackupRun(sources, directory, progress).run(), "complete");
+    if (keysTo != null) {
+      progress.begin("exporting the encryption keys");
+      long subjects = exportKeys(keysTo, directory);
+      data.put("keys", Map.of("file", keysTo.toString(), "subjects", subjects));
+      lines.add(keysTo + " has the keys of " + subjects + " subjects; delete any earlier exports");
+    }
+  }
+
+  private void checkKeyFile(Path file, Path directory) {
+    if (sources.events().isEmpty()) {
+      throw Sources.usage("--keys-to needs the event store", "remove --keys-to or --no-events");
+    }
+    if (file.toAbsolutePath().normalize().startsWith(directory.toAbsolutePath().normalize())) {
+      throw Sources.usage(
+          "--keys-to must be outside the backup; otherwise old copies of the backup would keep"
+              + " erased personal data readable",
+          "choose a file outside " + directory);
+    }
+  }
+
+  private long exportKeys(Path file, Path directory) {
+    String prefix = "the backup in " + directory + " is complete, but the keys were not exported: ";
+    try {
+      return new EventBackups(sources.events().orElseThrow()).exportKeys(file, false);
+    } catch (IOException e) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "BAD_FILE",
+          prefix + Failures.describe(e),
+          "export them with: trimaran stream keys --to FILE");
+    } catch (CliError e) {
+      throw new CliError(e.exit(), e.code(), prefix + e.message(), e.hint());
+    }
+  }
+
+  private void verify(Path directory, Progress progress) {
+    if (!ClusterBackup.existsIn(directory)) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "NO_BACKUP",
+          directory
+              + (Files.exists(directory) ? " is not a backup of a cluster" : " does not exist"),
+          "pass a directory written by trimaran backup; check a backup of the event store alone"
+              + " with trimaran stream verify");
+    }
+    progress.begin("verifying the backup");
+    try {
+      ClusterBackup backup = ClusterBackup.open(directory);
+      long total = backup.bytes();
+      backup.verify(bytes -> progress.updateBytes(bytes, total));
+      describe(directory, backup, "valid");
+    } catch (IOException e) {
+      throw new CliError(ExitCode.FAILED, "BAD_BACKUP", Failures.describe(e), "");
+    }
+  }
+
+  private void describe(Path directory, ClusterBackup backup, String state) throws IOException {
+    BackupManifest manifest = backup.manifest();
+    long bytes = backup.bytes();
+    data.put("directory", directory.toString());
+    data.put("started", manifest.started().toString());
+    data.put("bytes", bytes);
+    lines.add(
+        "%s: %s has everything that was acknowledged before %s (%s)"
+            .formatted(state, directory, manifest.started(), ByteSize.text(bytes)));
+    manifest.contents().cacheKeys().ifPresent(keys -> add("cache", "keys", keys));
+    manifest.contents().store().ifPresent(store -> add("store", "revision", store.revision()));
+    manifest.contents().eventPosition().ifPresent(position -> add("events", "position", position));
+  }
+
+  private void add(String system, String measure, long value) {
+    data.put(system, Map.of(measure, value));
+    lines.add("  %-7s %-9s %s".formatted(system, measure, value));
+  }
+}

@@ -1,0 +1,135 @@
+package dev.trimaran.cli.backup;
+
+import com.google.protobuf.ByteString;
+import dev.trimaran.cli.connection.ConnectionOptions;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.events.client.archive.BackupManifest;
+import dev.trimaran.events.client.archive.ClusterBackup;
+import dev.trimaran.events.client.archive.PrivateFiles;
+import dev.trimaran.raft.client.KvException;
+import dev.trimaran.raft.client.etcd.KVGrpc;
+import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
+import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.raft.client.etcd.ResponseHeader;
+import dev.trimaran.raft.client.etcd.SnapshotRequest;
+import dev.trimaran.raft.client.etcd.SnapshotResponse;
+import io.grpc.CallOptions;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.ClientCalls;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Downloads a snapshot of the key-value store from the first node that can provide one. */
+final class StoreDownload {
+
+  /** The minimum time to wait for each message. A node sorts its versions before it sends any. */
+  private static final Duration MIN_STALL_TIMEOUT = Duration.ofMinutes(1);
+
+  private static final RangeRequest ANY_READ =
+      RangeRequest.newBuilder()
+          .setKey(ByteString.copyFromUtf8("backup"))
+          .setCountOnly(true)
+          .build();
+
+  private final ConnectionOptions connection;
+  private final Progress progress;
+
+  StoreDownload(ConnectionOptions connection, Progress progress) {
+    this.connection = connection;
+    this.progress = progress;
+  }
+
+  /** Writes the snapshot to a file, verifies its checksum and syncs the file. */
+  BackupManifest.Store saveTo(Path file) throws IOException, InterruptedException {
+    Status reason = Status.UNAVAILABLE;
+    KvException failure = KvException.of(reason, true);
+    for (String address : connection.endpoints()) {
+      ManagedChannel channel =
+          Grpc.newChannelBuilder("dns:///" + address, new Transport.Plaintext().credentials())
+              .build();
+      try {
+        return download(channel, file);
+      } catch (StatusException | StatusRuntimeException e) {
+        Status status = Status.fromThrowable(e);
+        KvException next = KvException.of(status, true);
+        // The answer of a running node explains more than a refused connection to another node.
+        if (reason.getDescription() == null || next.kind() != KvException.Kind.UNREACHABLE) {
+          reason = status;
+          failure = next;
+        }
+      } finally {
+        channel.shutdownNow();
+      }
+    }
+    if (String.valueOf(reason.getDescription()).contains("snapshot is not supported")) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "OLD_RELEASE",
+          "the nodes run a release that cannot send a snapshot of the key-value store",
+          "upgrade at least one node, or back up the other systems with --no-store");
+    }
+    throw connection.error(failure);
+  }
+
+  private BackupManifest.Store download(ManagedChannel channel, Path file)
+      throws IOException, InterruptedException, StatusException {
+    // A node sends its local state even without a quorum. After a linearizable read on the same
+    // node, that state includes every write that was acknowledged before the backup began.
+    ResponseHeader header =
+        KVGrpc.newBlockingStub(channel)
+            .withDeadlineAfter(connection.timeout().toMillis(), TimeUnit.MILLISECONDS)
+            .range(ANY_READ)
+            .getHeader();
+    BlockingClientCall<?, SnapshotResponse> call =
+        ClientCalls.blockingV2ServerStreamingCall(
+            channel,
+            MaintenanceGrpc.getSnapshotMethod(),
+            CallOptions.DEFAULT,
+            SnapshotRequest.getDefaultInstance());
+    long revision = header.getRevision();
+    MessageDigest digest = ClusterBackup.sha256();
+    ByteString last = ByteString.EMPTY;
+    try (FileChannel out = PrivateFiles.create(file)) {
+      for (var chunk = next(call); chunk != null; chunk = next(call)) {
+        digest.update(last.asReadOnlyByteBuffer()); // The last message is the checksum itself.
+        last = chunk.getBlob();
+        last.writeTo(Channels.newOutputStream(out));
+        revision = Math.max(revision, chunk.getHeader().getRevision());
+        progress.updateBytes(out.position(), out.position() + chunk.getRemainingBytes());
+      }
+      if (!last.equals(ByteString.copyFrom(digest.digest()))) {
+        throw Status.DATA_LOSS
+            .withDescription("the snapshot does not match its checksum")
+            .asException();
+      }
+      out.force(true);
+    }
+    return new BackupManifest.Store(header.getClusterId(), revision);
+  }
+
+  private @Nullable SnapshotResponse next(BlockingClientCall<?, SnapshotResponse> call)
+      throws InterruptedException, StatusException {
+    try {
+      long timeoutMs = Math.max(MIN_STALL_TIMEOUT.toMillis(), connection.timeout().toMillis());
+      return call.read(timeoutMs, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      throw Status.DEADLINE_EXCEEDED
+          .withDescription("the node stopped sending the snapshot")
+          .asException();
+    }
+  }
+}

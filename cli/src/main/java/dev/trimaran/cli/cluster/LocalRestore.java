@@ -1,0 +1,119 @@
+package dev.trimaran.cli.cluster;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Output;
+import dev.trimaran.cli.transport.Transport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Creates a local cluster from a backup. The cluster is left stopped. */
+final class LocalRestore {
+
+  /** The prefix of the server's output lines that report what was not restored. */
+  private static final String NOTE = "note: ";
+
+  private final ClusterDirectory cluster;
+  private final Path backup;
+  private final int portBase;
+  private final Output printer;
+
+  LocalRestore(ClusterDirectory cluster, Path backup, int portBase, Output printer) {
+    this.cluster = cluster;
+    this.backup = backup.toAbsolutePath().normalize();
+    this.portBase = portBase;
+    this.printer = printer;
+  }
+
+  /** Restores the same event log on each of the nodes. */
+  void events(int nodes) throws IOException, InterruptedException {
+    Layout layout = begin(nodes);
+    Spawner spawner = new Spawner(cluster, layout, List.of("--restore-events", backup.toString()));
+    String count = nodes + (nodes == 1 ? " node" : " nodes");
+    printer.progress("restoring " + count + " ...");
+    ClusterRestore restore = new ClusterRestore(cluster, spawner::startTask);
+    if (Files.isDirectory(backup.resolve("events"))) {
+      for (Layout.Member member : layout.members()) {
+        // Restore one node at a time, because each process locks the source store.
+        restore.run(List.of(member));
+      }
+    } else {
+      restore.run(layout.members());
+    }
+    finish(layout, count, "");
+  }
+
+  /**
+   * Restores all systems on one node. The other nodes join it when the cluster is first started.
+   *
+   * @param nodes the size to suggest for that start
+   * @param restoreFlags the server flags that control the restore
+   * @param serverFlags the server flags that the cluster must also be started with
+   */
+  void everything(int nodes, List<String> restoreFlags, List<String> serverFlags)
+      throws IOException, InterruptedException {
+    if (!Files.exists(backup)) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "NO_BACKUP",
+          backup + " does not exist",
+          "pass a directory written by trimaran backup, or an etcd snapshot");
+    }
+    Layout layout = begin(1);
+    List<String> flags = new ArrayList<>(List.of("--restore", backup.toString()));
+    flags.addAll(restoreFlags);
+    flags.addAll(serverFlags);
+    Layout.Member first = layout.member(1);
+    int earlierLines =
+        Files.exists(cluster.log(first)) ? Files.readAllLines(cluster.log(first)).size() : 0;
+    printer.progress("restoring " + backup + " ...");
+    new ClusterRestore(cluster, new Spawner(cluster, layout, flags)::startTask).run(List.of(first));
+    Files.readAllLines(cluster.log(first)).stream()
+        .skip(earlierLines)
+        .filter(line -> line.startsWith(NOTE))
+        .forEach(printer::note);
+    String passed = serverFlags.isEmpty() ? "" : " -- " + String.join(" ", serverFlags);
+    finish(layout, first.name(), " --nodes " + nodes + passed);
+  }
+
+  private Layout begin(int nodes) throws IOException {
+    if (!cluster.isRestoreUnfinished()) {
+      requireEmpty(cluster.path());
+    }
+    Layout layout =
+        new Layout(
+            nodes, "127.0.0.1", portBase, Layout.cachePort(portBase), Layout.eventsPort(portBase));
+    cluster.beginRestore(backup);
+    PortCheck.requireFree(layout, layout.members());
+    cluster.clearUnfinishedRestore();
+    return layout;
+  }
+
+  private void finish(Layout layout, String restored, String upFlags) throws IOException {
+    cluster.write(layout, new Transport.Plaintext());
+    cluster.endRestore();
+    String start = "trimaran up " + cluster.dirOption() + upFlags;
+    printer.result(
+        Map.of("directory", cluster.path().toString(), "nodes", layout.nodes(), "start", start),
+        "restored " + restored + "; start with: " + start);
+  }
+
+  private static void requireEmpty(Path path) throws IOException {
+    if (!Files.exists(path)) {
+      return;
+    }
+    try (var files = Files.list(path)) {
+      if (files.findAny().isPresent()) {
+        throw new CliError(
+            ExitCode.NOT_FOUND,
+            "NOT_EMPTY",
+            path + " is not empty; a backup can only be restored into a new cluster",
+            "choose another --dir");
+      }
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.trimaran.cli.cluster;
+
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.OutputOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trimaran restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Creates a local cluster from a backup or from an etcd snapshot.",
+      "The restored cluster has one node. Start it with trimaran up --nodes 3, which adds the other"
+          + " nodes. To restore a server that is not part of a local cluster, use trimaran server"
+          + " --restore BACKUP."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran restore ./backup --dir ./restored --port-base 12379",
+      "  trimaran restore etcd-snapshot.db --bump-revision 0"
+    },
+    mixinStandardHelpOptions = true)
+public final class RestoreClusterCommand implements Callable<Integer> {
+
+  private static final int SUGGESTED_NODES = 3;
+
+  private final Console console;
+
+  @Mixin private final DirectoryOption directory = new DirectoryOption();
+  @Mixin private final OutputOptions output = new OutputOptions();
+
+  @Parameters(
+      index = "0",
+      paramLabel = "BACKUP",
+      description = "Directory written by trimaran backup, or a snapshot file of etcd or Trimaran.")
+  Path backup = Path.of("");
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "SERVER_FLAG",
+      description =
+          "Flags to pass to the restoring node, such as --events-master-key-file. Put them after"
+              + " --. See trimaran server --help.")
+  List<String> serverFlags = List.of();
+
+  @Option(
+      names = "--port-base",
+      paramLabel = "P",
+      defaultValue = "2379",
+      description =
+          "Port on which node 1 serves the key-value store. All other ports are derived from it"
+              + " (default: 2379).")
+  int portBase = Layout.DEFAULT_PORT_BASE;
+
+  @Option(
+      names = "--bump-revision",
+      paramLabel = "N",
+      description =
+          "Raise the key-value store's revision by this amount and discard its history (default:"
+              + " 1000000000). 0 keeps the revision and the history.")
+  @Nullable Long revisionBump;
+
+  @Option(
+      names = "--restore-keys",
+      paramLabel = "FILE",
+      description = "Also restore the encryption keys that trimaran backup --keys-to exported.")
+  @Nullable Path keys;
+
+  @Option(
+      names = "--restore-without-auth",
+      description =
+          "Restore an etcd snapshot that has authentication enabled, although every client will"
+              + " have full access to its keys.")
+  boolean withoutAuth;
+
+  public RestoreClusterCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Spawner.requireFlags(serverFlags, "name one backup, and put server flags after --");
+    List<String> flags = new ArrayList<>();
+    if (revisionBump != null) {
+      flags.add("--bump-revision=" + revisionBump);
+    }
+    if (keys != null) {
+      flags.add("--restore-keys=" + keys);
+    }
+    if (withoutAuth) {
+      flags.add("--restore-without-auth");
+    }
+    new LocalRestore(directory.open(), backup, portBase, output.on(console))
+        .everything(SUGGESTED_NODES, flags, serverFlags);
+    return ExitCode.OK.number();
+  }
+}
