@@ -12,15 +12,13 @@ import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.Usage;
 import dev.trimaran.server.dashboard.TraceViewer;
 import dev.trimaran.server.logging.Logging;
-import dev.trimaran.server.node.EventRestore;
+import dev.trimaran.server.node.EtcdDirectory;
 import dev.trimaran.server.node.KvServer;
 import dev.trimaran.server.node.StartupProbes;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,9 +33,6 @@ public final class Main {
 
   private static final int EXIT_FAILURE = 1;
   private static final int EXIT_USAGE = 2;
-
-  /** The flag that creates the data directory from an event store backup and then exits. */
-  private static final String RESTORE_FLAG = "--restore-events";
 
   /**
    * The flag that marks a start from the container image. The image's entry point passes this flag
@@ -115,19 +110,11 @@ public final class Main {
     boolean print = arguments.contains("--print-config");
     List<String> flags = new ArrayList<>(arguments);
     flags.removeIf(word -> word.equals("--print-config"));
-    int restore = dialect == Dialect.TRIMARAN ? flags.indexOf(RESTORE_FLAG) : -1;
-    Path backup = null;
-    if (restore >= 0) {
-      if (restore + 1 == flags.size()) {
-        err.println(dialect.command() + ": flag " + RESTORE_FLAG + " needs a directory");
-        return EXIT_USAGE;
-      }
-      backup = Path.of(flags.get(restore + 1));
-      flags.subList(restore, restore + 2).clear();
-    }
+    Optional<RestoreMode> restore;
     ResolvedSettings resolution;
     ServerConfig config;
     try {
+      restore = RestoreMode.extract(dialect, flags);
       if (flags.indexOf(IMAGE_FLAG) == 0) {
         ImageSettings image = ImageSettings.of(flags.subList(1, flags.size()), System.getenv());
         dialect = image.dialect();
@@ -147,9 +134,14 @@ public final class Main {
       out.print(resolution.describe());
       return 0;
     }
-    if (backup != null) {
+    if (restore.isPresent()) {
       startLogging(config);
-      return restore(config, backup, out, err);
+      return restore.get().run(config, out, err) ? 0 : EXIT_FAILURE;
+    }
+    Optional<String> objection = EtcdDirectory.objection(config.member().dataDir());
+    if (objection.isPresent()) {
+      err.println(dialect.command() + ": " + objection.get());
+      return EXIT_FAILURE;
     }
     // Open the probe endpoints first, even before logging starts, so that /livez responds as early
     // as possible.
@@ -162,21 +154,5 @@ public final class Main {
   private static void startLogging(ServerConfig config) {
     Logging.setNodeName(config.member().name());
     Logging.setLevelAndFormat(config.log().level(), config.log().json());
-  }
-
-  private static int restore(ServerConfig config, Path backup, PrintStream out, PrintStream err) {
-    try {
-      long position = EventRestore.run(config, backup);
-      out.printf(
-          Locale.ROOT,
-          "restored: %s has all events up to position %d; now start the server without %s%n",
-          config.member().dataDir(),
-          position,
-          RESTORE_FLAG);
-      return 0;
-    } catch (IOException e) {
-      err.println("trimaran: nothing was restored: " + e.getMessage());
-      return EXIT_FAILURE;
-    }
   }
 }

@@ -34,26 +34,33 @@ public final class EventRestore {
     DataDirectory.requireRestorable(directory);
     try (RestoreSource from = RestoreSource.open(source)) {
       DataDirectory.beginRestore(directory);
-      long position = load(config, from);
-      if (!from.endsAt(position)) {
-        throw new IOException(
-            String.format(
-                Locale.ROOT,
-                "the restored log ends at position %d, which differs from the position at which the"
-                    + " backup was taken",
-                position));
+      long position;
+      try (RaftHost host = RaftHost.openForRestore(config, Instruments.NONE)) {
+        position = load(host, config, from);
       }
       DataDirectory.endRestore(directory);
       return position;
     }
   }
 
-  private static long load(ServerConfig config, RestoreSource source) throws IOException {
-    try (RaftHost host = RaftHost.openForRestore(config, Instruments.NONE)) {
-      EventNodeConfig node = EventNodeConfig.of(host.nodeConfig(), config.events().limits());
-      return EventNode.importLog(host.world(), node, source).join();
+  /** Writes the event log and its index, and returns the position that the next event will get. */
+  static long load(RaftHost host, ServerConfig config, RestoreSource source) throws IOException {
+    EventNodeConfig node =
+        EventNodeConfig.of(host.nodeConfig(HostedGroups.EVENTS), config.events().limits());
+    long position;
+    try {
+      position = EventNode.importLog(host.world(), node, source).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
     }
+    if (!source.endsAt(position)) {
+      throw new IOException(
+          String.format(
+              Locale.ROOT,
+              "the restored log ends at position %d, which differs from the position at which the"
+                  + " backup was taken",
+              position));
+    }
+    return position;
   }
 }

@@ -128,7 +128,7 @@ public final class KvServer implements AutoCloseable {
    * of the heap. A store that outgrew the heap would crash all nodes at the same time, because they
    * store the same data.
    */
-  private static long quotaBytes(ServerConfig config) {
+  static long quotaBytes(ServerConfig config) {
     long heap = Runtime.getRuntime().maxMemory();
     long heapShare =
         heap / (config.roles().size() == 1 ? HEAP_DIVISOR_ALONE : HEAP_DIVISOR_WITH_OTHER_ROLES);

@@ -4,6 +4,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.events.client.archive.ArchivedEntry;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupReader;
+import dev.trimaran.events.client.archive.ClusterBackup;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.raft.core.model.Entry;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source of the log entries for restoring an event store. The source is either a backup or the
@@ -28,7 +30,6 @@ final class RestoreSource implements EntrySource, Closeable {
 
   private static final int PAGE_BYTES = 4 << 20;
   private static final int PAGE_ENTRIES = 4096;
-  private static final long UNKNOWN = -1;
 
   /**
    * The name of a subdirectory that exists in an event store's data directory, but never in a
@@ -38,15 +39,25 @@ final class RestoreSource implements EntrySource, Closeable {
 
   private final EntrySource entries;
   private final Closeable files;
-  private final long nextPosition;
 
-  private RestoreSource(EntrySource entries, Closeable files, long nextPosition) {
+  /** The backup, or null for an embedded store, whose log is verified only as it is read. */
+  private final @Nullable Backup backup;
+
+  private final RestoreProgress progress;
+
+  private RestoreSource(EntrySource entries, Closeable files, @Nullable Backup backup) {
     this.entries = entries;
     this.files = files;
-    this.nextPosition = nextPosition;
+    this.backup = backup;
+    this.progress =
+        new RestoreProgress("restoring the event log", backup == null ? 0 : backup.lastIndex());
   }
 
   static RestoreSource open(Path source) throws IOException {
+    if (ClusterBackup.existsIn(source)) {
+      throw new IOException(
+          source + " is the backup of a whole cluster; restore it with --restore, on one node");
+    }
     return Files.isDirectory(source.resolve(INDEX_DIRECTORY)) ? embedded(source) : backup(source);
   }
 
@@ -57,7 +68,7 @@ final class RestoreSource implements EntrySource, Closeable {
     FileDisk disk = FileDisk.open(source, "restore");
     try {
       EntrySource log = RaftGroups.exportLog(disk, EventNodeConfig.of(singleNode).raft());
-      return new RestoreSource(log, disk, UNKNOWN);
+      return new RestoreSource(log, disk, null);
     } catch (WrongDirectoryException e) {
       disk.close();
       throw new IOException(
@@ -82,8 +93,19 @@ final class RestoreSource implements EntrySource, Closeable {
               + source
               + " is incomplete; run trimaran stream backup again to resume it");
     }
+    return of(backup);
+  }
+
+  static RestoreSource of(Backup backup) {
     BackupReader reader = backup.read();
-    return new RestoreSource(() -> page(reader), reader::close, backup.nextPosition());
+    return new RestoreSource(() -> page(reader), reader::close, backup);
+  }
+
+  /** Checks all entries of a backup in advance. */
+  void verify() throws IOException {
+    if (backup != null) {
+      backup.verifyEntries();
+    }
   }
 
   private static List<Entry> page(BackupReader reader) throws IOException {
@@ -103,7 +125,11 @@ final class RestoreSource implements EntrySource, Closeable {
 
   @Override
   public List<Entry> next() throws IOException {
-    return entries.next();
+    List<Entry> page = entries.next();
+    if (!page.isEmpty()) {
+      progress.update(page.getLast().index());
+    }
+    return page;
   }
 
   /**
@@ -111,7 +137,7 @@ final class RestoreSource implements EntrySource, Closeable {
    * the source did not record a position.
    */
   boolean endsAt(long position) {
-    return nextPosition == UNKNOWN || nextPosition == position;
+    return backup == null || backup.nextPosition() == position;
   }
 
   @Override

@@ -87,7 +87,8 @@ public final class Vault implements AutoCloseable {
     return !disk.list(String.format(Locale.ROOT, "group-%016x/wal", GROUP)).isEmpty();
   }
 
-  static RaftNodeConfig config(RaftNodeConfig base) {
+  /** Returns the configuration of the key store's Raft group. */
+  public static RaftNodeConfig config(RaftNodeConfig base) {
     NodeLimits limits = base.limits();
     return base.withGroup(GROUP)
         .withRetention(Retention.COMPACT)
