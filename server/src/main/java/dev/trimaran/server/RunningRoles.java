@@ -7,6 +7,7 @@ import dev.trimaran.server.dashboard.Dashboard;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
 import dev.trimaran.server.node.KvServer;
+import dev.trimaran.server.node.MemberPort;
 import dev.trimaran.server.node.RaftHost;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -26,6 +27,7 @@ final class RunningRoles implements AutoCloseable {
   private @Nullable RaftHost host;
   private @Nullable EventServer events;
   private @Nullable KvServer store;
+  private @Nullable MemberPort memberPort;
 
   private CompletableFuture<Void> membershipEnded = new CompletableFuture<>();
 
@@ -87,6 +89,9 @@ final class RunningRoles implements AutoCloseable {
     }
     if (config.roles().contains(Role.KV)) {
       store = KvServer.start(opened, config, List.copyOf(metrics), checks);
+    }
+    if (store == null && events == null && config.client().isListenGiven()) {
+      memberPort = MemberPort.open(opened, config);
     }
   }
 
@@ -190,6 +195,9 @@ final class RunningRoles implements AutoCloseable {
     }
     if (cache != null) {
       cache.leave();
+    }
+    if (memberPort != null) {
+      memberPort.close();
     }
     if (events != null) {
       events.close();

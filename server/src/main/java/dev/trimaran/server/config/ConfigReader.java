@@ -269,7 +269,8 @@ public final class ConfigReader {
             Math.min(
                 parser.number(Setting.CLIENT_MAX_CONCURRENT_STREAMS, 1, 0xffff_ffffL),
                 Integer.MAX_VALUE),
-        progressInterval());
+        progressInterval(),
+        settings.isGiven(Setting.CLIENT_LISTEN));
   }
 
   /**

@@ -194,6 +194,7 @@ public record ServerConfig(
    * @param maxTxnOps the maximum number of operations in a transaction
    * @param maxConcurrentStreams the maximum number of concurrent calls on one connection
    * @param progressInterval the interval between progress notifications for an idle watch
+   * @param isListenGiven whether the user has set {@code listen}
    */
   public record Client(
       List<HostPort> listen,
@@ -202,7 +203,8 @@ public record ServerConfig(
       int maxRequestBytes,
       int maxTxnOps,
       int maxConcurrentStreams,
-      Duration progressInterval) {
+      Duration progressInterval,
+      boolean isListenGiven) {
 
     public Client {
       listen = List.copyOf(listen);

@@ -106,7 +106,10 @@ public final class KvMetrics {
         "etcd_server_is_leader",
         "Whether this node is the leader, 1 or 0.",
         s -> s.node().view().role() == Role.LEADER ? 1 : 0);
-    gauge("etcd_server_is_learner", "Whether this node is a learner, 1 or 0.", _ -> 0);
+    gauge(
+        "etcd_server_is_learner",
+        "Whether this node is a learner, 1 or 0.",
+        s -> s.api().members().isLearner() ? 1 : 0);
     counter(
         "etcd_server_leader_changes_seen",
         "Leader changes observed.",

@@ -150,6 +150,7 @@ public final class CacheServer implements AutoCloseable {
               isOnlyRole);
       if (host != null) {
         host.members().addGate(server::waitsFor);
+        host.memberService().onLost(server::declareLost);
       }
       return server;
     } catch (IOException | RuntimeException e) {

@@ -88,7 +88,7 @@ public final class KvServer implements AutoCloseable {
             new KvApiConfig(
                 topology.clusterId(),
                 topology.self(),
-                topology.members(),
+                host.members(),
                 ETCD_VERSION,
                 apiLimits(config),
                 config.store().retention()));
@@ -96,6 +96,8 @@ public final class KvServer implements AutoCloseable {
     KvMetrics metrics =
         new KvMetrics(new KvMetrics.Sources(node, machine.reader(), api, quotaBytes), ETCD_VERSION);
     List<ServerServiceDefinition> services = new ArrayList<>(api.services());
+    host.memberService().useClientUrls(id -> api.members().published(id).getClientURLsList());
+    services.add(host.memberService().bindService());
     services.add(grpcHealth.getHealthService().bindService());
     GrpcMetrics calls = new GrpcMetrics(services);
     Exposition exposition =
@@ -213,7 +215,7 @@ public final class KvServer implements AutoCloseable {
    * until the cluster has a leader.
    */
   public CompletableFuture<Void> publish() {
-    return api.membership()
+    return api.members()
         .publish(
             node,
             Member.newBuilder()

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -75,11 +76,15 @@ public final class RaftHost implements AutoCloseable {
   /** The member list's runtime, or null if the host was opened for a restore. */
   private @Nullable Membership members;
 
+  private final Set<ServerConfig.Role> roles;
+  private @Nullable MemberService memberService;
+
   private RaftHost(
       NodeIdentity identity, RealWorld world, ServerConfig config, Instruments instruments)
       throws IOException {
     this.world = world;
     this.raft = config.raft();
+    this.roles = config.roles();
     this.keeper = new IdentityKeeper(config.member().dataDir(), identity);
     this.topology = new Topology(keeper::identity, config);
     World real = world.world();
@@ -248,6 +253,15 @@ public final class RaftHost implements AutoCloseable {
   public Membership members() {
     return Objects.requireNonNull(
         members, "a host that was opened for a restore has no member list");
+  }
+
+  /** Returns the gRPC member service, which the ports of all roles share. */
+  synchronized MemberService memberService() {
+    if (memberService == null) {
+      var listings = new MemberListings(members(), topology.clusterId(), topology.self(), roles);
+      memberService = new MemberService(members(), listings);
+    }
+    return memberService;
   }
 
   /**

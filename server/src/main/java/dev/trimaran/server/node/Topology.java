@@ -1,12 +1,10 @@
 package dev.trimaran.server.node;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.server.config.MemberSpec;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeIdentity;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** The cluster according to the latest member list that this node knows. Thread-safe. */
@@ -39,20 +37,5 @@ final class Topology {
     return id.equals(current.self())
         ? current.name()
         : current.list().member(id).map(ClusterMember::label).orElseGet(id::toString);
-  }
-
-  /**
-   * Returns the IDs and peer URLs of all members. The names are omitted, because each member
-   * publishes its own name after it starts.
-   */
-  List<Member> members() {
-    return identity.get().list().active().stream()
-        .map(member ->
-            Member.newBuilder()
-                .setID(member.id().value())
-                .addAllPeerURLs(
-                    member.addresses().stream().map(one -> "http://" + one).sorted().toList())
-                .build())
-        .toList();
   }
 }

@@ -40,7 +40,7 @@ public final class RunningCluster implements AutoCloseable {
     try {
       cluster.findPorts(nodes);
       for (int node = 0; node < nodes; node++) {
-        cluster.processes.add(cluster.launch(node, List.of(flags)));
+        cluster.processes.add(cluster.launch(node, "new", List.of(flags)));
       }
       for (int node = 0; node < nodes; node++) {
         cluster.awaitHealth(node);
@@ -58,7 +58,7 @@ public final class RunningCluster implements AutoCloseable {
     peerPorts.addAll(ports.subList(nodes, 2 * nodes));
   }
 
-  private Process launch(int node, List<String> flags) throws IOException {
+  private Process launch(int node, String state, List<String> flags) throws IOException {
     List<String> peers = new ArrayList<>();
     for (int i = 0; i < peerPorts.size(); i++) {
       peers.add(name(i) + "=http://127.0.0.1:" + peerPorts.get(i));
@@ -71,12 +71,24 @@ public final class RunningCluster implements AutoCloseable {
     line.addAll(List.of("--listen-client-urls", client, "--advertise-client-urls", client));
     line.addAll(List.of("--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer));
     line.addAll(List.of("--initial-cluster", String.join(",", peers)));
-    line.addAll(List.of("--initial-cluster-token", "test", "--initial-cluster-state", "new"));
+    line.addAll(List.of("--initial-cluster-token", "test", "--initial-cluster-state", state));
     line.addAll(flags);
     return new ProcessBuilder(line)
         .redirectErrorStream(true)
         .redirectOutput(log(node).toFile())
         .start();
+  }
+
+  /** Picks the ports of a further node, and returns its peer URL. */
+  public String reserveNode() throws IOException {
+    findPorts(1);
+    return "http://127.0.0.1:" + peerPorts.getLast();
+  }
+
+  /** Starts the reserved node with the flags that {@code etcdctl member add} prints. */
+  public void joinReservedNode() throws IOException {
+    processes.add(launch(processes.size(), "existing", List.of()));
+    awaitHealth(processes.size() - 1);
   }
 
   private static String name(int node) {

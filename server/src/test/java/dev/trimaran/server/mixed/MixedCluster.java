@@ -37,6 +37,9 @@ final class MixedCluster implements AutoCloseable {
 
   static final List<Integer> NODES = List.of(1, 2, 3);
 
+  /** The node that joins after the upgrade. */
+  static final int JOINER = 4;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long POLL_MS = 100;
   private static final String JVM_FLAGS = "-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
@@ -58,7 +61,7 @@ final class MixedCluster implements AutoCloseable {
   private final Path directory;
   private final String earlierLauncher;
   private final boolean hasCache;
-  private final List<Integer> ports = FreePorts.pick(NODES.size() * Port.values().length);
+  private final List<Integer> ports = FreePorts.pick(JOINER * Port.values().length);
   private final Map<Integer, Process> processes = new TreeMap<>();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -111,6 +114,24 @@ final class MixedCluster implements AutoCloseable {
     return java;
   }
 
+  /** Starts a node that is not running with this build, and waits until all nodes are ready. */
+  void startUpgraded(int node) throws Exception {
+    start(node, thisBuild());
+    awaitReady();
+  }
+
+  void startJoiner() throws IOException {
+    start(JOINER, thisBuild());
+  }
+
+  /** Waits for a node to exit by itself, as it does once it has been removed. */
+  void awaitRemoval(int node) throws Exception {
+    Process process = requireNonNull(processes.get(node));
+    assertThat(process.waitFor(TIMEOUT)).as("n%s exits%s", node, logs()).isTrue();
+    assertThat(process.exitValue()).isZero();
+    processes.remove(node);
+  }
+
   void downgrade(int node) throws Exception {
     restart(node, List.of(earlierLauncher));
   }
@@ -152,8 +173,10 @@ final class MixedCluster implements AutoCloseable {
     flags.add("--listen-peer=" + address(node, Port.PEER));
     flags.add("--events-listen=" + address(node, Port.EVENTS));
     flags.add(
-        "--initial-cluster=n1=%s,n2=%s,n3=%s"
-            .formatted(address(1, Port.PEER), address(2, Port.PEER), address(3, Port.PEER)));
+        node == JOINER
+            ? "--join=" + address(1, Port.PEER)
+            : "--initial-cluster=n1=%s,n2=%s,n3=%s"
+                .formatted(address(1, Port.PEER), address(2, Port.PEER), address(3, Port.PEER)));
     flags.add("--election-timeout-ms=2000"); // Leaders change only when the test says so.
     flags.add("--snapshot-count=20"); // Each release gets to read the other's snapshots.
     if (hasCache) {
@@ -201,10 +224,14 @@ final class MixedCluster implements AutoCloseable {
     }
   }
 
+  private List<Integer> startedNodes() {
+    return Files.exists(log(JOINER)) ? List.of(1, 2, 3, JOINER) : NODES;
+  }
+
   /** The last lines of each node's log. */
   private String logs() throws IOException {
     StringBuilder text = new StringBuilder();
-    for (int node : NODES) {
+    for (int node : startedNodes()) {
       List<String> lines = Files.readAllLines(log(node));
       text.append("\n--- n").append(node).append('\n');
       text.append(String.join("\n", lines.subList(Math.max(0, lines.size() - 12), lines.size())));
@@ -215,7 +242,7 @@ final class MixedCluster implements AutoCloseable {
   /** What the nodes have logged as errors, such as a record that they could not read. */
   List<String> errors() throws IOException {
     List<String> errors = new ArrayList<>();
-    for (int node : NODES) {
+    for (int node : startedNodes()) {
       Files.readAllLines(log(node)).stream()
           .filter(line -> line.contains(" ERROR ") || line.contains("cannot use"))
           .forEach(line -> errors.add("n" + node + ": " + line));

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rolling upgrade that stops before the last node, and is then rolled back. */
+/**
+ * A rolling upgrade that stops before the last node and is rolled back. The upgrade is then
+ * completed, and a member is replaced.
+ */
 @Tag("long")
 @Timeout(600)
 class MixedReleaseIT {
@@ -47,6 +50,7 @@ class MixedReleaseIT {
   private void upgradeAndRollBack(MixedCluster cluster) throws Exception {
     features.addAll(KeyValueFeatures.ALL);
     features.addAll(EventFeatures.ALL);
+    features.addAll(MemberFeatures.ALL);
     try (cluster) {
       cluster.start();
       cluster.upgrade(1);
@@ -60,6 +64,12 @@ class MixedReleaseIT {
       cluster.stop(2); // Old nodes now lead the subjects' keys and the cache's table too.
       cluster.awaitReady();
       verify(cluster, 1, "after the rollback");
+      cluster.startUpgraded(2);
+      cluster.upgrade(1);
+      cluster.upgrade(3);
+      MemberFeatures.replaceThirdNode(cluster);
+      checks.keySet().removeIf(title -> title.startsWith(MemberFeatures.ALL.getFirst().title()));
+      verify(cluster, MixedCluster.JOINER, "at the new member");
       assertThat(cluster.errors()).as("errors in the nodes' logs").isEmpty();
     } catch (AssertionError | Exception e) {
       failures.add(new AssertionError("the cluster: " + e, e));

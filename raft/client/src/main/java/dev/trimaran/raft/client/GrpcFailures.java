@@ -17,6 +17,12 @@ final class GrpcFailures {
   private static final Set<String> NOT_EXECUTED_MESSAGES =
       Set.of("etcdserver: no leader", "etcdserver: not capable");
 
+  /**
+   * The error of a learner, which another endpoint does not share. Its status code differs between
+   * etcd's releases.
+   */
+  private static final String LEARNER_MESSAGE = "etcdserver: rpc not supported for learner";
+
   private GrpcFailures() {}
 
   /**
@@ -25,6 +31,9 @@ final class GrpcFailures {
    * @param idempotent whether the call is read-only or idempotent
    */
   static KvException of(Status status, boolean idempotent) {
+    if (LEARNER_MESSAGE.equals(status.getDescription())) {
+      return new KvException(KvException.Kind.UNAVAILABLE, status, true);
+    }
     return switch (status.getCode()) {
       case INVALID_ARGUMENT,
           NOT_FOUND,

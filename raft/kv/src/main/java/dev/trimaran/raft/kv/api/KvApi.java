@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,7 @@ public final class KvApi implements AutoCloseable {
   private static final long TICK_MS = 200;
 
   private final List<ServerServiceDefinition> definitions;
-  private final MemberList membership;
+  private final EtcdMembers members;
   private final WatchService watches;
   private final WatchHub hub;
   private final ScheduledExecutorService timer =
@@ -40,9 +41,10 @@ public final class KvApi implements AutoCloseable {
       RaftNode node, KvMachine machine, Clock clock, Randomness randomness, KvApiConfig config) {
     ApiLimits limits = config.limits();
     Headers headers = new Headers(config.clusterId(), config.self(), node);
+    members = new EtcdMembers(config.membership(), config.self(), machine.reader());
     ServiceContext services =
-        new ServiceContext(node, machine.reader(), headers, new Proposer(node, limits), limits);
-    membership = new MemberList(config.members(), machine.reader());
+        new ServiceContext(
+            node, machine.reader(), headers, new Proposer(node, limits), limits, members);
     hub = machine.watches();
     WatchCatchUp catchUp = new WatchCatchUp(hub);
     hub.onCatchUpWanted(catchUp::wake);
@@ -59,17 +61,23 @@ public final class KvApi implements AutoCloseable {
     LeaseService leaseService = new LeaseService(services, leases, quota, leader, randomness);
     LocalClient store = new LocalClient(kv, leaseService);
     BlockingCall.Starter calls = new BlockingCall.Starter(hub, leader);
+    LearnerGuard learner = new LearnerGuard(members);
+    ReplyMemory replies = new ReplyMemory(ApiLimits.maxPendingReplyBytes());
     definitions =
-        List.of(
-            ServerInterceptors.intercept(
-                kv, guard, new ReplyMemory(ApiLimits.maxPendingReplyBytes())),
-            ServerInterceptors.intercept(watches, guard),
-            ServerInterceptors.intercept(leaseService, guard),
-            ServerInterceptors.intercept(new ClusterService(services, membership), guard),
-            ServerInterceptors.intercept(new MaintenanceService(services, config.version()), guard),
-            ServerInterceptors.intercept(new AuthService(services), guard),
-            ServerInterceptors.intercept(new LockService(store, calls), guard),
-            ServerInterceptors.intercept(new ElectionService(store, calls), guard));
+        Stream.of(
+                kv,
+                watches,
+                leaseService,
+                new ClusterService(services, config.membership()),
+                new MaintenanceService(services, config.version()),
+                new AuthService(services),
+                new LockService(store, calls),
+                new ElectionService(store, calls))
+            .map(service ->
+                service == kv
+                    ? ServerInterceptors.intercept(service, guard, replies, learner)
+                    : ServerInterceptors.intercept(service, guard, learner))
+            .toList();
     scheduleEvery(TICK_MS, leases::tick);
     scheduleEvery(TICK_MS, physicalCompaction::tick);
     scheduleEvery(TICK_MS, quota::tick);
@@ -113,8 +121,8 @@ public final class KvApi implements AutoCloseable {
   /**
    * Returns the cluster members, with the names and addresses that they have recorded in the store.
    */
-  public MemberList membership() {
-    return membership;
+  public EtcdMembers members() {
+    return members;
   }
 
   /** Returns the number of open watch streams. */

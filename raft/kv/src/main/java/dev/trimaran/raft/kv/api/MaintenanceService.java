@@ -55,7 +55,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             .setRaftIndex(view.committed())
             .setRaftTerm(view.term())
             .setRaftAppliedIndex(services.node().applied())
-            .setIsLearner(view.configuration().learners().contains(view.self()));
+            .setIsLearner(services.members().isLearner());
     if (leader == null) {
       response.addErrors(KvError.NO_LEADER.text());
     }

@@ -13,9 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param headers the builder of response headers
  * @param proposals the helper that proposes commands to the Raft log
  * @param limits the request and storage limits
+ * @param members the members of the cluster
  */
 record ServiceContext(
-    RaftNode node, KvReader reader, Headers headers, Proposer proposals, ApiLimits limits) {
+    RaftNode node,
+    KvReader reader,
+    Headers headers,
+    Proposer proposals,
+    ApiLimits limits,
+    EtcdMembers members) {
 
   /**
    * Returns {@link KvError#CORRUPT} if the CORRUPT alarm is active, and null otherwise. Callers

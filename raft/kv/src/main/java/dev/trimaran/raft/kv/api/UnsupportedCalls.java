@@ -6,9 +6,6 @@ final class UnsupportedCalls {
   static final String AUTH =
       "trimaran: users, roles and passwords are not supported: every client has full access, so"
           + " allow only trusted clients to reach this port";
-  static final String MEMBERS =
-      "trimaran: cluster members cannot be added, removed or changed: they are fixed by"
-          + " --initial-cluster at the first start";
 
   private UnsupportedCalls() {}
 }

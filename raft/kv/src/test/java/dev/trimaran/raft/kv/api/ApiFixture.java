@@ -2,7 +2,6 @@ package dev.trimaran.raft.kv.api;
 
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.kv.machine.KvMachine;
 import io.grpc.ManagedChannel;
@@ -14,7 +13,6 @@ import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.api.Assertions;
@@ -29,6 +27,7 @@ final class ApiFixture implements AutoCloseable {
   private final AtomicLong offset = new AtomicLong();
   final KvMachine machine;
   final LocalNode node;
+  final LocalMembership membership = new LocalMembership();
   final KvApi api;
   final ManagedChannel channel;
   private final Server server;
@@ -50,10 +49,6 @@ final class ApiFixture implements AutoCloseable {
         };
     ApiLimits api =
         new ApiLimits(1_572_864, 128, limits.quotaBytes(), Duration.ofSeconds(1), NOTICES);
-    List<Member> members =
-        List.of(
-            Member.newBuilder().setID(0x52).addPeerURLs("http://127.0.0.1:2").build(),
-            Member.newBuilder().setID(0x51).addPeerURLs("http://127.0.0.1:1").build());
     this.api =
         new KvApi(
             node,
@@ -61,7 +56,7 @@ final class ApiFixture implements AutoCloseable {
             clock,
             new SeededRandomness(1),
             new KvApiConfig(
-                99, LocalNode.SELF, members, "3.4.23", api, new HistoryRetention.All()));
+                99, LocalNode.SELF, membership, "3.4.23", api, new HistoryRetention.All()));
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
             .directExecutor()

@@ -62,7 +62,8 @@ class SnapshotDownloadsTest {
             fixture.machine.reader(),
             new Headers(1, LocalNode.SELF, fixture.node),
             new Proposer(fixture.node, limits),
-            limits),
+            limits,
+            fixture.api.members()),
         stallTimeout);
   }
 

@@ -1,0 +1,109 @@
+package dev.trimaran.server.node;
+
+import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.client.members.MemberChange;
+import dev.trimaran.raft.client.members.MemberListing;
+import dev.trimaran.raft.client.members.MemberState;
+import dev.trimaran.raft.node.Membership;
+import dev.trimaran.raft.node.model.ClusterMember;
+import dev.trimaran.raft.node.model.ClusterMember.State;
+import dev.trimaran.raft.node.model.MemberList;
+import dev.trimaran.raft.node.model.MemberStatus;
+import dev.trimaran.server.config.ServerConfig.Role;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the member list to the messages of the gRPC member service. */
+final class MemberListings {
+
+  /** The earliest release that reports to the member list. */
+  private static final String REPORTING_RELEASE = "0.3.0";
+
+  private final Membership membership;
+  private final MemberListing header;
+  private volatile LongFunction<List<String>> clientUrls = _ -> List.of();
+
+  /** The latest request for the members' progress, which concurrent callers share. */
+  private @Nullable CompletableFuture<List<MemberStatus>> progress;
+
+  MemberListings(Membership membership, long clusterId, NodeId self, Set<Role> roles) {
+    this.membership = membership;
+    this.header =
+        MemberListing.newBuilder()
+            .setClusterId(clusterId)
+            .setResponder(self.value())
+            .addAllRoles(
+                roles.stream().sorted().map(role -> role.name().toLowerCase(Locale.ROOT)).toList())
+            .build();
+  }
+
+  void useClientUrls(LongFunction<List<String>> byMemberId) {
+    clientUrls = byMemberId;
+  }
+
+  List<String> clientUrls(ClusterMember member) {
+    return clientUrls.apply(member.id().value());
+  }
+
+  /**
+   * Asks the members for their progress, which takes an election timeout if one of them is down.
+   */
+  CompletableFuture<MemberListing> withProgress(boolean includeRemoved) {
+    return progress().thenApply(statuses -> listing(membership.list(), statuses, includeRemoved));
+  }
+
+  private synchronized CompletableFuture<List<MemberStatus>> progress() {
+    if (progress == null || progress.isDone()) {
+      progress = membership.status();
+    }
+    return progress;
+  }
+
+  /** Returns the reply to a change. It has no progress, because a new member may not be running. */
+  MemberChange afterChange(NodeId changed) {
+    MemberListing listing = listing(membership.list(), List.of(), true);
+    MemberChange.Builder change = MemberChange.newBuilder().setListing(listing);
+    listing.getMembersList().stream()
+        .filter(member -> member.getId() == changed.value())
+        .forEach(change::setMember);
+    return change.build();
+  }
+
+  private MemberListing listing(
+      MemberList list, List<MemberStatus> statuses, boolean includeRemoved) {
+    MemberListing.Builder listing = header.toBuilder().setVersion(list.version());
+    for (ClusterMember member : list.members()) {
+      if (member.state() == State.REMOVED && !includeRemoved) {
+        continue;
+      }
+      MemberStatus status =
+          statuses.stream()
+              .filter(each -> each.member().id().equals(member.id()))
+              .findFirst()
+              .orElseGet(() -> new MemberStatus(member, false, "", Map.of()));
+      // The list may have moved on while the members were being asked.
+      String waitsFor = status.member().state() == member.state() ? status.waitsFor() : "";
+      NodeId replaces = member.replaces();
+      listing
+          .addMembersBuilder()
+          .setId(member.id().value())
+          .setName(member.name())
+          .addAllPeerUrls(member.addresses().stream().map(address -> "http://" + address).toList())
+          .addAllClientUrls(clientUrls(member))
+          .setState(MemberState.valueOf(member.state().name()))
+          .setWaitsFor(waitsFor)
+          .setSettled(
+              list.isSettled()
+                  && (member.state() != State.LEARNER || waitsFor.equals(MemberStatus.PROMOTION)))
+          .setReachable(status.reachable() || member.id().value() == header.getResponder())
+          .setRelease(member.hasStarted() ? REPORTING_RELEASE : "")
+          .setReplaces(replaces == null ? 0 : replaces.value());
+    }
+    return listing.build();
+  }
+}
