@@ -11,6 +11,7 @@ import dev.trimaran.cli.cluster.UpCommand;
 import dev.trimaran.cli.completion.CompletionCommand;
 import dev.trimaran.cli.demo.DemoCommand;
 import dev.trimaran.cli.kv.KvSubcommands;
+import dev.trimaran.cli.member.MemberSubcommands;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
@@ -20,8 +21,6 @@ import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
 import dev.trimaran.cli.projection.ProjectionSubcommands;
 import dev.trimaran.cli.ring.RingSubcommands;
-import dev.trimaran.cli.status.MemberCommand;
-import dev.trimaran.cli.status.MemberListCommand;
 import dev.trimaran.cli.status.StatusCommand;
 import dev.trimaran.cli.stream.StreamSubcommands;
 import dev.trimaran.cli.stream.SubscriptionSubcommands;
@@ -64,10 +63,7 @@ final class Cli {
             StreamSubcommands.of(console),
             SubscriptionSubcommands.of(console),
             ProjectionSubcommands.of(console),
-            new Subcommand(
-                "member",
-                MemberCommand::new,
-                List.of(Subcommand.leaf("list", () -> new MemberListCommand(console)))),
+            MemberSubcommands.of(console),
             Subcommand.leaf(
                 "completion", () -> new CompletionCommand(console, this::withAllSubcommands)),
             Subcommand.leaf("version", () -> new VersionCommand(console)));

@@ -157,19 +157,19 @@ class CliTest {
   void anotherLayoutIsRefused() throws IOException {
     Files.writeString(
         temporary.resolve("cluster.properties"), "nodes=3\nhost=127.0.0.1\nport-base=2379\n");
-    assertThat(run("up", "--nodes", "5", "--dir", temporary.toString())).isEqualTo(4);
-    assertThat(err()).contains("already contains a cluster with --nodes 3");
+    assertThat(run("up", "--port-base", "3379", "--dir", temporary.toString())).isEqualTo(4);
+    assertThat(err()).contains("already contains a cluster with --port-base 2379");
   }
 
   @Test
   void aLayoutOfANewerFormatIsRefusedAndStays() throws IOException {
     Path file = temporary.resolve("cluster.properties");
-    String newer = "\uFEFFformat=3\r\nnodes=3\r\nport-base=2379\r\n";
+    String newer = "\uFEFFformat=4\r\nnodes=3\r\nport-base=2379\r\n";
     Files.writeString(file, newer);
     for (String verb : new String[] {"up", "ps", "down", "kv get k"}) {
       assertThat(run((verb + " --dir " + temporary).split(" "))).isEqualTo(1);
     }
-    assertThat(err()).contains("has format 3, but this release reads formats up to 2");
+    assertThat(err()).contains("has format 4, but this release reads formats up to 3");
     assertThat(file).hasContent(newer);
   }
 

@@ -19,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,11 +39,13 @@ import java.util.stream.Stream;
  *   D/cluster.properties   the layout: number of nodes, address and TCP ports
  *   D/cache-secret         secret that authenticates cache nodes; readable only by its owner
  *   D/unfinished-restore   path of the backup being restored; deleted when the restore completes
+ *   D/server-flags         flags after -- at the last start of all nodes; new nodes inherit them
  *   D/chaos                server flags, one per line; exists only if fault injection is enabled
  *   D/n1/timer             pid and start time of the process that ends a kill or pause fault
  *   D/n1/process           pid and start time of the node; exists while the node should run
  *   D/n1/server.log        the node's output
  *   D/n1/data/             the node's data directory
+ *   D/n1/removed           exists if trimaran member or up has removed the node from the cluster
  *   D/n4/leaving           exists if the node is leaving the cache cluster
  * </pre>
  */
@@ -56,10 +60,20 @@ final class ClusterDirectory {
    */
   private static final int RING_FORMAT_VERSION = 2;
 
+  /**
+   * Format version of cluster.properties once the members differ from the founding nodes. Older
+   * releases reject this version, because they would start the founding nodes.
+   */
+  private static final int MEMBERS_FORMAT_VERSION = 3;
+
+  private static final FileAttribute<?> OWNER_ONLY =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
   private static final int SECRET_BYTES = 32;
   private static final int MAX_DELETE_ATTEMPTS = 100;
   private static final String FORMAT = "format";
   private static final String NODES = "nodes";
+  private static final String MEMBERS = "members";
   private static final String HOST = "host";
   private static final String PORT_BASE = "port-base";
   private static final String CACHE_PORT = "cache-port";
@@ -138,6 +152,21 @@ final class ClusterDirectory {
     }
   }
 
+  /** Returns the flags after {@code --} with which the cluster was last started. */
+  List<String> serverFlags() throws IOException {
+    Path file = path.resolve("server-flags");
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  }
+
+  /** Saves the server flags. Only the owner can read them, because they may contain passwords. */
+  void setServerFlags(List<String> flags) throws IOException {
+    Path file = path.resolve("server-flags");
+    Files.deleteIfExists(file);
+    if (!flags.isEmpty()) {
+      Files.write(Files.createFile(file, OWNER_ONLY), flags);
+    }
+  }
+
   /** Returns the layout of the cluster, or empty if the directory contains no cluster. */
   Optional<Layout> layout() {
     if (!Files.isRegularFile(layoutFile())) {
@@ -151,28 +180,70 @@ final class ClusterDirectory {
             number(properties, PORT_BASE),
             properties.containsKey(CACHE_PORT) ? number(properties, CACHE_PORT) : 0,
             properties.containsKey(EVENTS_PORT) ? number(properties, EVENTS_PORT) : 0);
+    List<Integer> members =
+        properties.containsKey(MEMBERS)
+            ? nodeNumbers(properties, MEMBERS, 1)
+            : new ArrayList<>(layout.raftNodes());
+    members.removeIf(number -> isGone(layout.member(number)));
+    Layout current = layout.withRaftNodes(members);
     return Optional.of(
-        properties.containsKey(VNODES) ? layout.with(ring(properties, layout)) : layout);
+        properties.containsKey(VNODES) ? current.with(ring(properties, current)) : current);
   }
 
   private Layout.Ring ring(Properties properties, Layout layout) {
-    List<Integer> added = new ArrayList<>();
-    for (String text : properties.getProperty(ADDED, "").split(",", -1)) {
+    List<Integer> added = nodeNumbers(properties, ADDED, layout.nodes() + 1);
+    added.removeIf(number -> hasLeft(layout.member(number)));
+    return new Layout.Ring(number(properties, VNODES), number(properties, CLUSTER_PORT), added);
+  }
+
+  private List<Integer> nodeNumbers(Properties properties, String key, int min) {
+    List<Integer> numbers = new ArrayList<>();
+    for (String text : properties.getProperty(key, "").split(",", -1)) {
       int number = text.strip().matches("\\d{1,2}") ? Integer.parseInt(text.strip()) : 0;
-      if (number > layout.nodes() && number <= Layout.MAX_TOTAL_NODES) {
-        added.add(number);
+      if (number >= min && number <= Layout.MAX_TOTAL_NODES) {
+        numbers.add(number);
       } else if (!text.isBlank()) {
         throw badFile(
             layoutFile()
                 + " has '"
                 + text
                 + "' in "
-                + ADDED
+                + key
                 + ", which is not the number of an added node");
       }
     }
-    added.removeIf(number -> hasLeft(layout.member(number)));
-    return new Layout.Ring(number(properties, VNODES), number(properties, CLUSTER_PORT), added);
+    return numbers;
+  }
+
+  /**
+   * Returns whether a node has been removed from the Raft groups. A running node records its
+   * removal in its data directory, no matter which client removed it. The CLI records the removal
+   * of a node that was not running.
+   */
+  boolean isRemoved(Member member) {
+    return Files.exists(home(member).resolve("removed"))
+        || Files.exists(data(member).resolve("member").resolve("removed"));
+  }
+
+  /** Returns whether a node has been removed and has exited. Until then, down must stop it. */
+  private boolean isGone(Member member) {
+    return isRemoved(member) && process(member).running().isEmpty();
+  }
+
+  void setRemoved(Member member) throws IOException {
+    Files.createDirectories(home(member));
+    Files.write(home(member).resolve("removed"), new byte[0]);
+  }
+
+  /** Returns whether a new node can take this node's name, ports and directory. */
+  boolean isVacant(Member member) {
+    return !Files.exists(data(member)) && process(member).running().isEmpty();
+  }
+
+  /** Deletes the marks that an earlier node with the same name has left. */
+  void resetMarks(Member member) throws IOException {
+    Files.deleteIfExists(home(member).resolve("removed"));
+    setLeaving(member, false);
   }
 
   /**
@@ -206,12 +277,7 @@ final class ClusterDirectory {
     if (!Files.exists(secretFile())) {
       byte[] secret = new byte[SECRET_BYTES];
       new SecureRandom().nextBytes(secret);
-      Path temporary =
-          Files.createTempFile(
-              path,
-              "cache-secret",
-              ".new",
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Path temporary = Files.createTempFile(path, "cache-secret", ".new", OWNER_ONLY);
       Files.writeString(
           temporary, HexFormat.of().formatHex(secret) + "\n", StandardOpenOption.SYNC);
       Files.move(temporary, secretFile(), StandardCopyOption.ATOMIC_MOVE);
@@ -261,7 +327,7 @@ final class ClusterDirectory {
       throw badFile(layoutFile() + " cannot be read: " + e.getMessage());
     }
     int format = properties.containsKey(FORMAT) ? number(properties, FORMAT) : FORMAT_VERSION;
-    if (format > RING_FORMAT_VERSION) {
+    if (format > MEMBERS_FORMAT_VERSION) {
       throw new CliError(
           ExitCode.FAILED,
           "NEWER_CLUSTER",
@@ -269,7 +335,7 @@ final class ClusterDirectory {
               + " has format "
               + format
               + ", but this release reads formats up to "
-              + RING_FORMAT_VERSION
+              + MEMBERS_FORMAT_VERSION
               + ": the cluster was created by a newer release",
           "use that release or a later one; do not edit the file");
     }
@@ -376,6 +442,19 @@ final class ClusterDirectory {
     Files.deleteIfExists(secretFile());
   }
 
+  /** Like {@link #requireLayout}, but also fails if no member of the cluster is local. */
+  Layout requireMembers() {
+    Layout layout = requireLayout();
+    if (layout.raftNodes().isEmpty()) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "NO_CLUSTER",
+          "all nodes in " + path + " have been removed from their cluster",
+          "connect to the remaining members with --endpoints, or choose another --dir");
+    }
+    return layout;
+  }
+
   /** Returns the layout, or throws an error that explains how to create a cluster. */
   Layout requireLayout() {
     return layout()
@@ -389,8 +468,12 @@ final class ClusterDirectory {
 
   void write(Layout layout, Transport events) throws IOException {
     Properties properties = new Properties();
-    properties.setProperty(
-        FORMAT, Integer.toString(layout.hasRing() ? RING_FORMAT_VERSION : FORMAT_VERSION));
+    int format = layout.hasRing() ? RING_FORMAT_VERSION : FORMAT_VERSION;
+    if (layout.hasChangedMembers()) {
+      format = MEMBERS_FORMAT_VERSION;
+      properties.setProperty(MEMBERS, joined(layout.raftNodes()));
+    }
+    properties.setProperty(FORMAT, Integer.toString(format));
     properties.setProperty(NODES, Integer.toString(layout.nodes()));
     properties.setProperty(HOST, layout.host());
     properties.setProperty(PORT_BASE, Integer.toString(layout.portBase()));
@@ -400,8 +483,7 @@ final class ClusterDirectory {
       Layout.Ring ring = layout.ring();
       properties.setProperty(VNODES, Integer.toString(ring.vnodes()));
       properties.setProperty(CLUSTER_PORT, Integer.toString(ring.clusterPort()));
-      properties.setProperty(
-          ADDED, String.join(",", ring.added().stream().map(String::valueOf).toList()));
+      properties.setProperty(ADDED, joined(ring.added()));
     }
     if (events instanceof Transport.CustomTls(Path authority)) {
       properties.setProperty(EVENTS_AUTHORITY, authority.toAbsolutePath().normalize().toString());
@@ -416,6 +498,20 @@ final class ClusterDirectory {
         layoutFile(),
         StandardCopyOption.ATOMIC_MOVE,
         StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private static String joined(List<Integer> numbers) {
+    return String.join(",", numbers.stream().map(String::valueOf).toList());
+  }
+
+  /** Like {@link #member}, but also finds a node that has left the cluster and its log behind. */
+  Member memberWithLog(String name) {
+    Layout layout = requireLayout();
+    return IntStream.rangeClosed(1, Layout.MAX_TOTAL_NODES)
+        .mapToObj(layout::member)
+        .filter(member -> member.name().equals(name) && Files.exists(log(member)))
+        .findFirst()
+        .orElseGet(() -> member(name));
   }
 
   /** Returns the member with the given name, or throws an error that lists the valid names. */

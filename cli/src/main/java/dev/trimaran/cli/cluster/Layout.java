@@ -12,18 +12,29 @@ import java.util.stream.Stream;
  * The layout of a local cluster: its nodes, their address and their TCP ports. Each port of node
  * {@code i} is the corresponding port of node 1 plus {@code 10 * (i - 1)}.
  *
- * @param nodes the initial number of nodes, from 1 to {@link #MAX_NODES}
+ * @param nodes the number of founding nodes, from 1 to {@link #MAX_NODES}. Their numbers are never
+ *     reused, because {@code --initial-cluster} keeps naming them
  * @param host the address that all nodes listen on
  * @param portBase the client port of node 1; its peer port is one higher
  * @param cachePort the cache port of node 1, or 0 if there is no cache
  * @param eventsPort the event store port of node 1, or 0 if there is no event store
  * @param ring the cache cluster, or {@link Ring#NONE} if only node 1 serves the cache
+ * @param raftNodes the numbers of the nodes that are currently members of the Raft groups
  */
-record Layout(int nodes, String host, int portBase, int cachePort, int eventsPort, Ring ring) {
+record Layout(
+    int nodes,
+    String host,
+    int portBase,
+    int cachePort,
+    int eventsPort,
+    Ring ring,
+    List<Integer> raftNodes) {
 
   static final int MAX_NODES = 9;
 
-  /** Maximum number of nodes, including nodes started by {@code ring add}. */
+  /**
+   * Maximum number of nodes, including nodes that joined later or that {@code ring add} started.
+   */
   static final int MAX_TOTAL_NODES = 16;
 
   static final int PORT_STRIDE = 10;
@@ -67,12 +78,12 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   }
 
   Layout {
-    if (nodes < 1 || nodes > MAX_NODES) {
-      throw usage("--nodes is " + nodes + ", but a local cluster has 1 to 9 nodes", "--nodes 3");
-    }
-    int all = ring.added().isEmpty() ? nodes : ring.added().getLast();
+    requireNodeCount(nodes);
+    raftNodes = raftNodes.stream().distinct().sorted().toList();
+    int lastRaftNode = Math.max(nodes, raftNodes.isEmpty() ? 0 : raftNodes.getLast());
+    int all = Math.max(lastRaftNode, ring.added().isEmpty() ? 0 : ring.added().getLast());
     if (eventsPort != 0) {
-      requirePorts("--events-port", eventsPort, PORT_STRIDE * (nodes - 1));
+      requirePorts("--events-port", eventsPort, PORT_STRIDE * (lastRaftNode - 1));
     }
     if (cachePort != 0) {
       requirePorts("--cache-port", cachePort, 0);
@@ -84,9 +95,25 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     }
   }
 
+  /** Creates the layout of a cluster whose members are its founding nodes. */
+  Layout(int nodes, String host, int portBase, int cachePort, int eventsPort, Ring ring) {
+    this(nodes, host, portBase, cachePort, eventsPort, ring, foundingNumbers(nodes));
+  }
+
   /** Creates a layout without a cache cluster. */
   Layout(int nodes, String host, int portBase, int cachePort, int eventsPort) {
     this(nodes, host, portBase, cachePort, eventsPort, Ring.NONE);
+  }
+
+  static void requireNodeCount(int nodes) {
+    if (nodes < 1 || nodes > MAX_NODES) {
+      throw usage("--nodes is " + nodes + ", but a local cluster has 1 to 9 nodes", "--nodes 3");
+    }
+  }
+
+  private static List<Integer> foundingNumbers(int nodes) {
+    requireNodeCount(nodes);
+    return IntStream.rangeClosed(1, nodes).boxed().toList();
   }
 
   private static void requirePorts(String flag, int first, int span) {
@@ -153,36 +180,54 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     return ring.vnodes() != 0;
   }
 
+  /** Returns whether the cluster is a single node with a standalone cache. */
+  boolean hasLoneStandaloneCache() {
+    return !hasRing() && cachePort != 0 && raftNodes.equals(List.of(1));
+  }
+
   Layout with(Ring next) {
-    return new Layout(nodes, host, portBase, cachePort, eventsPort, next);
+    return new Layout(nodes, host, portBase, cachePort, eventsPort, next, raftNodes);
+  }
+
+  Layout withRaftNodes(List<Integer> next) {
+    return new Layout(nodes, host, portBase, cachePort, eventsPort, ring, next);
+  }
+
+  /** Returns whether the members of the Raft groups differ from the founding nodes. */
+  boolean hasChangedMembers() {
+    return !raftNodes.equals(foundingNumbers(nodes));
   }
 
   Layout withAdded(List<Integer> added) {
     return with(new Ring(ring.vnodes(), ring.clusterPort(), added));
   }
 
-  /** Returns the initial nodes, which are the members of the Raft groups. */
-  List<Member> initialMembers() {
-    return IntStream.rangeClosed(1, nodes).mapToObj(this::member).toList();
+  /** Returns the nodes that founded the cluster, including the nodes that were removed since. */
+  List<Member> founders() {
+    return foundingNumbers(nodes).stream().map(this::member).toList();
   }
 
-  /** Returns the initial and the added nodes. */
+  /** Returns the current members of the Raft groups. */
+  List<Member> raftMembers() {
+    return raftNodes.stream().map(this::member).toList();
+  }
+
+  /** Returns the members of the Raft groups, followed by the cache-only nodes. */
   List<Member> members() {
-    return Stream.concat(initialMembers().stream(), ring.added().stream().map(this::member))
-        .toList();
+    return Stream.concat(raftMembers().stream(), ring.added().stream().map(this::member)).toList();
   }
 
   /** Returns the name and ports for a node number, whether or not that node exists. */
   Member member(int number) {
     int offset = PORT_STRIDE * (number - 1);
-    boolean isInitialMember = number <= nodes;
+    boolean isRaftMember = number <= nodes || raftNodes.contains(number);
     return new Member(
         "n" + number,
         host,
         portBase + offset,
-        isInitialMember ? portBase + offset + 1 : 0,
+        isRaftMember ? portBase + offset + 1 : 0,
         hasRing() || number == 1 ? cachePort + offset : 0,
-        isInitialMember && eventsPort != 0 ? eventsPort + offset : 0,
+        isRaftMember && eventsPort != 0 ? eventsPort + offset : 0,
         hasRing() ? ring.clusterPort() + offset : 0,
         hasRing() ? ring.clusterPort() + offset + 1 : 0);
   }
@@ -210,6 +255,10 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
      */
     boolean isAdded() {
       return peerPort == 0;
+    }
+
+    int number() {
+      return Integer.parseInt(name.substring(1));
     }
 
     String client() {

@@ -32,7 +32,7 @@ public final class LocalCluster {
   public static List<String> endpoints(Path directory) {
     return new ClusterDirectory(directory)
         .layout()
-        .map(layout -> layout.initialMembers().stream().map(Member::client).toList())
+        .map(layout -> layout.raftMembers().stream().map(Member::client).toList())
         .orElse(List.of());
   }
 
@@ -56,15 +56,15 @@ public final class LocalCluster {
   public static List<String> eventsEndpoints(Path directory) {
     return new ClusterDirectory(directory)
         .layout()
-        .map(layout -> layout.initialMembers().stream().map(Member::events).toList())
-        .filter(addresses -> !addresses.getFirst().isEmpty())
+        .map(layout -> layout.raftMembers().stream().map(Member::events).toList())
+        .filter(addresses -> !addresses.contains(""))
         .orElse(List.of());
   }
 
-  /** Returns the URL of node 1's dashboard. */
+  /** Returns the URL of the first node's dashboard. */
   public static String dashboard(Path directory) {
-    Layout layout = new ClusterDirectory(directory).requireLayout();
-    return "http://" + layout.dashboard(layout.member(1));
+    Layout layout = new ClusterDirectory(directory).requireMembers();
+    return "http://" + layout.dashboard(layout.raftMembers().getFirst());
   }
 
   /** Returns a supplier of the names of the nodes that are running at the time of each call. */
@@ -87,11 +87,11 @@ public final class LocalCluster {
   }
 
   static Optional<String> leader(Path directory, Duration timeout) {
-    List<Member> initialMembers = new ClusterDirectory(directory).requireLayout().initialMembers();
-    KvClientConfig all = KvClientConfig.of(initialMembers.stream().map(Member::client).toList());
+    List<Member> raftMembers = new ClusterDirectory(directory).requireMembers().raftMembers();
+    KvClientConfig all = KvClientConfig.of(raftMembers.stream().map(Member::client).toList());
     Map<String, EndpointStatus> statuses = EndpointStatus.ofEach(all.withTimeout(timeout));
     TreeMap<Long, String> leaders = new TreeMap<>();
-    for (Member member : initialMembers) {
+    for (Member member : raftMembers) {
       if (statuses.get(member.client()) instanceof EndpointStatus.Answer response
           && response.isLeader()) {
         leaders.put(response.status().number("raftTerm"), member.name());
@@ -125,6 +125,6 @@ public final class LocalCluster {
   /** Like {@link #endpoints}, but throws an error if the directory contains no cluster. */
   public static List<String> existingEndpoints(Path directory) {
     return new ClusterDirectory(directory)
-        .requireLayout().initialMembers().stream().map(Member::client).toList();
+        .requireMembers().raftMembers().stream().map(Member::client).toList();
   }
 }

@@ -33,8 +33,10 @@ public final class LocalRing {
   }
 
   /** Returns the node numbers that are available for added nodes. */
-  private static IntStream addedNodeNumbers(Layout layout) {
-    return IntStream.rangeClosed(layout.nodes() + 1, Layout.MAX_TOTAL_NODES);
+  private IntStream addedNodeNumbers(Layout layout) {
+    return IntStream.rangeClosed(layout.nodes() + 1, Layout.MAX_TOTAL_NODES)
+        .filter(number -> !layout.raftNodes().contains(number))
+        .filter(number -> !cluster.isRemoved(layout.member(number)));
   }
 
   /**

@@ -59,7 +59,7 @@ public final class LogsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     ClusterDirectory cluster = directory.open();
-    Path log = cluster.log(cluster.member(node));
+    Path log = cluster.log(cluster.memberWithLog(node));
     if (!Files.exists(log)) {
       throw new CliError(
           ExitCode.NOT_FOUND,

@@ -22,6 +22,8 @@ final class NodeProcess {
    */
   private static final Duration START_TOLERANCE = Duration.ofSeconds(2);
 
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
   /** The state of a node's process. */
   enum State {
     /** The process is running. */
@@ -80,6 +82,18 @@ final class NodeProcess {
     return ProcessHandle.of(Long.parseLong(lines.get(0)))
         .filter(this::isRunning)
         .filter(handle -> isSameStart(handle, lines));
+  }
+
+  /** Waits up to {@code timeout} for the process to exit, and returns whether it has. */
+  boolean awaitExit(Duration timeout) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (running().isPresent()) {
+      if (System.nanoTime() - deadline >= 0) {
+        return false;
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+    return true;
   }
 
   /** Returns whether the process has not exited yet. */

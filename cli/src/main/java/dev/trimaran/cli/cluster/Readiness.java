@@ -25,7 +25,8 @@ import java.util.Map;
 /**
  * Waits until every node of a local cluster is ready. A node is ready when its key-value store and
  * event store answer linearizable reads and it has received its share of the cache data. This class
- * does not wait for nodes that are leaving the cache cluster, and it is not an error if they exit.
+ * does not wait for nodes that are leaving the cache cluster or have been removed, and it is not an
+ * error if they exit.
  */
 final class Readiness {
 
@@ -67,7 +68,7 @@ final class Readiness {
    */
   Leader await(Duration limit) throws InterruptedException, IOException {
     long deadline = System.nanoTime() + limit.toNanos();
-    List<Probe> probes = layout.initialMembers().stream().map(Probe::of).toList();
+    List<Probe> probes = layout.raftMembers().stream().map(Probe::of).toList();
     for (Probe probe : probes) {
       awaitRead(probe, deadline);
     }
@@ -101,14 +102,25 @@ final class Readiness {
           new EtcdClient(
               KvClientConfig.of(endpoint).withTimeout(ATTEMPT_TIMEOUT).withoutWaiting()));
     }
+
+    boolean isLearner() {
+      try {
+        return client.call(EtcdCall.STATUS, new EtcdMessage()).flag("isLearner");
+      } catch (KvException _) {
+        return false;
+      }
+    }
   }
 
   private void awaitRead(Probe probe, long deadline) throws InterruptedException, IOException {
-    while (true) {
+    while (!cluster.isRemoved(probe.member())) {
       try {
         probe.client().call(EtcdCall.RANGE, new EtcdMessage().with("key", PROBE_KEY));
         return;
       } catch (KvException e) {
+        if (probe.isLearner()) {
+          return; // A learner serves no linearizable reads.
+        }
         checkAndSleep(probe.member(), e.text(), deadline);
       }
     }
@@ -118,7 +130,7 @@ final class Readiness {
   private void await(Member member, EventHttpClient http, String path, long deadline)
       throws InterruptedException, IOException {
     try (http) {
-      while (true) {
+      while (!cluster.isRemoved(member)) {
         String reason;
         try {
           HttpResponse<String> response = http.get(path);
@@ -160,7 +172,9 @@ final class Readiness {
             return new Leader(probe.member().name(), status.number("raftTerm"));
           }
         } catch (KvException e) {
-          checkAndSleep(probe.member(), e.text(), deadline);
+          if (!cluster.isRemoved(probe.member())) {
+            checkAndSleep(probe.member(), e.text(), deadline);
+          }
         }
       }
       checkAndSleep(layout.members().getFirst(), "no leader", deadline);
@@ -170,8 +184,9 @@ final class Readiness {
   private void checkAndSleep(Member member, String reason, long deadline)
       throws InterruptedException, IOException {
     for (Map.Entry<Member, Process> entry : started.entrySet()) {
-      if (!entry.getValue().isAlive() && !cluster.isLeaving(entry.getKey())) {
-        throw nodeExitedError(cluster, entry.getKey(), entry.getValue());
+      Member node = entry.getKey();
+      if (!entry.getValue().isAlive() && !cluster.isLeaving(node) && !cluster.isRemoved(node)) {
+        throw nodeExitedError(cluster, node, entry.getValue());
       }
     }
     if (System.nanoTime() >= deadline) {

@@ -49,8 +49,9 @@ final class RingOptions {
    * nodes start together.
    *
    * @param isDown whether all nodes are stopped
+   * @param size the number of nodes that the cluster is going to have
    */
-  Layout applyTo(Layout layout, boolean isDown) {
+  Layout applyTo(Layout layout, boolean isDown, int size) {
     Layout.Ring ring = layout.ring();
     if (layout.hasRing() && vnodes != null && vnodes != ring.vnodes()) {
       throw new CliError(
@@ -63,7 +64,7 @@ final class RingOptions {
               + " --port-base");
     }
     boolean isRequested = vnodes != null || clusterPort != null;
-    if (layout.cachePort() == 0 || (!layout.hasRing() && layout.nodes() == 1 && vnodes == null)) {
+    if (layout.cachePort() == 0 || (!layout.hasRing() && size == 1 && vnodes == null)) {
       if (isRequested) {
         throw layout.cachePort() == 0
             ? usage(

@@ -90,15 +90,12 @@ final class Spawner {
       flags.addAll(
           List.of(
               "--cache-seeds",
-              joinInitialMembers(
-                  seed -> isWildcard ? LOOPBACK_PREFIX + seed.busPort() : seed.bus())));
+              joinRaftMembers(seed -> isWildcard ? LOOPBACK_PREFIX + seed.busPort() : seed.bus())));
     } else {
       roles.add("kv");
       flags.addAll(List.of("--listen-client", member.client()));
       flags.addAll(List.of("--listen-peer", member.peer()));
-      flags.addAll(
-          List.of(
-              "--initial-cluster", joinInitialMembers(peer -> peer.name() + "=" + peer.peer())));
+      flags.addAll(membershipFlags(member));
     }
     if (member.eventsPort() != 0) {
       roles.add("events");
@@ -125,6 +122,30 @@ final class Spawner {
     return flags;
   }
 
+  /** Returns the flags with which a node founds the cluster or joins it. */
+  private List<String> membershipFlags(Member member) throws IOException {
+    if (member.number() <= layout.nodes()) {
+      List<String> founders =
+          layout.founders().stream().map(each -> each.name() + "=" + each.peer()).toList();
+      return List.of("--initial-cluster", String.join(",", founders));
+    }
+    List<String> peers = new ArrayList<>();
+    for (Member other : layout.raftMembers()) {
+      // A node that is the only member left has joined long ago, and never asks these addresses.
+      if (!other.equals(member) || layout.raftNodes().size() == 1) {
+        peers.add(advertisedPeer(other));
+      }
+    }
+    return List.of("--advertise-peer", advertisedPeer(member), "--join", String.join(",", peers));
+  }
+
+  /** Returns the address at which other nodes reach a node, which is never a wildcard address. */
+  static String advertisedPeer(Member member) throws IOException {
+    return InetAddress.getByName(member.host()).isAnyLocalAddress()
+        ? LOOPBACK_PREFIX + member.peerPort()
+        : member.peer();
+  }
+
   /**
    * Returns the server flags that configure the dashboard. If the dashboard port is in use, the
    * flags are omitted and the node runs without a dashboard. With fault injection enabled, the
@@ -138,7 +159,7 @@ final class Spawner {
       flags.addAll(
           List.of(
               "--dashboard-nodes",
-              joinInitialMembers(each -> each.name() + "=" + layout.dashboard(each))));
+              joinRaftMembers(each -> each.name() + "=" + layout.dashboard(each))));
     }
     if (isChaos) {
       flags.addAll(List.of("--chaos", "--chaos-cluster", absolute(cluster.path())));
@@ -146,8 +167,8 @@ final class Spawner {
     return flags;
   }
 
-  private String joinInitialMembers(Function<Member, String> formatter) {
-    return layout.initialMembers().stream().map(formatter).collect(Collectors.joining(","));
+  private String joinRaftMembers(Function<Member, String> formatter) {
+    return layout.raftMembers().stream().map(formatter).collect(Collectors.joining(","));
   }
 
   private static String absolute(Path path) {

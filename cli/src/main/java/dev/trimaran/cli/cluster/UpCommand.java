@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,12 +33,14 @@ import picocli.CommandLine.Parameters;
     description = {
       "Starts a local cluster and waits until all nodes are ready.",
       "Each node runs as a background process. If the directory already contains a cluster, only"
-          + " the nodes that are not running are started."
+          + " the nodes that are not running are started. If --nodes differs from the size of that"
+          + " cluster, nodes are added or removed while the cluster keeps serving requests."
     },
     footer = {
       "",
       "Examples:",
       "  trimaran up",
+      "  trimaran up --nodes 5",
       "  trimaran up --nodes 5 --cache-vnodes 256 --dir ./five --port-base 12379",
       "  trimaran up -- --election-timeout-ms 500"
     },
@@ -53,7 +56,9 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "Number of nodes, from 1 to 9 (default: 3).")
+      description =
+          "Number of nodes, from 1 to 9 (default: 3, or the size of the existing cluster). A"
+              + " smaller number removes the newest nodes and deletes their data directories.")
   @Nullable Integer nodes;
 
   @Option(
@@ -139,6 +144,9 @@ public final class UpCommand implements Callable<Integer> {
         serverFlags,
         "use trimaran up --nodes 3 to start three nodes, and put server flags after --");
     ring.check(serverFlags);
+    if (nodes != null) {
+      Layout.requireNodeCount(nodes);
+    }
     if ((noCache && cachePort != null) || (noEvents && eventsPort != null)) {
       throw new CliError(
           ExitCode.USAGE,
@@ -158,17 +166,21 @@ public final class UpCommand implements Callable<Integer> {
   private void start(ClusterDirectory cluster, Output printer)
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
-    Optional<Layout> existing = cluster.layout();
+    Optional<Layout> existing = cluster.layout().map(_ -> cluster.requireMembers());
     Layout stored = layout(existing);
+    int size = nodes == null ? stored.raftNodes().size() : nodes;
+    if (size > 1 && stored.hasLoneStandaloneCache() && isRunning(cluster, stored.member(1))) {
+      stopToShareCache(cluster, stored, printer);
+    }
     boolean isDown = stored.members().stream().noneMatch(member -> isRunning(cluster, member));
-    Layout layout = ring.applyTo(stored, isDown);
+    Layout layout = ring.applyTo(stored, isDown, size);
     List<Member> stopped =
         layout.members().stream().filter(member -> !isRunning(cluster, member)).toList();
     PortCheck.requireFree(layout, stopped);
     if (chaos) {
       PortCheck.requireDashboards(layout, stopped);
     }
-    if (stopped.isEmpty() && !serverFlags.isEmpty()) {
+    if (stopped.isEmpty() && !serverFlags.isEmpty() && size <= layout.raftNodes().size()) {
       printer.note(
           "trimaran: all nodes are already running, so the flags after -- were not applied;"
               + " run trimaran down first");
@@ -178,16 +190,13 @@ public final class UpCommand implements Callable<Integer> {
         layout.members().stream()
             .filter(member -> existing.isEmpty() && !Files.exists(cluster.data(member)))
             .toList();
-    if (chaos && !isDown && cluster.chaosFlags().isEmpty()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
-          "OTHER_LAYOUT",
-          "nodes of this cluster are already running without --chaos",
-          "stop the nodes with trimaran down, then run this command again");
+    if (chaos && !isDown) {
+      requireChaos(cluster);
     }
     cluster.write(layout, events);
     if (isDown) {
       cluster.setChaosAllowed(chaos, serverFlags);
+      cluster.setServerFlags(serverFlags);
     }
     Member first = layout.members().getFirst();
     boolean hasDashboard = stopped.contains(first) == PortCheck.isFree(layout.dashboardPort(first));
@@ -207,9 +216,51 @@ public final class UpCommand implements Callable<Integer> {
       }
       throw e;
     }
+    if (nodes != null && size != cluster.requireLayout().raftNodes().size()) {
+      started.putAll(resize(cluster, size, printer));
+      leader = new Readiness(cluster, cluster.requireLayout(), started, events).await(timeout);
+    }
     double seconds = (System.nanoTime() - begin) / 1e9;
     List<String> names = started.keySet().stream().map(Member::name).toList();
-    new UpSummary(cluster, layout, names, leader, seconds, hasDashboard).report(printer);
+    new UpSummary(cluster, cluster.requireMembers(), names, leader, seconds, hasDashboard)
+        .report(printer);
+  }
+
+  /**
+   * Stops the only node, because its standalone cache becomes a cache cluster only at startup. The
+   * node is restarted with the options that it had.
+   */
+  private void stopToShareCache(ClusterDirectory cluster, Layout layout, Output printer)
+      throws IOException, InterruptedException {
+    // Check the ports first, so that the node keeps running if the cluster cannot grow.
+    Layout grown = ring.applyTo(layout, true, 2).withRaftNodes(List.of(1, 2));
+    PortCheck.requireFree(grown, List.of(grown.member(2)));
+    serverFlags = serverFlags.isEmpty() ? cluster.serverFlags() : serverFlags;
+    chaos |= cluster.chaosFlags().isPresent();
+    if (authority == null && cluster.eventsTransport() instanceof Transport.CustomTls(Path file)) {
+      authority = file;
+    }
+    if (output.isText()) {
+      printer.note("restarting n1 to turn its standalone cache into a cache cluster");
+    }
+    Resize.stop(cluster, layout.member(1), timeout);
+  }
+
+  /** Adds or removes nodes of the running cluster, and returns the nodes that were started. */
+  private Map<Member, Process> resize(ClusterDirectory cluster, int size, Output printer)
+      throws IOException, InterruptedException {
+    Consumer<String> progress = output.isText() ? printer::note : _ -> {};
+    return new Resize(cluster, progress, timeout).to(size, serverFlags);
+  }
+
+  private static void requireChaos(ClusterDirectory cluster) throws IOException {
+    if (cluster.chaosFlags().isEmpty()) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "OTHER_LAYOUT",
+          "nodes of this cluster are already running without --chaos",
+          "stop the nodes with trimaran down, then run this command again");
+    }
   }
 
   private static boolean isRunning(ClusterDirectory cluster, Member member) {
@@ -268,9 +319,6 @@ public final class UpCommand implements Callable<Integer> {
     }
     Layout layout = existing.get();
     List<String> conflicts = new ArrayList<>();
-    if (nodes != null && nodes != layout.nodes()) {
-      conflicts.add("--nodes " + layout.nodes());
-    }
     if (portBase != null && portBase != layout.portBase()) {
       conflicts.add("--port-base " + layout.portBase());
     }

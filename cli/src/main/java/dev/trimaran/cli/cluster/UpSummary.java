@@ -62,7 +62,7 @@ record UpSummary(
   private void print(PrintStream out) {
     List<Member> members = layout.members();
     String nodes = members.size() == 1 ? "1 node" : members.size() + " nodes";
-    String endpoints = join(layout.initialMembers(), Member::client);
+    String endpoints = join(layout.raftMembers(), Member::client);
     String flag =
         cluster.path().equals(LocalCluster.DEFAULT_DIRECTORY) ? "" : " " + cluster.dirOption();
     out.printf(
@@ -92,7 +92,7 @@ record UpSummary(
       out.printf("  Redis     %s   (on %s)%n", first.cache(), first.name());
     }
     if (first.eventsPort() != 0) {
-      String events = join(layout.initialMembers(), Member::events);
+      String events = join(layout.raftMembers(), Member::events);
       String tls =
           cluster.eventsTransport() instanceof Transport.CustomTls(Path authority)
               ? "true&tlsCaFile=" + authority

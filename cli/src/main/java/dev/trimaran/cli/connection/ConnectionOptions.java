@@ -14,6 +14,7 @@ import dev.trimaran.raft.client.KvException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -74,6 +75,13 @@ public final class ConnectionOptions {
     return !hasExplicitEndpoints()
         && !LocalCluster.endpoints(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
             .isEmpty();
+  }
+
+  /** Returns the directory of the local cluster that the endpoints come from, if any. */
+  public Optional<Path> localDirectory() {
+    return isLocal()
+        ? Optional.of(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
+        : Optional.empty();
   }
 
   /**

@@ -60,9 +60,15 @@ record OtherMembers(int total, List<Member> members) {
         all.size(),
         all.stream()
             .filter(member -> !ids.contains(member.number("ID")))
-            .map(member -> new Member(member.text("name"), address(member)))
+            .map(member -> new Member(label(member), address(member)))
             .filter(member -> !statuses.containsKey(member.address()))
             .toList());
+  }
+
+  /** Returns the member's name, or its ID if the member has never started and so has no name. */
+  private static String label(EtcdMessage member) {
+    String name = member.text("name");
+    return name.isEmpty() ? Long.toHexString(member.number("ID")) : name;
   }
 
   private static String address(EtcdMessage member) {

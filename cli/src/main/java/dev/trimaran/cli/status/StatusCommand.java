@@ -113,16 +113,13 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   /**
-   * Looks for cluster members that are missing from {@code reports}. If the CLI is using the
-   * default endpoint, this method queries those members and adds their status to {@code reports}.
-   * If the user specified endpoints, it does not query them.
+   * Looks for cluster members that are missing from {@code reports}. If the CLI is using a local
+   * cluster or the default endpoint, this method queries those members and adds their status to
+   * {@code reports}. If the user specified endpoints, it does not query them.
    *
    * @return the members that were not queried
    */
   private OtherMembers addOtherMembers(Map<String, EndpointStatus> reports) {
-    if (connection.isLocal()) {
-      return OtherMembers.NONE;
-    }
     OtherMembers others;
     try {
       others = OtherMembers.of(reports, connection.timeout());
@@ -178,6 +175,13 @@ public final class StatusCommand implements Callable<Integer> {
     node.put("errors", status.texts("errors"));
   }
 
+  private static String leaderColumn(EndpointStatus.Answer answer) {
+    if (answer.isLeader()) {
+      return "yes";
+    }
+    return answer.status().flag("isLearner") ? "learner" : "no";
+  }
+
   private static Table table(Map<String, EndpointStatus> reports) {
     Table table =
         new Table(
@@ -190,7 +194,7 @@ public final class StatusCommand implements Callable<Integer> {
                 Long.toHexString(answer.member()),
                 answer.status().text("version"),
                 ByteSize.text(answer.status().number("dbSize")),
-                answer.isLeader() ? "yes" : "no",
+                leaderColumn(answer),
                 answer.status().number("raftTerm"),
                 answer.status().number("raftIndex"),
                 answer.status().number("raftAppliedIndex"),

@@ -1,7 +1,4 @@
-/**
- * The subcommands {@code trimaran status} and {@code trimaran member}, which report the state of a
- * cluster's nodes.
- */
+/** The subcommand {@code trimaran status}, which reports the state of a cluster's nodes. */
 @NullMarked
 package dev.trimaran.cli.status;
 

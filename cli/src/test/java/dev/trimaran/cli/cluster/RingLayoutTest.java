@@ -24,35 +24,36 @@ class RingLayoutTest {
 
   @Test
   void severalNodesAreAWholeClusterAndOneIsAlone() {
-    Layout layout = options.applyTo(THREE, true);
+    Layout layout = options.applyTo(THREE, true, 3);
     assertThat(layout.ring().vnodes()).isEqualTo(1);
     assertThat(layout.members()).extracting(Member::cachePort).containsExactly(6379, 6389, 6399);
     assertThat(layout.members()).extracting(Member::clusterPort).containsExactly(7001, 7011, 7021);
-    assertThat(options.applyTo(new Layout(1, "127.0.0.1", 2379, 6379, 0), true).hasRing())
+    assertThat(options.applyTo(new Layout(1, "127.0.0.1", 2379, 6379, 0), true, 1).hasRing())
         .isFalse();
-    assertThat(options.applyTo(new Layout(3, "127.0.0.1", 2379, 0, 0), true).hasRing()).isFalse();
+    assertThat(options.applyTo(new Layout(3, "127.0.0.1", 2379, 0, 0), true, 3).hasRing())
+        .isFalse();
   }
 
   @Test
   void aCacheOnNodeOneStaysAloneWhileAnyNodeRuns() {
-    assertThat(options.applyTo(THREE, false).members())
+    assertThat(options.applyTo(THREE, false, 3).members())
         .extracting(Member::cachePort)
         .containsExactly(6379, 0, 0);
     options.vnodes = 256;
-    assertThatThrownBy(() -> options.applyTo(THREE, false))
+    assertThatThrownBy(() -> options.applyTo(THREE, false, 3))
         .hasMessageContaining("while nodes are running");
-    assertThat(options.applyTo(THREE, true).ring().vnodes()).isEqualTo(256);
+    assertThat(options.applyTo(THREE, true, 3).ring().vnodes()).isEqualTo(256);
   }
 
   @Test
   void theVirtualNodesNeverChangeAndTheClusterPortMay() {
     Layout spread = THREE.with(new Layout.Ring(256, 7001, List.of(4)));
-    assertThat(options.applyTo(spread, true)).isEqualTo(spread);
+    assertThat(options.applyTo(spread, true, 3)).isEqualTo(spread);
     options.clusterPort = 8001;
-    assertThat(options.applyTo(spread, true).ring())
+    assertThat(options.applyTo(spread, true, 3).ring())
         .isEqualTo(new Layout.Ring(256, 8001, List.of(4)));
     options.vnodes = 1;
-    assertThatThrownBy(() -> options.applyTo(spread, true))
+    assertThatThrownBy(() -> options.applyTo(spread, true, 3))
         .hasMessageContaining("created with --cache-vnodes 256");
   }
 

@@ -1,0 +1,123 @@
+package dev.trimaran.cli.cluster;
+
+import dev.trimaran.cli.cluster.Layout.Member;
+import dev.trimaran.cli.cluster.LocalMembers.NewNode;
+import dev.trimaran.cli.membership.ChangeMonitor;
+import dev.trimaran.cli.membership.Listings;
+import dev.trimaran.cli.membership.MemberClient;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.raft.client.members.AddMemberRequest;
+import dev.trimaran.raft.client.members.ClusterMember;
+import dev.trimaran.raft.client.members.MemberListing;
+import dev.trimaran.raft.client.members.MemberState;
+import dev.trimaran.raft.client.members.RemoveMemberRequest;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Changes the number of nodes of a running local cluster, for {@code up --nodes}. An interrupted
+ * change is completed by running the same command again.
+ */
+final class Resize {
+
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+  private final ClusterDirectory cluster;
+  private final Consumer<String> progress;
+  private final Duration timeout;
+
+  /**
+   * Creates a resize operation. The caller must hold the directory's lock.
+   *
+   * @param timeout the time to wait for the new nodes, or for each removal
+   */
+  Resize(ClusterDirectory cluster, Consumer<String> progress, Duration timeout) {
+    this.cluster = cluster;
+    this.progress = progress;
+    this.timeout = timeout;
+  }
+
+  /** Stops a node gracefully, so that it saves its cache. */
+  static void stop(ClusterDirectory cluster, Member member, Duration timeout)
+      throws IOException, InterruptedException {
+    try (FileChannel _ = cluster.lockFaults()) {
+      ProcessFaults.endFault(cluster, member);
+    }
+    NodeProcess process = cluster.process(member);
+    process.running().ifPresent(ProcessHandle::destroy);
+    if (!process.awaitExit(timeout)) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "STILL_RUNNING",
+          member.name() + " is still shutting down",
+          "run this command again when trimaran ps shows that the node has exited");
+    }
+    process.deletePidFile();
+  }
+
+  /** Grows or shrinks the cluster, and returns the nodes that were started. */
+  Map<Member, Process> to(int size, List<String> serverFlags)
+      throws IOException, InterruptedException {
+    List<Member> members = cluster.requireMembers().raftMembers();
+    List<String> endpoints = members.stream().map(Member::client).toList();
+    try (var client = new MemberClient(endpoints, new Transport.Plaintext(), "", REQUEST_TIMEOUT)) {
+      if (size < members.size()) {
+        for (Member member : members.subList(size, members.size()).reversed()) {
+          remove(client, member);
+        }
+        return Map.of();
+      }
+      return grow(client, size - members.size(), serverFlags);
+    }
+  }
+
+  private Map<Member, Process> grow(MemberClient client, int count, List<String> serverFlags)
+      throws IOException, InterruptedException {
+    LocalMembers local = new LocalMembers(cluster);
+    List<NewNode> nodes = new ArrayList<>();
+    Map<Member, Process> started = new LinkedHashMap<>();
+    for (int i = 0; i < count; i++) {
+      NewNode node = local.addLocked(client, AddMemberRequest.getDefaultInstance(), serverFlags);
+      progress.accept("added " + node.member.name());
+      nodes.add(node);
+      started.put(node.member, node.process);
+    }
+    new ChangeMonitor(client, progress, timeout)
+        .await(
+            nodes.getLast().change().getListing(),
+            nodes.stream().map(node -> node.change().getMember().getId()).toList(),
+            () -> nodes.forEach(NewNode::requireAlive));
+    return started;
+  }
+
+  private void remove(MemberClient client, Member member) throws IOException, InterruptedException {
+    LocalMembers local = new LocalMembers(cluster);
+    MemberListing listing = client.list(true);
+    ClusterMember listed = Listings.named(listing, member.name()).orElse(null);
+    if (listed == null) {
+      cluster.setRemoved(member);
+      return;
+    }
+    if (listed.getState() != MemberState.LEAVING) {
+      var request = RemoveMemberRequest.newBuilder().setMember(member.name()).build();
+      listing = client.change(stub -> stub.remove(request)).getListing();
+    }
+    new ChangeMonitor(client, progress, timeout).awaitRemoval(listing, listed.getId());
+    local.removed(listed);
+    if (cluster.process(member).running().isEmpty()) {
+      cluster.write(cluster.requireLayout(), cluster.eventsTransport());
+      cluster.clear(member);
+      progress.accept("removed " + member.name() + " and deleted " + cluster.data(member));
+    } else {
+      progress.accept("removed " + member.name() + ", which has not exited yet");
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package dev.trimaran.cli.member;
+
+import dev.trimaran.cli.etcd.EtcdCall;
+import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.cli.membership.Listings;
+import dev.trimaran.cli.membership.MemberClient;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.Table;
+import dev.trimaran.raft.client.members.ClusterMember;
+import dev.trimaran.raft.client.members.MemberListing;
+import dev.trimaran.raft.client.members.MemberState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code trimaran member list}. */
+@Command(
+    name = "list",
+    description = {
+      "Lists the members of the cluster, with their states and addresses.",
+      "Also shows what each change in progress is waiting for, and how many voters may fail."
+    },
+    footer = {"", "Example:", "  trimaran member list -o json"},
+    mixinStandardHelpOptions = true)
+final class MemberListCommand implements Runnable {
+
+  private final Console console;
+
+  @Mixin private final MemberOptions options = new MemberOptions();
+  @Mixin private final OutputOptions output = new OutputOptions();
+
+  MemberListCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public void run() {
+    MemberListing listing;
+    try (MemberClient client = options.open()) {
+      listing = client.list(false);
+    } catch (CliError e) {
+      if (!e.code().equals(MemberClient.UNSUPPORTED) || options.usesTls()) {
+        throw e;
+      }
+      printEtcdMembers();
+      return;
+    }
+    List<ClusterMember> members = Listings.current(listing);
+    List<Map<String, Object>> entries = new ArrayList<>();
+    for (ClusterMember member : members) {
+      Map<String, Object> entry = Listings.data(member);
+      entry.put("reachable", member.getReachable());
+      entry.put("release", member.getRelease());
+      entries.add(entry);
+    }
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("members", entries);
+    data.put("voters", Listings.voters(listing).size());
+    data.put("tolerated_failures", Listings.toleratedFailures(listing));
+    output
+        .on(console)
+        .result(
+            data,
+            out -> {
+              table(members).print(out);
+              out.println(Listings.summary(listing));
+            });
+  }
+
+  /** Lists the members of etcd or of an earlier release, which have only etcd's member API. */
+  private void printEtcdMembers() {
+    List<ClusterMember> members =
+        options.connection.execute(EtcdCall.MEMBERS, new EtcdMessage()).messages("members").stream()
+            .map(member ->
+                ClusterMember.newBuilder()
+                    .setId(member.number("ID"))
+                    .setName(member.text("name"))
+                    .addAllPeerUrls(member.texts("peerURLs"))
+                    .addAllClientUrls(member.texts("clientURLs"))
+                    .setState(member.flag("isLearner") ? MemberState.LEARNER : MemberState.VOTER)
+                    .build())
+            .toList();
+    output
+        .on(console)
+        .result(
+            Map.of("members", members.stream().map(Listings::data).toList()),
+            table(members)::print);
+  }
+
+  /** The first five columns are those of earlier releases, because scripts may select them. */
+  private static Table table(List<ClusterMember> members) {
+    Table table =
+        new Table(
+            "ID", "NAME", "PEER ADDRESSES", "CLIENT ADDRESSES", "LEARNER", "STATE", "WAITS FOR");
+    for (ClusterMember member : members) {
+      table.row(
+          Long.toHexString(member.getId()),
+          orDash(member.getName()),
+          String.join(",", member.getPeerUrlsList()),
+          orDash(String.join(",", member.getClientUrlsList())),
+          member.getState() == MemberState.LEARNER,
+          Listings.state(member),
+          member.getWaitsFor());
+    }
+    return table;
+  }
+
+  private static String orDash(String cell) {
+    return cell.isEmpty() ? "-" : cell;
+  }
+}

@@ -1,0 +1,52 @@
+package dev.trimaran.cli.member;
+
+import dev.trimaran.cli.cluster.LocalMembers;
+import dev.trimaran.cli.membership.ChangeMonitor;
+import dev.trimaran.cli.membership.Listings;
+import dev.trimaran.cli.membership.MemberClient;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.raft.client.members.ClusterMember;
+import dev.trimaran.raft.client.members.MemberChange;
+import dev.trimaran.raft.client.members.MemberListing;
+import dev.trimaran.raft.client.members.PromoteMemberRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code trimaran member promote}. */
+@Command(
+    name = "promote",
+    description = {"Makes a learner a voter.", "The learner must be running and have caught up."},
+    footer = {"", "Example:", "  trimaran member promote n4"},
+    mixinStandardHelpOptions = true)
+final class PromoteCommand extends ChangeCommand {
+
+  @Mixin private final WaitOptions wait = new WaitOptions();
+
+  @Parameters(paramLabel = "NAME", description = "Name or ID of the learner.")
+  String name = "";
+
+  PromoteCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  Outcome change(MemberClient client, Optional<LocalMembers> local) throws InterruptedException {
+    ChangeMonitor monitor = monitor(client, wait);
+    var request = PromoteMemberRequest.newBuilder().setMember(name).build();
+    MemberChange change = client.change(stub -> stub.promote(request));
+    ClusterMember member = change.getMember();
+    String label = Listings.label(member);
+    if (wait.noWait) {
+      return new Outcome("promoting " + label, member, false, List.of(FOLLOW), Map.of());
+    }
+    MemberListing listing = monitor.await(change.getListing(), List.of(member.getId()), () -> {});
+    ClusterMember promoted = Listings.withId(listing, member.getId());
+    String summary =
+        "%s is a %s (%s)".formatted(label, Listings.state(promoted), Listings.summary(listing));
+    return new Outcome(summary, promoted, true, List.of(), Map.of());
+  }
+}

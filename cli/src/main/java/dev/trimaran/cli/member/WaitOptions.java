@@ -1,0 +1,42 @@
+package dev.trimaran.cli.member;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
+import dev.trimaran.cli.model.ExitCode;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that determine how long a command follows the progress of its change. */
+final class WaitOptions {
+
+  @Option(
+      names = "--no-wait",
+      description = "Return as soon as the cluster has recorded the change.")
+  boolean noWait;
+
+  @Option(
+      names = "--wait-timeout",
+      converter = Converters.Timeout.class,
+      paramLabel = "SECONDS",
+      description =
+          "Maximum time to wait for the change to complete, in seconds (default: no limit). The"
+              + " cluster continues with the change after the timeout.")
+  @Nullable Duration limit;
+
+  /** Returns the time to wait, or zero for no limit. */
+  Duration limit() {
+    if (noWait && limit != null) {
+      throw conflict("--wait-timeout");
+    }
+    return limit == null ? Duration.ZERO : limit;
+  }
+
+  static CliError conflict(String option) {
+    return new CliError(
+        ExitCode.USAGE,
+        "USAGE",
+        "--no-wait contradicts " + option,
+        "remove one of the two options");
+  }
+}

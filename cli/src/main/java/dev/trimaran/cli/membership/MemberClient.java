@@ -1,0 +1,204 @@
+package dev.trimaran.cli.membership;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.transport.Service;
+import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.raft.client.KvException;
+import dev.trimaran.raft.client.members.ListMembersRequest;
+import dev.trimaran.raft.client.members.MemberChange;
+import dev.trimaran.raft.client.members.MemberListing;
+import dev.trimaran.raft.client.members.MembersGrpc;
+import dev.trimaran.raft.client.members.MembersGrpc.MembersBlockingStub;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Sends requests to the member service of the first endpoint that responds. */
+public final class MemberClient implements AutoCloseable {
+
+  /** The error code for servers that do not have the member service. */
+  public static final String UNSUPPORTED = "UNSUPPORTED";
+
+  private final List<String> endpoints;
+  private final Transport transport;
+  private final Metadata headers = new Metadata();
+  private final Duration timeout;
+  private final Map<String, ManagedChannel> channels = new HashMap<>();
+
+  /** The index of the endpoint that responded last. */
+  private int current;
+
+  /** The cluster ID in the first response, or 0. Responses of other clusters are ignored. */
+  private long clusterId;
+
+  /**
+   * Creates a client. No connection is made until the first request.
+   *
+   * @param credentials {@code user:password} for the event store's port, or an empty string
+   */
+  public MemberClient(
+      List<String> endpoints, Transport transport, String credentials, Duration timeout) {
+    this.endpoints = new ArrayList<>(endpoints);
+    this.transport = transport;
+    this.timeout = timeout;
+    if (!credentials.isEmpty()) {
+      headers.put(
+          Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
+          "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8)));
+    }
+  }
+
+  /**
+   * Returns the member list, including the removed members.
+   *
+   * @param linearizable whether a majority must confirm that the list is current
+   * @throws CliError if no endpoint returns the list
+   */
+  public MemberListing list(boolean linearizable) {
+    var request =
+        ListMembersRequest.newBuilder()
+            .setLinearizable(linearizable)
+            .setIncludeRemoved(true)
+            .build();
+    @Nullable StatusRuntimeException failure = null;
+    for (int i = 0; i < endpoints.size(); i++) {
+      try {
+        MemberListing listing = stub().list(request);
+        if (clusterId == 0 || clusterId == listing.getClusterId()) {
+          clusterId = listing.getClusterId();
+          return listing;
+        }
+      } catch (StatusRuntimeException e) {
+        // Report the error of a node that responded rather than a failed connection.
+        failure = failure == null || isUnreachable(failure) ? e : failure;
+      }
+      current = (current + 1) % endpoints.size();
+    }
+    throw error(failure == null ? Status.UNAVAILABLE.asRuntimeException() : failure, true);
+  }
+
+  /**
+   * Requests a change. The request is sent once, to an endpoint that has just responded, because a
+   * repeated request could be rejected although the first attempt succeeded.
+   */
+  public MemberChange change(Function<MembersBlockingStub, MemberChange> request) {
+    list(false);
+    try {
+      return request.apply(stub());
+    } catch (StatusRuntimeException e) {
+      throw error(e, false);
+    }
+  }
+
+  /**
+   * Adds the members' advertised addresses to the endpoints, so that the client can follow the
+   * removal of the node that it is connected to. These are addresses of the key-value store, which
+   * has neither TLS nor users, so a client with TLS or credentials does not use them.
+   */
+  public void discover(MemberListing listing) {
+    if (!(transport instanceof Transport.Plaintext) || !headers.keys().isEmpty()) {
+      return;
+    }
+    Listings.current(listing).stream()
+        .flatMap(member -> member.getClientUrlsList().stream())
+        .map(Listings::address)
+        .filter(address -> !endpoints.contains(address))
+        .forEachOrdered(endpoints::add);
+  }
+
+  private MembersBlockingStub stub() {
+    ManagedChannel channel =
+        channels.computeIfAbsent(
+            endpoints.get(current),
+            address ->
+                NettyChannelBuilder.forTarget(address, transport.credentials())
+                    .directExecutor()
+                    .build());
+    channel.resetConnectBackoff(); // A node that has restarted is used again immediately.
+    return MembersGrpc.newBlockingStub(channel)
+        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+        .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private static boolean isUnreachable(StatusRuntimeException failure) {
+    return KvException.of(failure.getStatus(), true).kind() == KvException.Kind.UNREACHABLE;
+  }
+
+  private CliError error(StatusRuntimeException failure, boolean isRead) {
+    String addresses = String.join(", ", endpoints);
+    if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+      return new CliError(
+          ExitCode.FAILED,
+          UNSUPPORTED,
+          addresses + " cannot change members: the server is not Trimaran 0.3.0 or later",
+          "upgrade all nodes first; for an etcd cluster, use etcdctl member");
+    }
+    if (TransportErrors.isOtherProtocol(failure)) {
+      return Service.KV.wrongProtocolError(addresses);
+    }
+    KvException classified = KvException.of(failure.getStatus(), isRead);
+    return TransportErrors.of(addresses, failure)
+        .orElseGet(() ->
+            switch (classified.kind()) {
+              case REFUSED -> rejected(classified);
+              case DENIED ->
+                  new CliError(
+                      ExitCode.DENIED,
+                      "DENIED",
+                      classified.text(),
+                      "specify an administrator with --user and set the password in"
+                          + " TRIMARAN_EVENTS_PASSWORD");
+              case UNREACHABLE -> unreachable(addresses, classified);
+              case UNAVAILABLE, NO_ANSWER ->
+                  classified.definite()
+                      ? unreachable(addresses, classified)
+                      : new CliError(
+                          ExitCode.INDEFINITE,
+                          "INDEFINITE",
+                          "the change may or may not have been recorded: " + classified.text(),
+                          "check trimaran member list before you repeat the command");
+            });
+  }
+
+  private static CliError unreachable(String addresses, KvException failure) {
+    return new CliError(
+        ExitCode.UNREACHABLE,
+        "UNREACHABLE",
+        "cannot get the member list from " + addresses + ": " + failure.text(),
+        "check the nodes with trimaran ps, or specify the client address of a member with"
+            + " --endpoints (and --tls-ca if that port uses TLS)");
+  }
+
+  /** Converts a rejection, whose description has the form "reason; advice". */
+  private static CliError rejected(KvException failure) {
+    String[] parts = failure.text().split("; ", 2);
+    ExitCode exit =
+        switch (failure.code()) {
+          case INVALID_ARGUMENT -> ExitCode.USAGE;
+          case NOT_FOUND, ALREADY_EXISTS, FAILED_PRECONDITION -> ExitCode.NOT_FOUND;
+          default -> ExitCode.FAILED;
+        };
+    return new CliError(exit, failure.code().name(), parts[0], parts.length > 1 ? parts[1] : "");
+  }
+
+  @Override
+  public void close() {
+    channels.values().forEach(ManagedChannel::shutdownNow);
+  }
+}
