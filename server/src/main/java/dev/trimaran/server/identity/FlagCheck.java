@@ -43,7 +43,7 @@ record FlagCheck(ServerConfig config, NodeIdentity stored) {
     if (!stored.isSameMember(flags) && !stored.name().equals(flags.name())) {
       throw contradiction(
           "but this node is named " + flags.name(),
-          "Check --data-dir, or start this node with --name " + stored.name());
+          "Check --data-dir and --name; a new member needs an empty directory");
     }
     // Later members never needed the token, so their flags may hold any value.
     if (config.cluster().isTokenGiven()

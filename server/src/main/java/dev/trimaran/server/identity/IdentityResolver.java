@@ -103,10 +103,13 @@ public final class IdentityResolver {
                   Long.toHexString(owner.get().clusterId())));
     }
     FlagCheck check = new FlagCheck(config, stored);
-    if (file.isRemoved() || stored.member().state() == ClusterMember.State.REMOVED) {
+    boolean isRemoved = file.isRemoved() || stored.member().state() == ClusterMember.State.REMOVED;
+    // The check comes first, because a new node on a removed node's directory must fail with an
+    // error.
+    check.verify(askAll(config, isRemoved ? List.of() : check.unlistedAddresses()));
+    if (isRemoved) {
       throw new NodeRemovedException();
     }
-    check.verify(askAll(config, check.unlistedAddresses()));
     check.warnings().forEach(LOG::warn);
     if (file.isDamaged()) {
       LOG.warn("one copy of {} is damaged; it will be rewritten from the other copy", file);

@@ -16,7 +16,7 @@
  *        ▼
  *  PeerAnswers ──► JoinRules ──► found the cluster from the flags │ join │ wait │ refuse
  *        ▲                                                               │
- *        └───────────────────────── once a second ◄──────────────────────┘
+ *        └───────────────────────── twice a second ◄─────────────────────┘
  * </pre>
  *
  * <p>{@code IdentityResolver} runs these steps, and {@code JoinRules} is the pure decision table.

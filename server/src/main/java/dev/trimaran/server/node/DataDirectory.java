@@ -40,7 +40,8 @@ public final class DataDirectory {
           "the data directory "
               + directory
               + " contains only part of a backup, because a restore was interrupted. Run the same"
-              + " command with --restore-events BACKUP again to restart the restore");
+              + " command with --restore BACKUP (or --restore-events BACKUP) again to restart"
+              + " the restore");
     }
   }
 

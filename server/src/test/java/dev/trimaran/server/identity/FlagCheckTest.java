@@ -48,8 +48,8 @@ class FlagCheckTest {
 
   @Test
   void rejectsTheFlagsOfAnotherNodeOrAnotherToken() {
-    assertRejected(check(founded(), "--name=n2", FOUNDERS), answers(), "--name n1");
-    assertRejected(check(LATER), answers(), "--name n4");
+    assertRejected(check(founded(), "--name=n2", FOUNDERS), answers(), "(n1)");
+    assertRejected(check(LATER), answers(), "(n4)");
     assertRejected(
         check(founded(), "--name=n1", FOUNDERS, "--initial-cluster-token=t"), answers(), "token");
   }
