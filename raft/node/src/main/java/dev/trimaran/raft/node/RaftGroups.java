@@ -12,6 +12,7 @@ import dev.trimaran.raft.node.kept.LogImport;
 import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.member.MemberRecord;
 import dev.trimaran.raft.node.model.DamagedFileException;
+import dev.trimaran.raft.node.model.ScrubPolicy;
 import dev.trimaran.raft.node.model.StoredLog;
 import dev.trimaran.raft.node.recovery.GroupRecovery;
 import dev.trimaran.raft.node.recovery.Survivor;
@@ -60,6 +61,8 @@ public final class RaftGroups implements AutoCloseable {
   private final Map<Long, RaftNode> nodes = new ConcurrentSkipListMap<>();
 
   private BiFunction<Long, ConsensusFactory, ConsensusFactory> decorator = (_, factory) -> factory;
+
+  private ScrubPolicy scrubPolicy = ScrubPolicy.DEFAULT;
 
   private RaftGroups(World world, SharedNetwork network, Loops.Loop loop) {
     this.world = world;
@@ -127,6 +130,11 @@ public final class RaftGroups implements AutoCloseable {
     decorator = next;
   }
 
+  /** Sets the schedule of the scrub for every group that is started after this call. */
+  public synchronized void scrub(ScrubPolicy policy) {
+    scrubPolicy = policy;
+  }
+
   /** Starts a Raft group on this node with a custom consensus implementation. */
   public synchronized RaftNode start(
       RaftNodeConfig config, StateMachine machine, ConsensusFactory consensus) throws IOException {
@@ -137,6 +145,9 @@ public final class RaftGroups implements AutoCloseable {
     ConsensusFactory decorated = decorator.apply(config.group(), consensus);
     RaftNode node =
         RunningNode.start(worldOf(config.group()), config, machine, decorated, Set.of());
+    if (!scrubPolicy.equals(ScrubPolicy.DEFAULT)) {
+      node.healing().schedule(scrubPolicy);
+    }
     nodes.put(config.group(), node);
     return node;
   }

@@ -6,6 +6,7 @@ import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.model.Healing;
 import dev.trimaran.raft.node.model.NodeMetrics;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,11 +32,14 @@ import java.util.function.BooleanSupplier;
 public interface RaftNode extends AutoCloseable {
 
   /**
-   * Starts a node from the state on its disk.
+   * Starts a node from the state on its disk. If the log or the snapshot is damaged and the other
+   * voters form a quorum, the node discards the damaged files and copies their content from its
+   * peers.
    *
    * @throws IOException if the disk fails, contains another node's files ({@link
-   *     dev.trimaran.raft.node.model.WrongDirectoryException}) or contains damaged files ({@link
-   *     dev.trimaran.raft.node.model.DamagedFileException}). The message explains what to do.
+   *     dev.trimaran.raft.node.model.WrongDirectoryException}) or contains damage that the node
+   *     cannot repair ({@link dev.trimaran.raft.node.model.DamagedFileException}). The message
+   *     explains what to do.
    */
   static RaftNode start(World world, RaftNodeConfig config, StateMachine machine)
       throws IOException {
@@ -190,6 +194,15 @@ public interface RaftNode extends AutoCloseable {
    */
   default boolean isDiskFull() {
     return false;
+  }
+
+  /**
+   * Returns the controls and metrics of the scrub, which finds and repairs damaged files.
+   *
+   * @throws IllegalStateException if this implementation has no files to scrub
+   */
+  default Healing healing() {
+    throw new IllegalStateException("this node has no scrub; start it with RaftNode.start");
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.RaftException.Reason;
 import dev.trimaran.raft.node.driver.NodeRuntime;
+import dev.trimaran.raft.node.model.Healing;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.NodeMetrics;
 import dev.trimaran.raft.node.requests.Event;
@@ -186,6 +187,11 @@ sealed class RunningNode implements RaftNode permits KeptNode {
   @Override
   public NodeMetrics metrics() {
     return runtime.metrics();
+  }
+
+  @Override
+  public Healing healing() {
+    return runtime.healer();
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -156,15 +157,16 @@ class DamagedFilesTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void oneOfThreeHasAllDataOrSaysHowToRejoin(Retention retention) {
-    Map<String, String> refusals =
-        refusals(3, retention, Damage.TAIL, Damage.EMPTY, Damage.MISSING);
-    assertThat(refusals.values())
-        .isNotEmpty()
-        .allSatisfy(why ->
-            assertThat(why)
-                .contains("is damaged at offset", "Nothing was changed", "mv ", "rejoin")
-                .doesNotContainIgnoringCase("delete", "remove"));
+  void oneOfThreeHealsItself(Retention retention) {
+    assertThat(refusals(3, retention, Damage.TAIL, Damage.EMPTY, Damage.MISSING)).isEmpty();
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource(Retention.class)
+  void oneOfThreeHealsEveryOtherKindOfDamage(Retention retention) {
+    Damage[] damages = {Damage.HEAD, Damage.EARLY, Damage.MIDDLE, Damage.LAST_SECTORS, Damage.HALF};
+    assertThat(refusals(3, retention, damages)).isEmpty();
   }
 
   /** Puts another version into a file, and the checksum that fits. */

@@ -77,7 +77,8 @@ class StorageBugsTest {
     }
     cluster.awaitSame();
     cluster.crash(lagging);
-    cluster.start(lagging);
+    // The node would repair a log with a gap, and thereby hide the bug.
+    assertThat(cluster.start(lagging).healing().metrics().damageFound()).isZero();
     cluster.awaitSame();
   }
 

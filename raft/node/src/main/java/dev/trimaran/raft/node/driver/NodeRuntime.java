@@ -14,9 +14,11 @@ import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.admission.Admission;
 import dev.trimaran.raft.node.apply.Applier;
 import dev.trimaran.raft.node.apply.Machine;
+import dev.trimaran.raft.node.healing.Healer;
 import dev.trimaran.raft.node.kept.EntryFeed;
 import dev.trimaran.raft.node.kept.LogRepair;
 import dev.trimaran.raft.node.member.MemberFile;
+import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.NodeMetrics;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.model.SyncTimes;
@@ -31,7 +33,7 @@ import dev.trimaran.raft.node.requests.RejectingHandler;
 import dev.trimaran.raft.node.settings.NodeSettings;
 import dev.trimaran.raft.node.snapshot.Capture;
 import dev.trimaran.raft.node.snapshot.SnapshotLoop;
-import dev.trimaran.raft.node.startup.MachineRecovery;
+import dev.trimaran.raft.node.startup.SelfRepair;
 import dev.trimaran.raft.node.startup.StartingMember;
 import dev.trimaran.raft.node.startup.StartupSync;
 import dev.trimaran.raft.node.startup.StoredState;
@@ -77,6 +79,7 @@ public final class NodeRuntime {
   private final Admission admission;
   private final GracefulShutdown shutdown;
   private final Driver driver;
+  private final Healer healer;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final AtomicLong framesDropped = new AtomicLong();
   private final List<Loops.Loop> loops = new ArrayList<>();
@@ -85,11 +88,11 @@ public final class NodeRuntime {
     this.context = context;
     NodeSettings config = context.config();
     World world = context.world();
-    StoredState stored = StoredState.read(world, config, context.bugs());
+    var loaded = SelfRepair.load(world, config, application.machine(), context.bugs());
+    StoredState stored = loaded.stored();
     StartingMember member = StartingMember.read(world, config, stored);
     this.codec = new FrameCodec(config.group(), member.initial().storageId());
-
-    var recovered = MachineRecovery.machine(stored, config, world.disk(), application.machine());
+    var recovered = loaded.machine();
     // Create the core before opening the log for writing. The application's factory may throw an
     // exception, which would otherwise leave the log files open.
     Consensus core = application.core().apply(stored.restored());
@@ -135,6 +138,29 @@ public final class NodeRuntime {
             shutdown,
             new StartupSync(
                 world.disk(), stored.log().tail().end(), context.inbox()::wake, this::stop));
+    this.healer = healer(repair, loaded.discarded());
+  }
+
+  private Healer healer(@Nullable LogRepair repair, boolean discardedAtStart) throws IOException {
+    var parts =
+        new Healer.Parts(
+            wal,
+            snapshots,
+            admission,
+            driver::view,
+            applier::takeSnapshot,
+            repair == null ? null : repair::onDamagedBatch,
+            this::failed);
+    Healer created = new Healer(context, parts, discardedAtStart);
+    snapshots.runInBackground(created);
+    if (kept != null && repair != null) {
+      kept.reader()
+          .onDamage(segment -> {
+            repair.onDamagedSegment(segment);
+            created.onDamagedSegment(segment);
+          });
+    }
+    return created;
   }
 
   private Wal openLog(StoredState stored) throws IOException {
@@ -159,13 +185,10 @@ public final class NodeRuntime {
 
   private LogRepair repair(KeptLogReader reader, SegmentRewriter segments) {
     World world = context.world();
-    LogRepair repair =
-        new LogRepair(
-            new LogRepair.LocalLog(reader, segments, applier::applied),
-            new LogRepair.Context(world.clock(), world.network(), codec, () -> driver().view()),
-            snapshots.inbox());
-    reader.onDamage(repair::onDamagedSegment);
-    return repair;
+    return new LogRepair(
+        new LogRepair.LocalLog(reader, segments, applier::applied),
+        new LogRepair.Context(world.clock(), world.network(), codec, () -> driver().view()),
+        snapshots.inbox());
   }
 
   /** Starts a node from the state on its disk. */
@@ -222,6 +245,10 @@ public final class NodeRuntime {
 
   public Driver driver() {
     return driver;
+  }
+
+  public Healer healer() {
+    return healer;
   }
 
   public Applier applier() {
@@ -298,6 +325,7 @@ public final class NodeRuntime {
     applier.stop(message);
     driver.stop(message);
     peerRequests.stop(message);
+    healer.close();
     wal.close();
     snapshots.close();
     feed.close();
@@ -406,6 +434,11 @@ public final class NodeRuntime {
           .logger()
           .warn("not enough disk space for a snapshot: {}", cause.getMessage());
       applier.snapshotAbandoned();
+    }
+
+    @Override
+    public void damaged(DamagedFileException damage) {
+      healer.onDamagedSnapshot(damage);
     }
 
     @Override

@@ -95,23 +95,39 @@ public final class LogRepair {
   /** Starts a repair of a segment that could not be read. Thread-safe. */
   public void onDamagedSegment(long segment) {
     if (context.clock().nanoTime() - notBefore >= 0 && repairing.compareAndSet(false, true)) {
-      loop.execute(() -> begin(segment));
+      loop.execute(() -> begin(segment, false));
     }
   }
 
-  private void begin(long segment) {
+  /**
+   * Starts a repair of a segment in which the scrub has found a damaged batch, unless a repair is
+   * running. The segment is rewritten even if all of its entries are readable. Thread-safe.
+   */
+  public void onDamagedBatch(long segment) {
+    if (repairing.compareAndSet(false, true)) {
+      loop.execute(() -> begin(segment, true));
+    }
+  }
+
+  private void begin(long segment, boolean isBatchDamaged) {
     View view = context.view().get();
     Deque<NodeId> peers = new ArrayDeque<>(view.configuration().members());
     peers.remove(view.self());
-    if (peers.isEmpty()) {
+    if (peers.isEmpty() && !isBatchDamaged) {
       end(); // there is no peer to ask; the read error already explains the remedy
       return;
     }
+    long applied = stored.applied().getAsLong();
+    boolean canRewrite = stored.segments().canRewrite(segment, applied);
     List<Long> missing;
     try {
-      missing = stored.segments().unreadable(segment, stored.applied().getAsLong());
+      missing = stored.segments().unreadable(segment, applied);
     } catch (IOException e) {
       giveUp(segment, e.getMessage());
+      return;
+    }
+    if (missing.isEmpty() && isBatchDamaged && canRewrite) {
+      write(new RepairAttempt(segment, missing, peers));
       return;
     }
     if (missing.isEmpty()) {
@@ -251,8 +267,7 @@ public final class LogRepair {
         .reader()
         .logger()
         .warn(
-            "cannot repair segment {} of the log; the next read of the segment will retry. Cause:"
-                + " {}",
+            "cannot repair segment {} of the log; the repair will be retried. Cause: {}",
             segment,
             reason);
     end();

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads stored snapshots in chunks, to be sent to followers. The whole file is verified before the
  * first chunk is returned. Without this check, corruption would be detected only after the follower
- * had received every chunk.
+ * had received every chunk. The file is verified again before the last chunk, because it may have
+ * been damaged since, and a follower stops if it receives a corrupt snapshot.
  */
 final class ChunkReader {
 
@@ -40,7 +41,17 @@ final class ChunkReader {
     if (data.hasRemaining() || data.capacity() == 0) {
       return null;
     }
-    return new SnapshotStore.Chunk(snapshot.meta(), data.array(), offset + data.capacity() == size);
+    boolean last = offset + data.capacity() == size;
+    if (last) {
+      verify(snapshot.path());
+    }
+    return new SnapshotStore.Chunk(snapshot.meta(), data.array(), last);
+  }
+
+  private void verify(String path) throws IOException {
+    try (SnapshotReader reader = SnapshotReader.open(disk, path, identity)) {
+      reader.verify();
+    }
   }
 
   private DiskFile open(String path) throws IOException {
@@ -50,9 +61,7 @@ final class ChunkReader {
     }
     close();
     if (!verified.contains(path)) {
-      try (SnapshotReader reader = SnapshotReader.open(disk, path, identity)) {
-        reader.verify();
-      }
+      verify(path);
       verified.add(path);
     }
     DiskFile opened = disk.open(path, Disk.IoQueue.BULK);

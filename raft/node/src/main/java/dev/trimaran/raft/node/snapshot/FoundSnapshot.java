@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The snapshots that a node finds at startup. Older snapshots are deleted only after a newer
- * snapshot has been fully verified. A damaged snapshot is kept until a new snapshot replaces it.
+ * snapshot and the log have been verified. A damaged snapshot is kept until a new snapshot replaces
+ * it.
  *
  * @param intact the latest readable snapshot, or null if there is none
  * @param damaged the latest snapshot if it is damaged, otherwise null
@@ -26,7 +27,7 @@ public record FoundSnapshot(SnapshotStore.@Nullable Stored intact, @Nullable Dam
   public record Damaged(long index, long term, String path, DamagedFileException cause) {}
 
   /**
-   * Finds the latest snapshot, and deletes temporary files and older snapshots. This method blocks.
+   * Finds the latest snapshot, and deletes temporary files. This method blocks.
    *
    * @throws IOException if the disk fails, or if a file belongs to another node or was written by a
    *     newer release
@@ -46,7 +47,6 @@ public record FoundSnapshot(SnapshotStore.@Nullable Stored intact, @Nullable Dam
       String path = paths.removeLast();
       try (SnapshotReader reader = SnapshotReader.open(disk, path, identity)) {
         reader.verify();
-        paths.forEach(older -> disk.delete(older, Disk.IoQueue.BULK, failure -> {}));
         return new FoundSnapshot(new SnapshotStore.Stored(reader.meta(), path), damaged);
       } catch (DamagedFileException e) {
         damaged =

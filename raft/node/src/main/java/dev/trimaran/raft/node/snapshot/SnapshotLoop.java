@@ -1,15 +1,20 @@
 package dev.trimaran.raft.node.snapshot;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Poller;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.node.logging.GroupLog;
 import dev.trimaran.raft.node.model.Counter;
+import dev.trimaran.raft.node.model.DamagedFileException;
+import dev.trimaran.raft.node.model.FileCheck;
+import dev.trimaran.raft.node.model.ScrubbedFiles;
 import dev.trimaran.raft.node.requests.Inbox;
 import dev.trimaran.raft.node.requests.NodeContext;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +46,9 @@ public final class SnapshotLoop implements Poller, SnapshotStore.Listener {
 
     void failed(IOException cause);
 
+    /** Called when a snapshot that a follower needs turns out to be damaged. */
+    void damaged(DamagedFileException damage);
+
     /** Requests a new snapshot because the stored snapshot has become unreadable. */
     void requestNewSnapshot(CompletableFuture<Long> call);
   }
@@ -49,6 +57,8 @@ public final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   private final SnapshotStore store;
   private final Listener listener;
   private final GroupLog logger;
+  private final Disk disk;
+  private Poller background = _ -> IDLE;
 
   /**
    * Requests for snapshot chunks that could not be served because the snapshot is unreadable, keyed
@@ -63,6 +73,7 @@ public final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   public SnapshotLoop(
       NodeContext context, SnapshotStore.@Nullable Stored latest, Listener listener) {
     this.listener = listener;
+    this.disk = context.world().disk();
     this.logger = context.config().logger();
     this.store =
         new SnapshotStore(context.world().disk(), context.config().identity(), latest, inbox, this);
@@ -115,7 +126,42 @@ public final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   @Override
   public long poll(long nowNanos) {
     inbox.drain(Runnable::run);
-    return IDLE;
+    return background.poll(nowNanos);
+  }
+
+  /** Sets the work that this loop polls after its own. Must be called before the loop starts. */
+  public void runInBackground(Poller work) {
+    background = work;
+  }
+
+  /**
+   * Returns the snapshot files for the scrub. A damaged file is replaced by a new snapshot of the
+   * state machine. The methods must be called on this loop.
+   */
+  public ScrubbedFiles files() {
+    return new ScrubbedFiles() {
+      @Override
+      public List<String> list() throws IOException {
+        return SnapshotFile.list(disk).stream().map(SnapshotFile::path).toList();
+      }
+
+      @Override
+      public String describe(String path) {
+        return disk.describe(path);
+      }
+
+      @Override
+      public FileCheck check(String path) throws IOException {
+        return store.check(path);
+      }
+
+      @Override
+      public void repair(String path) {
+        if (store.markDamaged(path)) {
+          requestNewSnapshot();
+        }
+      }
+    };
   }
 
   /** Closes the snapshot files. Must be called after the loop has stopped. */
@@ -169,6 +215,9 @@ public final class SnapshotLoop implements Poller, SnapshotStore.Listener {
       }
     } catch (IOException e) {
       logger.error("cannot send the snapshot because it is unreadable; taking a new one", e);
+      if (e instanceof DamagedFileException damage) {
+        listener.damaged(damage);
+      }
       requestNewSnapshot();
       return null;
     }

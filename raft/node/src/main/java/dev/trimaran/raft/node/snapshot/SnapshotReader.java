@@ -77,9 +77,16 @@ public final class SnapshotReader implements Closeable {
 
   /** Reads and verifies the rest of the file. */
   public void verify() throws IOException {
-    while (chunk(Format.STATE_MACHINE_CHUNK) != null) {
+    long _ = verify(Long.MAX_VALUE);
+  }
+
+  /** Verifies about {@code bytes} more bytes. Returns the number read, which is 0 at the end. */
+  long verify(long bytes) throws IOException {
+    long start = position;
+    while (position - start < bytes && chunk(Format.STATE_MACHINE_CHUNK) != null) {
       // skip the data; each chunk is verified
     }
+    return position - start;
   }
 
   @Override

@@ -5,12 +5,16 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.base.port.DiskFullException;
 import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.node.model.FileCheck;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +77,11 @@ public final class SnapshotStore {
   private final Executor loop;
   private final Listener listener;
   private final Deque<Stored> stored = new ArrayDeque<>();
+
+  /** The damaged files that no intact snapshot has replaced yet. Paths sort by index. */
+  private final TreeSet<String> damaged = new TreeSet<>();
+
+  private final Set<String> deleting = new HashSet<>();
   private @Nullable DiskFile pending;
   private final ChunkReader chunkReader;
 
@@ -204,13 +213,61 @@ public final class SnapshotStore {
         try {
           return chunkReader.read(snapshot, offset, maxBytes);
         } catch (IOException e) {
-          stored.remove(snapshot);
-          chunkReader.invalidate(snapshot.path());
+          markDamaged(snapshot.path());
           throw e;
         }
       }
     }
     return null;
+  }
+
+  /**
+   * Stops using a snapshot file. The file is deleted as soon as an intact snapshot is at least as
+   * new.
+   *
+   * @return whether a new snapshot is needed for that
+   */
+  boolean markDamaged(String path) {
+    stored.removeIf(snapshot -> snapshot.path().equals(path));
+    chunkReader.invalidate(path);
+    damaged.add(path);
+    deleteReplaced();
+    return damaged.contains(path);
+  }
+
+  private void deleteReplaced() {
+    Stored latest = stored.peekLast();
+    while (latest != null && !damaged.isEmpty() && damaged.first().compareTo(latest.path()) <= 0) {
+      String path = damaged.removeFirst();
+      if (!path.equals(latest.path())) { // otherwise the new snapshot has overwritten the file
+        delete(path);
+      }
+    }
+  }
+
+  private void delete(String path) {
+    chunkReader.invalidate(path);
+    deleting.add(path);
+    disk.delete(path, Disk.IoQueue.BULK, _ -> loop.execute(() -> deleting.remove(path)));
+  }
+
+  /** Starts to verify a snapshot file, unless the file has been deleted. This method blocks. */
+  FileCheck check(String path) throws IOException {
+    if (deleting.contains(path) || !disk.exists(path)) {
+      return FileCheck.NOTHING; // opening the file would create it again
+    }
+    SnapshotReader reader = SnapshotReader.open(disk, path, identity);
+    return new FileCheck() {
+      @Override
+      public long step() throws IOException {
+        return reader.verify(STEP_BYTES);
+      }
+
+      @Override
+      public void close() {
+        reader.close();
+      }
+    };
   }
 
   /** Retries a write that is waiting for disk space. Called periodically. */
@@ -336,17 +393,16 @@ public final class SnapshotStore {
   private void retain(Stored published) {
     Stored latest = stored.peekLast();
     if (latest != null && latest.meta().index() > published.meta().index()) {
-      disk.delete(published.path(), Disk.IoQueue.BULK, failure -> {}); // superseded
+      delete(published.path()); // superseded
       return;
     }
     stored.removeIf(old -> old.path().equals(published.path()));
     stored.add(published);
     chunkReader.invalidate(published.path());
     while (stored.size() > RETAINED_SNAPSHOTS) {
-      String oldest = stored.remove().path();
-      chunkReader.invalidate(oldest);
-      disk.delete(oldest, Disk.IoQueue.BULK, failure -> {});
+      delete(stored.remove().path());
     }
+    deleteReplaced();
   }
 
   /** Opens a file like {@link #tryOpen} and truncates it. */

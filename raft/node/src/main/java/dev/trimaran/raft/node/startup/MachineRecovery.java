@@ -18,9 +18,6 @@ import java.util.List;
 /** Restores the state machine from the latest snapshot when a node starts. */
 public final class MachineRecovery {
 
-  private static final int BATCH_ENTRIES = 1000;
-  private static final int BATCH_BYTES = 4 << 20;
-
   /**
    * A restored state machine.
    *
@@ -33,9 +30,11 @@ public final class MachineRecovery {
   /**
    * Restores the state machine from the snapshot. If the snapshot is unusable and the log is never
    * compacted, replays the log up to the snapshot's index instead.
+   *
+   * @throws DamagedFileException if the log is damaged. The state machine is then still empty.
    */
-  public static Recovered machine(
-      StoredState stored, NodeSettings config, Disk disk, Machine machine) throws IOException {
+  static Recovered machine(StoredState stored, NodeSettings config, Disk disk, Machine machine)
+      throws IOException {
     Configuration initial = Configuration.of(config.voters());
     ReplicatedState restored = new ReplicatedState(machine, initial);
     SnapshotStore.Stored snapshot = stored.snapshot();
@@ -49,11 +48,15 @@ public final class MachineRecovery {
       restored.restore(disk, snapshot.path(), config.identity());
       return new Recovered(restored, false);
     } catch (DamagedFileException e) {
-      throw Remedy.addInstructions(e, config, disk);
+      throw damagedWhileLoading(e, disk);
     } catch (ReplayNeededException e) {
       KeptLog kept = stored.log().kept();
       if (kept == null) {
         throw e;
+      }
+      if (stored.intact()) {
+        // Verify the log first: after a partial replay, the state machine could not start over.
+        var _ = StoredState.configurationAt(snapshot.meta().index(), disk, config, kept);
       }
       config
           .logger()
@@ -66,7 +69,7 @@ public final class MachineRecovery {
       try {
         replay(fresh, snapshot.meta(), reader);
       } catch (DamagedFileException damage) {
-        throw Remedy.addInstructions(damage, config, disk);
+        throw damagedWhileLoading(damage, disk);
       } finally {
         reader.close();
       }
@@ -74,11 +77,19 @@ public final class MachineRecovery {
     }
   }
 
+  private static IOException damagedWhileLoading(DamagedFileException damage, Disk disk) {
+    return new IOException(
+        damage.on(disk).withRemedy("").getMessage()
+            + " The file was intact a moment ago, so check the disk, then start the node again",
+        damage);
+  }
+
   private static void replay(ReplicatedState machine, SnapshotMeta until, KeptLogReader reader)
       throws IOException {
     while (machine.index() < until.index()) {
       List<Entry> entries =
-          reader.read(machine.index() + 1, until.index(), BATCH_ENTRIES, BATCH_BYTES);
+          reader.read(
+              machine.index() + 1, until.index(), StoredState.PAGE_ENTRIES, StoredState.PAGE_BYTES);
       entries.forEach(machine::apply);
       machine.batchApplied();
     }

@@ -1,18 +1,27 @@
 package dev.trimaran.raft.node.startup;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.World;
+import dev.trimaran.raft.core.membership.ConfigurationCodec;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.node.fault.NodeBug;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.settings.NodeSettings;
 import dev.trimaran.raft.node.snapshot.FoundSnapshot;
+import dev.trimaran.raft.node.snapshot.SnapshotFile;
 import dev.trimaran.raft.node.snapshot.SnapshotStore;
+import dev.trimaran.raft.node.wal.KeptLog;
+import dev.trimaran.raft.node.wal.KeptLogReader;
 import dev.trimaran.raft.node.wal.RecoveredLog;
 import dev.trimaran.raft.node.wal.Recovery;
 import java.io.IOException;
@@ -40,24 +49,46 @@ public record StoredState(
     Restored restored,
     @Nullable SnapshotMeta resetTo) {
 
+  static final int PAGE_ENTRIES = 1000;
+  static final int PAGE_BYTES = 4 << 20;
+
+  /**
+   * Reads the state without repairing it. This method blocks.
+   *
+   * @throws DamagedFileException with instructions for the operator, if a file is damaged
+   */
   public static StoredState read(World world, NodeSettings config, Set<PlantedBug> bugs)
       throws IOException {
     StoredState stored;
-    FoundSnapshot found;
     try {
-      found = FoundSnapshot.read(world.disk(), config.identity());
-      stored =
-          switch (config.retention()) {
-            case COMPACT -> readCompacted(world, config.identity(), found, bugs);
-            case KEEP -> readKept(world, config, found);
-          };
+      stored = load(world, config, bugs);
     } catch (DamagedFileException e) {
-      throw Remedy.addInstructions(e, config, world.disk());
+      throw Remedy.find(world.disk(), config).addInstructions(e);
     }
-    DamagedFileException truncation = stored.log().truncation();
-    if (truncation != null && config.voters().size() == 1) {
-      throw Remedy.addTruncatedLogInstructions(truncation, config, world.disk());
+    stored.requireReplaceableTail(world, config);
+    return stored;
+  }
+
+  /** Rejects a log that has lost its end, unless another voter has the lost entries. */
+  void requireReplaceableTail(World world, NodeSettings config) throws IOException {
+    DamagedFileException truncation = log.truncation();
+    if (truncation != null) {
+      Remedy remedy = Remedy.find(world.disk(), config);
+      if (remedy.isOnlyVoter()) {
+        throw remedy.addTruncatedLogInstructions(truncation);
+      }
     }
+  }
+
+  /** Like {@link #read}, but accepts a truncated log, and adds no instructions to an error. */
+  static StoredState load(World world, NodeSettings config, Set<PlantedBug> bugs)
+      throws IOException {
+    FoundSnapshot found = FoundSnapshot.read(world.disk(), config.identity());
+    StoredState stored =
+        switch (config.retention()) {
+          case COMPACT -> readCompacted(world, config.identity(), found, bugs);
+          case KEEP -> readKept(world, config, found);
+        };
     FoundSnapshot.Damaged damaged = found.damaged();
     if (damaged != null) {
       config
@@ -70,37 +101,94 @@ public record StoredState(
     return stored;
   }
 
+  /** Deletes the snapshots that this state does not need. */
+  void deleteOlderSnapshots(Disk disk) throws IOException {
+    if (snapshot != null && intact) {
+      SnapshotFile.deleteBefore(disk, snapshot.path());
+    }
+  }
+
   /**
    * Reads a log that is never compacted. Only the entries from the snapshot's last index onward are
-   * loaded into memory. If the snapshot is damaged, its index and term are taken from its file
-   * name, and the state is later rebuilt from the log.
+   * loaded into memory. If the snapshot is damaged, its index and term are taken from its file name
+   * and its configuration from the log. The state is later rebuilt from the log too.
    */
   private static StoredState readKept(World world, NodeSettings config, FoundSnapshot found)
       throws IOException {
-    FoundSnapshot.Damaged damaged = found.damaged();
     SnapshotStore.Stored snapshot = found.intact();
-    boolean intact = snapshot != null || damaged == null;
-    if (snapshot == null && damaged != null) {
-      Configuration initial = Configuration.of(config.voters());
-      SnapshotMeta metaFromName = new SnapshotMeta(damaged.index(), damaged.term(), initial);
-      snapshot = new SnapshotStore.Stored(metaFromName, damaged.path());
+    FoundSnapshot.Damaged damaged = snapshot == null ? found.damaged() : null;
+    long from = snapshot != null ? snapshot.meta().index() : damaged != null ? damaged.index() : 1;
+    RecoveredLog log = Recovery.readKept(world.disk(), config.identity(), from);
+    requireNoPlaceholders(log);
+    List<Entry> entries = log.entries().stream().dropWhile(entry -> entry.index() < from).toList();
+    if (damaged != null) {
+      requireFirst(entries, from, damaged.term());
+      Configuration configuration =
+          NodeBug.VOTERS_FROM_FLAGS.isPlanted()
+              ? Configuration.of(config.voters())
+              : configurationAt(from, world.disk(), config, requireNonNull(log.kept()));
+      snapshot =
+          new SnapshotStore.Stored(
+              new SnapshotMeta(from, damaged.term(), configuration), damaged.path());
+    } else if (snapshot != null) {
+      requireFirst(entries, from, snapshot.meta().term());
+    } else if (!entries.isEmpty()) {
+      requireFirst(entries, 1, entries.getFirst().term());
     }
     SnapshotMeta meta = snapshot == null ? null : snapshot.meta();
-    long from = meta == null ? 1 : meta.index();
-    RecoveredLog log = Recovery.readKept(world.disk(), config.identity(), from);
-    List<Entry> entries = log.entries();
-    int first = 0;
-    while (first < entries.size() && entries.get(first).index() < from) {
-      first++;
-    }
-    entries = List.copyOf(entries.subList(first, entries.size()));
-    boolean complete = entries.isEmpty() ? meta == null : entries.getFirst().index() == from;
-    if (!complete || (meta != null && entries.getFirst().term() != meta.term())) {
-      throw new DamagedFileException(
-          "wal", 0, "entry " + from + ", the last entry of the latest snapshot, is not in the log");
-    }
     Restored restored = new Restored(log.hardState(), meta, entries, Retention.KEEP);
-    return new StoredState(snapshot, intact, log, restored, null);
+    return new StoredState(snapshot, damaged == null, log, restored, null);
+  }
+
+  private static void requireFirst(List<Entry> entries, long index, long term)
+      throws DamagedFileException {
+    if (entries.isEmpty()
+        || entries.getFirst().index() != index
+        || entries.getFirst().term() != term) {
+      throw new DamagedFileException(
+          "wal",
+          0,
+          "entry " + index + ", the last entry of the latest snapshot, is not in the log");
+    }
+  }
+
+  /**
+   * Rejects a log that ends in placeholders. A rewritten segment has an empty placeholder for each
+   * entry that a later segment overwrites. If that later segment is gone, a leader could find a
+   * placeholder to match its own entry, and this node would apply the empty entry.
+   */
+  private static void requireNoPlaceholders(RecoveredLog log) throws DamagedFileException {
+    RecoveredLog.End end = log.tail().end();
+    if (end != null
+        && log.tail().current() == null
+        && log.entries().stream()
+            .anyMatch(e -> e.kind() != EntryKind.NOOP && e.data().length == 0)) {
+      throw new DamagedFileException(
+          end.path(), 0, "the segment that replaces its last entries is missing");
+    }
+  }
+
+  /**
+   * Returns the configuration in force at an index of a kept log. Reads, and thereby verifies, all
+   * entries up to that index. The first voters apply only if the members have never changed.
+   */
+  static Configuration configurationAt(long index, Disk disk, NodeSettings config, KeptLog log)
+      throws IOException {
+    Configuration configuration = Configuration.of(config.voters());
+    KeptLogReader reader = new KeptLogReader(disk, config.identity(), log);
+    try {
+      for (long next = 1; next <= index; ) {
+        for (Entry entry : reader.read(next, index, PAGE_ENTRIES, PAGE_BYTES)) {
+          if (entry.kind() == EntryKind.CONFIGURATION) {
+            configuration = ConfigurationCodec.decode(entry.data());
+          }
+          next++;
+        }
+      }
+    } finally {
+      reader.close();
+    }
+    return configuration;
   }
 
   private static StoredState readCompacted(

@@ -98,6 +98,14 @@ final class Layout {
     return DIRECTORY + "/" + String.format(Locale.ROOT, "%016x.index", number);
   }
 
+  /** Returns the number in the path of a segment, or 0 for any other path. */
+  static long segmentNumber(String path) {
+    int start = DIRECTORY.length() + 1;
+    return path.matches(DIRECTORY + "/[0-7][0-9a-f]{15}\\.wal")
+        ? Long.parseLong(path, start, start + 16, 16)
+        : 0;
+  }
+
   static String path(long number) {
     return DIRECTORY + "/" + String.format(Locale.ROOT, "%016x.wal", number);
   }

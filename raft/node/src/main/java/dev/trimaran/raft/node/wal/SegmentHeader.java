@@ -99,6 +99,12 @@ record SegmentHeader(
     return new SegmentHeader(identity, number, newSalt, firstSequence, previousCrc, kept, end);
   }
 
+  /** Returns this header as that of a rewritten segment which precedes {@code next}. */
+  SegmentHeader continuedBy(SegmentHeader next) {
+    Continuation end = new Continuation(next.firstSequence(), next.previousCrc());
+    return new SegmentHeader(identity, number, salt, firstSequence, previousCrc, kept, end);
+  }
+
   static SegmentHeader decode(ByteBuffer sector) {
     StorageIdentity identity =
         new StorageIdentity(sector.getLong(16), sector.getLong(24), new NodeId(sector.getLong(32)));

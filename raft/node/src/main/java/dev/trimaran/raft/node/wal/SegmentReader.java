@@ -17,7 +17,13 @@ final class SegmentReader {
   private static final int BUFFER_BYTES = 4 << 20;
 
   /** A batch with a valid checksum: its header fields and its frames. */
-  record Batch(long sequence, long durable, int crc, ByteBuffer frames, long end) {}
+  record Batch(long sequence, long durable, int crc, ByteBuffer frames, long end) {
+
+    /** Returns whether this is the final batch of a full segment. */
+    boolean isSeal() {
+      return frames.hasRemaining() && frames.get(frames.position()) == Layout.INDEX;
+    }
+  }
 
   private final DiskFile file;
   private final int readAheadBytes;
@@ -80,6 +86,13 @@ final class SegmentReader {
         stored,
         batchBytes.duplicate().position(start + Layout.BATCH_HEADER_BYTES),
         end);
+  }
+
+  /** Returns the salt with which the first batch starts, or 0 if the file has no batch. */
+  long firstSalt() throws IOException {
+    return size < Layout.SEGMENT_HEADER_BYTES + Layout.BATCH_HEADER_BYTES
+        ? 0
+        : view(Layout.SEGMENT_HEADER_BYTES, Long.BYTES).getLong();
   }
 
   /** Returns whether a batch starts at {@code position}, whether or not its checksum is valid. */

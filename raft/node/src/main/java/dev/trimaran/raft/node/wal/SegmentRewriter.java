@@ -94,13 +94,19 @@ public final class SegmentRewriter {
    * @return the size of the new file
    */
   public long rewrite(long number, long applied, UnaryOperator<Entry> rewriter) throws IOException {
-    return await(begin(number, applied, new Changes(rewriter, NO_REPLACEMENTS), true));
+    return await(begin(number, applied, new Changes(rewriter, NO_REPLACEMENTS, false), true));
   }
 
   /** Works like {@link #rewrite}, but does not wait for the disk. */
   public CompletableFuture<Long> start(long number, long applied, UnaryOperator<Entry> rewriter)
       throws IOException {
-    return begin(number, applied, new Changes(rewriter, NO_REPLACEMENTS), false);
+    return begin(number, applied, new Changes(rewriter, NO_REPLACEMENTS, false), false);
+  }
+
+  /** Returns whether a segment is full and has live entries, all of which have been applied. */
+  public boolean canRewrite(long number, long applied) {
+    KeptLog.Span span = log.span(number);
+    return span != null && span.last() <= applied;
   }
 
   /**
@@ -128,22 +134,25 @@ public final class SegmentRewriter {
   }
 
   /**
-   * Rewrites a segment with replacements for its {@linkplain #unreadable unreadable} entries. Does
-   * not wait for the disk.
+   * Rewrites a segment with replacements for its {@linkplain #unreadable unreadable} entries. The
+   * segment is rewritten even without replacements, because the damage may lie between the entries.
+   * Does not wait for the disk.
    *
    * @param found the replacement entries from other nodes, by index
    */
   public CompletableFuture<Long> repair(long number, long applied, NavigableMap<Long, Entry> found)
       throws IOException {
-    return begin(number, applied, new Changes(UnaryOperator.identity(), found), false);
+    return begin(number, applied, new Changes(UnaryOperator.identity(), found, true), false);
   }
 
   /**
    * The changes to a segment.
    *
    * @param found replacements for the entries that are unreadable in the old file
+   * @param isRepair whether the old file is damaged and must be replaced in any case
    */
-  private record Changes(UnaryOperator<Entry> rewriter, NavigableMap<Long, Entry> found) {}
+  private record Changes(
+      UnaryOperator<Entry> rewriter, NavigableMap<Long, Entry> found, boolean isRepair) {}
 
   private CompletableFuture<Long> begin(
       long number, long applied, Changes changes, boolean blocking) throws IOException {
@@ -182,20 +191,28 @@ public final class SegmentRewriter {
       throws IOException {
     long last = replacement.lastSealed();
     long next = span.first();
+    long term = 0;
     while (next <= last) {
       Entry found = changes.found().get(next);
       if (found != null) {
         replacement.add(found, true);
+        term = found.term();
         next++;
         continue;
       }
+      if (next > span.last() && changes.isRepair()) {
+        // An overwritten entry may be unreadable, and no peer has it. Only its index matters.
+        replacement.add(new Entry(next++, term, EntryKind.COMMAND, EMPTY_DATA), true);
+        continue;
+      }
       Long unreadable = changes.found().higherKey(next);
-      long end = unreadable == null ? last : unreadable - 1;
+      long end = unreadable != null ? unreadable - 1 : changes.isRepair() ? span.last() : last;
       List<Entry> page = reader.readSealed(span.number(), next, end, PAGE_ENTRIES, PAGE_BYTES);
       for (Entry entry : page) {
         boolean live = entry.index() <= span.last();
         Entry result = live ? rewritten(entry, changes.rewriter()) : placeholder(entry);
-        replacement.add(result, result.data() != entry.data());
+        replacement.add(result, changes.isRepair() || result.data() != entry.data());
+        term = entry.term();
       }
       next += page.size();
     }

@@ -47,6 +47,7 @@ final class Segments {
   private final IndexSampler indexSampler;
   private final @Nullable KeptLog kept;
   private final IndexFile indexes;
+  private final LogFiles files;
   private @Nullable DiskFile current;
   private long number;
   private long salt;
@@ -76,6 +77,7 @@ final class Segments {
     this.indexSampler = recovered.indexSampler();
     this.kept = recovered.kept();
     this.indexes = new IndexFile(disk, identity);
+    this.files = new LogFiles(disk, identity, recovered);
     this.sealed = new ArrayDeque<>(tail.sealed());
     this.number = tail.nextNumber() - 1;
     OpenSegment open = tail.current();
@@ -88,6 +90,10 @@ final class Segments {
       this.maxIndex = open.maxIndex();
     }
     checkSpace();
+  }
+
+  LogFiles files() {
+    return files;
   }
 
   @Nullable DiskFile current() {
@@ -180,6 +186,7 @@ final class Segments {
   }
 
   void onBatchDurable(IndexUpdate update) {
+    files.onDurable(number, position);
     if (kept != null) {
       kept.onBatchDurable(update.positions(), update.lastIndex());
     }
@@ -221,7 +228,9 @@ final class Segments {
 
   private void drop(long firstIndex) {
     while (!sealed.isEmpty() && sealed.element().maxIndex() < firstIndex) {
-      preallocated.drop(sealed.remove().number());
+      long obsolete = sealed.remove().number();
+      files.onDropping(obsolete);
+      preallocated.drop(obsolete);
     }
   }
 

@@ -45,6 +45,9 @@ public final class Wal {
 
   private record Reset(SnapshotMeta meta, Runnable onDurable) implements Item {}
 
+  /** A write that only repeats the term and vote. */
+  private record Touch(Runnable onDurable) implements Item {}
+
   private final Executor loop;
   private final Clock clock;
   private final WalConfig config;
@@ -80,6 +83,9 @@ public final class Wal {
 
   /** Whether the active segment is sealed, so that the next batch must go to a new segment. */
   private boolean sealed;
+
+  /** Whether the next batch must go to a new segment even if the active segment has room. */
+  private boolean rollRequested;
 
   private boolean failed;
 
@@ -130,6 +136,25 @@ public final class Wal {
   }
 
   /**
+   * Seals a segment early if it is still the active segment, because only a full segment can be
+   * repaired or dropped. The callback runs once a later segment has a durable batch.
+   */
+  public void leaveSegment(long number, Runnable onDurable) {
+    rollRequested |= number == segments.nextNumber() - 1;
+    queue.add(new Touch(onDurable));
+  }
+
+  /** Writes {@code wal/end} again, because the file is damaged. */
+  public void rewriteEndFile() {
+    queue.add(new Touch(this::writeEndFile));
+  }
+
+  /** Returns thread-safe access to the files, for the scrub. */
+  public LogFiles files() {
+    return segments.files();
+  }
+
+  /**
    * Starts writing the next batch unless a write is in progress. Called after each iteration of the
    * event loop.
    */
@@ -139,7 +164,7 @@ public final class Wal {
     }
     List<Runnable> onDurable = new ArrayList<>();
     encoder.clear();
-    if ((sealed || !segments.hasRoom(firstItemBytes())) && !roll()) {
+    if ((sealed || rollRequested || !segments.hasRoom(firstItemBytes())) && !roll()) {
       return; // retried after the seal is durable and the next segment is ready
     }
     Checks.that(segments.hasRoom(firstItemBytes()), "an entry must fit into a segment");
@@ -221,6 +246,7 @@ public final class Wal {
       return false;
     }
     sealed = false;
+    rollRequested = false;
     segments.begin(next, segments.newSalt());
     encoder.header(segments.header(nextSequence, lastCrc));
     return true;
@@ -269,6 +295,13 @@ public final class Wal {
           encoder.reset(reset.meta());
           onDurable.add(reset.onDurable());
           containsReset = true;
+        }
+        case Touch touch -> {
+          if (!fits(Layout.FRAME_HEADER_BYTES)) {
+            return containsReset;
+          }
+          encoder.hardState(hardState);
+          onDurable.add(touch.onDurable());
         }
       }
       queue.remove();
