@@ -236,7 +236,11 @@ public final class ClusterNode {
     switch (message) {
       case Message.Acknowledgements report -> primaries.acknowledged(from, report);
       case Message.Missing report -> controller.missing(report);
-      case Message.Fence fence -> receiver.fenced(from, fence);
+      case Message.Fence fence -> {
+        if (!membership.isWithheld()) {
+          receiver.fenced(from, fence);
+        }
+      }
       case Message.Fenced answer -> controller.fenced(from, answer);
       case Message.FailoverWaits(List<String> reasons) -> waits.received(reasons);
       case Message.ReplicaRequests requests -> primaries.redundancy().requested(from, requests);

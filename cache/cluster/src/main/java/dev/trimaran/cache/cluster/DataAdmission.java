@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.replication.BackupManifest;
 import dev.trimaran.cache.cluster.replication.ReplicaLoader;
 import dev.trimaran.cache.cluster.replication.ReplicaStore;
 import dev.trimaran.cache.cluster.routing.TableEdits;
+import dev.trimaran.cache.cluster.table.ClusterIds;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.engine.RoutedEngine;
 import java.util.SortedMap;
@@ -132,7 +133,7 @@ final class DataAdmission {
   }
 
   private boolean isOfAnotherCluster() {
-    return clusterId != 0 && clusterId != peers.table().id();
+    return clusterId != 0 && !ClusterIds.matches(clusterId, peers.table().id());
   }
 
   private boolean isOrigin() {

@@ -18,4 +18,13 @@ public interface DataFiles {
    * @return the path of that directory, or null if the node has no files
    */
   @Nullable String setAside();
+
+  /**
+   * Returns the directory to which the node has moved damaged files instead of loading them, or
+   * null if there are no such files. This method may also be called while the files are loading.
+   */
+  @Nullable String discardedFiles();
+
+  /** Deletes the files in {@link #discardedFiles}, because other nodes have their data. */
+  void deleteDiscardedFiles();
 }

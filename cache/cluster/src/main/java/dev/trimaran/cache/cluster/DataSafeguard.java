@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -27,9 +28,15 @@ import java.util.stream.Stream;
  *       aside. Otherwise the next resync would erase the only copy of those writes.
  *   <li>If a virtual node reopens from files that may have lagged behind, the node warns. No other
  *       node knows how this node's previous process ended.
+ *   <li>A node that has discarded damaged files acts as if it were down, until no in-sync set names
+ *       an earlier incarnation of it. Otherwise it would report empty replicas, and a virtual node
+ *       whose other replicas are damaged too would reopen empty without an operator's decision.
  * </ol>
  */
 final class DataSafeguard {
+
+  /** The number of failure timeouts between two warnings that the node is waiting (rule 4). */
+  private static final int WARNING_TIMEOUTS = 30;
 
   private final Peers peers;
   private final ReplicaStore replicaStore;
@@ -44,6 +51,9 @@ final class DataSafeguard {
   /** The entries that this node has acted on, and that the table still contains. */
   private Set<Abandoned> processed = Set.of();
 
+  /** The time of the next warning of rule 4, or 0 if the node has not begun to wait. */
+  private long warnAtMs;
+
   DataSafeguard(
       ClusterNode node,
       Peers peers,
@@ -56,6 +66,43 @@ final class DataSafeguard {
     this.files = files;
     this.notices = notices;
     this.proposals = proposals;
+  }
+
+  /** Returns whether the node must neither answer fences nor be admitted yet (rule 4). */
+  boolean isWithheld() {
+    return files.discardedFiles() != null;
+  }
+
+  /** Ends the wait of rule 4 if possible. The table must list this incarnation. */
+  void releaseDiscardedFiles() {
+    String directory = files.discardedFiles();
+    if (directory == null) {
+      return;
+    }
+    List<Integer> needed =
+        IntStream.range(0, peers.table().rows().size())
+            .filter(vnode ->
+                peers.table().row(vnode).inSync().stream()
+                    .anyMatch(member -> member.node().equals(peers.self().node())))
+            .boxed()
+            .toList();
+    long intervalMs = WARNING_TIMEOUTS * peers.rules().timeoutMs();
+    if (needed.isEmpty()) {
+      notices.info("other nodes have the keys of this node's damaged files; deleting " + directory);
+      files.deleteDiscardedFiles();
+    } else if (warnAtMs == 0) {
+      warnAtMs = peers.now() + intervalMs;
+    } else if (peers.now() >= warnAtMs) {
+      warnAtMs = peers.now() + intervalMs;
+      notices.warn(
+          "this node cannot repair itself, because no other node with a current replica of virtual"
+              + " nodes "
+              + Notices.ranges(needed)
+              + " is available. Its damaged files are in "
+              + directory
+              + " and will not be deleted. Start the other nodes. To continue without those keys"
+              + " instead, move that directory away and restart this node");
+    }
   }
 
   /** Called once, when the node's loaded data has become part of the cluster. */

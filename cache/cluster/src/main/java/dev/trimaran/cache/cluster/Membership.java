@@ -139,6 +139,11 @@ final class Membership {
     loaded = true;
   }
 
+  /** Returns whether the node must act as if it were down, because its files were damaged. */
+  boolean isWithheld() {
+    return safeguard.isWithheld();
+  }
+
   /** Returns whether the node has joined and its data belongs to the cluster. */
   boolean isAdmitted() {
     return state == State.ADMITTED;
@@ -210,7 +215,10 @@ final class Membership {
   }
 
   private void admit() {
-    if (!loaded || !data.admit()) {
+    if (loaded) {
+      safeguard.releaseDiscardedFiles();
+    }
+    if (!loaded || isWithheld() || !data.admit()) {
       return;
     }
     state = State.ADMITTED;

@@ -6,6 +6,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.model.RecordKind;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.ClusterIds;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.VNodeStore;
 import java.util.function.Consumer;
@@ -68,7 +69,7 @@ public final class ReplicaLoader {
     if (kind == RecordKind.CLUSTER) {
       long id = in.fixed();
       boolean isRestoring = vnode == BackupManifest.RESTORING;
-      readsOwnRecords = id == clusterId || (isRestoring && id == 0);
+      readsOwnRecords = ClusterIds.matches(clusterId, id) || (isRestoring && id == 0);
       if (readsOwnRecords) {
         beginOwnRecords(in.small(), isRestoring);
       } else {

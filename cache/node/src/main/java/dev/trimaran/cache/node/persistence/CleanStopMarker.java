@@ -7,17 +7,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An empty file which states that a cluster node saved everything before it stopped. It only
- * decides whether the next start warns of lost writes, so failures are logged and ignored.
+ * decides whether the next start warns of lost writes and can tell damage from a torn write, so
+ * failures are logged and ignored.
  */
 record CleanStopMarker(Disk disk) {
 
   private static final Logger LOG = LoggerFactory.getLogger(CleanStopMarker.class);
   private static final String NAME = "stopped-cleanly";
 
+  boolean exists() throws IOException {
+    return disk.exists(NAME);
+  }
+
   /** Removes the marker, and returns whether it existed. */
   boolean take() {
     try {
-      if (disk.exists(NAME)) {
+      if (exists()) {
         disk.delete(NAME, Disk.IoQueue.LOG, _ -> {});
         disk.syncDirectory("", Disk.IoQueue.LOG, _ -> {});
         return true;

@@ -17,19 +17,19 @@ public final class DamagedFileException extends IOException {
 
   private final String file;
   private final long offset;
+  private final String finding;
 
   DamagedFileException(Disk disk, String file, long offset, String description) {
-    super(
-        disk.describe(file)
-            + " is damaged at offset "
-            + offset
-            + ": "
-            + description
-            + ". "
-            + REMEDY
-            + disk.place());
+    String text = disk.describe(file) + " is damaged at offset " + offset + ": " + description;
+    super(text + ". " + REMEDY + disk.place());
     this.file = file;
     this.offset = offset;
+    this.finding = text;
+  }
+
+  /** Returns the message without the instructions for the operator. */
+  String finding() {
+    return finding;
   }
 
   /** Returns the file's name within the data directory. */

@@ -121,15 +121,18 @@ public final class Persistence {
           (clock.nanoTime() - startNanos) / 1_000_000);
     }
     snapshot = found.snapshot();
-    imported = RedisFile.read(disk, generation == 0, replayer, clock.currentTimeMillis());
+    // A file that was imported once must not come back in place of discarded files.
+    boolean isDiscarded = generation == 0 && new DamagedFiles(disk).exist();
+    imported =
+        RedisFile.read(disk, generation == 0 && !isDiscarded, replayer, clock.currentTimeMillis());
     saved =
         SnapshotStats.initial(clock.currentTimeMillis(), source.changes(), found.snapshotBytes());
     if (durability.appendOnly() && !imported) {
       continueLog(found);
-    } else if (durability.appendOnly() || found.log() != null) {
+    } else if (durability.appendOnly() || found.log() != null || isDiscarded) {
       // Either the data was imported and is in none of the cache's own files, or a log exists but
       // logging is now off. In the second case, the snapshot supersedes the log, so that the next
-      // startup does not replay it.
+      // startup does not replay it. After a discard, it keeps the next startup from importing.
       snapshot();
     }
   }

@@ -30,6 +30,7 @@ import dev.trimaran.cache.node.cluster.TableGroup;
 import dev.trimaran.cache.node.listener.Connection;
 import dev.trimaran.cache.node.listener.HeapShare;
 import dev.trimaran.cache.node.persistence.ClusterSource;
+import dev.trimaran.cache.node.persistence.DamagedFiles;
 import dev.trimaran.cache.node.persistence.Persistence;
 import dev.trimaran.cache.node.persistence.Replayer;
 import dev.trimaran.cache.node.persistence.SnapshotSource;
@@ -39,10 +40,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -57,9 +58,6 @@ import org.slf4j.LoggerFactory;
  * queued frames to the {@code ClusterNode} and sends the frames that it produces.
  */
 public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
-
-  /** The file that records which cluster a data directory belongs to. */
-  static final String ID_FILE = "cluster.id";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterLoop.class);
   private static final long TICK_MS = 20;
@@ -93,11 +91,13 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private List<Effect.Send> awaitingDurability = new ArrayList<>();
   private @Nullable Persistence persistence;
   private @Nullable TextFiles files;
+  private @Nullable DamagedFiles damaged;
   private @Nullable Client lastClient;
 
   private boolean flushScheduled;
   private boolean closed;
   private boolean filesWereCurrent;
+  private boolean hasDiscardedFiles;
   private volatile long statusMs;
   private volatile RingStatus status =
       new RingStatus("the cache is loading its files", new LinkedHashMap<>());
@@ -150,18 +150,19 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   public void start(@Nullable Disk disk) throws IOException {
     TextFiles texts = disk == null ? null : new TextFiles(disk);
     files = texts;
-    String id = texts == null ? null : texts.read(ID_FILE);
-    long clusterId;
-    try {
-      clusterId = id == null ? 0 : HexFormat.fromHexDigitsToLong(id.strip());
-    } catch (IllegalArgumentException e) {
+    String id = texts == null ? null : texts.read(ClusterIdFile.NAME);
+    OptionalLong clusterId = id == null ? OptionalLong.of(0) : ClusterIdFile.parse(id);
+    if (clusterId.isEmpty()) {
       throw new IOException(
-          requireNonNull(disk).describe(ID_FILE)
-              + " is damaged; replace it with a copy from another node",
-          e);
+          requireNonNull(disk).describe(ClusterIdFile.NAME)
+              + " is damaged; replace it with a copy from another node");
     }
+    if (id != null && !id.equals(ClusterIdFile.format(clusterId.getAsLong()))) {
+      storeClusterId(clusterId.getAsLong());
+    }
+    damaged = disk == null ? null : new DamagedFiles(disk);
     setTime();
-    step(new Input.Started(clusterId));
+    step(new Input.Started(clusterId.getAsLong()));
     TableGroup group = setup.group();
     if (group != null) {
       group.listen(new TableListener());
@@ -174,16 +175,34 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   @Override
   public void replay(Persistence from, Runnable check, Runnable yieldToLoop) throws IOException {
-    from.start(replayer(check, yieldToLoop));
+    Runnable share = periodically(yieldToLoop);
+    if (damaged != null) {
+      // Without other replicas, no node could replace the files, so damage must stop the start.
+      if (setup.node().shape().copies() > 1) {
+        damaged.verifyOrMoveAside(share);
+      }
+      hasDiscardedFiles = damaged.exist();
+    }
+    from.start(replayer(check, share));
+  }
+
+  /** Returns an action that runs {@code yieldToLoop} at most once per tick. */
+  private Runnable periodically(Runnable yieldToLoop) {
+    long[] lastYieldMs = {monotonicMs()};
+    return () -> {
+      if (monotonicMs() - lastYieldMs[0] >= TICK_MS) {
+        yieldToLoop.run();
+        lastYieldMs[0] = monotonicMs();
+      }
+    };
   }
 
   /**
-   * Returns a replayer that executes the requests stored on disk at startup. The replayer
-   * periodically calls {@code yieldToLoop}, which lets the event loop run other tasks. The node can
-   * therefore join the cluster while its data is still loading.
+   * Returns a replayer that executes the requests stored on disk at startup. The replayer calls
+   * {@code yieldToLoop}, which lets the event loop run other tasks. The node can therefore join the
+   * cluster while its data is still loading.
    */
   private Replayer replayer(Runnable check, Runnable yieldToLoop) {
-    long[] lastYieldMs = {monotonicMs()};
     return (timeMs, database, request) -> {
       check.run();
       try {
@@ -191,10 +210,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
       } catch (CommandException e) {
         throw new IllegalStateException("cannot replay a stored request: " + e.text(), e);
       }
-      if (monotonicMs() - lastYieldMs[0] >= TICK_MS) {
-        yieldToLoop.run();
-        lastYieldMs[0] = monotonicMs();
-      }
+      yieldToLoop.run();
     };
   }
 
@@ -426,7 +442,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   private void storeClusterId(long id) {
     if (files != null) {
-      files.write(ID_FILE, HexFormat.of().toHexDigits(id) + "\n");
+      files.write(ClusterIdFile.NAME, ClusterIdFile.format(id));
     }
   }
 
@@ -462,6 +478,17 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   @Override
   public @Nullable String setAside() {
     return persistence == null ? null : persistence.setAside();
+  }
+
+  @Override
+  public @Nullable String discardedFiles() {
+    return hasDiscardedFiles ? requireNonNull(damaged).path() : null;
+  }
+
+  @Override
+  public void deleteDiscardedFiles() {
+    hasDiscardedFiles = false;
+    requireNonNull(damaged).delete();
   }
 
   @Override

@@ -52,7 +52,7 @@ final class Standalone implements Role {
 
   @Override
   public void start(@Nullable Disk disk) throws IOException {
-    if (disk != null && disk.exists(ClusterLoop.ID_FILE)) {
+    if (disk != null && disk.exists(ClusterIdFile.NAME)) {
       throw new IOException(
           disk.place()
               + " belongs to a cache cluster: start it with its original --cache-vnodes. To run"
