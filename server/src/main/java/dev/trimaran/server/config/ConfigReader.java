@@ -1,6 +1,7 @@
 package dev.trimaran.server.config;
 
 import dev.trimaran.raft.kv.api.HistoryRetention;
+import dev.trimaran.raft.node.model.ScrubPolicy;
 import dev.trimaran.server.config.ServerConfig.Role;
 import java.io.File;
 import java.nio.file.Path;
@@ -303,7 +304,18 @@ public final class ConfigReader {
         Duration.ofMillis(heartbeat),
         Duration.ofMillis(election),
         (int) parser.number(Setting.RAFT_SNAPSHOT_COUNT, 1, Integer.MAX_VALUE),
+        scrub(),
         consensus());
+  }
+
+  private ScrubPolicy scrub() {
+    long bytesPerSecond = parser.bytes(Setting.RAFT_SCRUB_RATE);
+    if (bytesPerSecond == 0) {
+      throw new ConfigException(
+          settings.sourceName(Setting.RAFT_SCRUB_RATE)
+              + " must be above 0; to turn the scrub off, use --scrub-interval 0");
+    }
+    return new ScrubPolicy(parser.duration(Setting.RAFT_SCRUB_INTERVAL), bytesPerSecond);
   }
 
   private Optional<ServerConfig.Consensus> consensus() {

@@ -6,6 +6,7 @@ import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.vault.MasterKeys;
 import dev.trimaran.raft.kv.api.HistoryRetention;
+import dev.trimaran.raft.node.model.ScrubPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -224,9 +225,14 @@ public record ServerConfig(
    * @param election the time without a heartbeat before a follower starts an election; at least
    *     five heartbeat intervals
    * @param snapshotCount the number of log entries between two snapshots
+   * @param scrub the schedule on which the files of each group are verified
    */
   public record Raft(
-      Duration heartbeat, Duration election, int snapshotCount, Optional<Consensus> consensus) {}
+      Duration heartbeat,
+      Duration election,
+      int snapshotCount,
+      ScrubPolicy scrub,
+      Optional<Consensus> consensus) {}
 
   /**
    * A custom consensus implementation for the key-value store.

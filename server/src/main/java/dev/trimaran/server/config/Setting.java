@@ -104,6 +104,17 @@ public enum Setting {
       "snapshot-count",
       "100000",
       "Number of Raft log entries between two snapshots."),
+  RAFT_SCRUB_INTERVAL(
+      "raft.scrub-interval",
+      "scrub-interval",
+      "24h",
+      "Time between two passes of the scrub, which verifies the checksums of the Raft groups' files"
+          + " and repairs damaged files. 0 turns the scrub off."),
+  RAFT_SCRUB_RATE(
+      "raft.scrub-rate",
+      "scrub-rate",
+      "8mb",
+      "Maximum number of bytes per second that the scrub reads in each Raft group."),
   RAFT_CONSENSUS(
       "raft.consensus",
       "consensus",

@@ -100,6 +100,7 @@ public final class EventNode implements AutoCloseable {
     // A failed fsync cannot safely be retried, so such a failure stops the node.
     storageFailure.thenAccept(raft::fail);
     IndexRepair.start(raft, index, emptyState);
+    raft.healing().include(index.scrubbedFiles());
     VersionNegotiation versions = VersionNegotiation.start(raft, world, machine::commandVersion);
     EventWriter writer = new LogWriter(raft, config.limits(), versions::version);
     Scavenger scavenger;

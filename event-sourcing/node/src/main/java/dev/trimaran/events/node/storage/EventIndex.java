@@ -12,6 +12,7 @@ import dev.trimaran.events.core.index.OpenSegment;
 import dev.trimaran.events.core.index.Segment;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.node.model.IndexSink;
+import dev.trimaran.raft.node.model.ScrubbedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -138,6 +139,11 @@ public final class EventIndex implements IndexSink {
    */
   public void onDamage(LongConsumer listener) {
     files.onDamage(listener);
+  }
+
+  /** Returns the index files for the scrub. This method is thread-safe. */
+  public ScrubbedFiles scrubbedFiles() {
+    return new ScrubbedIndex(files, this::view, world.disk().place());
   }
 
   /** Creates an {@link IndexSink} that rebuilds one segment, given the segment's first position. */

@@ -18,6 +18,11 @@ final class IndexFileNames {
     return String.format(Locale.ROOT, "%s/%020d%s", DIRECTORY, first, SUFFIX);
   }
 
+  /** Returns the first position of the segment with the given path. */
+  static long first(String path) {
+    return Long.parseLong(path, DIRECTORY.length() + 1, path.length() - SUFFIX.length(), 10);
+  }
+
   static boolean isSegment(String name) {
     return name.length() == 20 + SUFFIX.length()
         && name.endsWith(SUFFIX)

@@ -4,6 +4,7 @@ import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.events.core.index.SealedSegment;
+import dev.trimaran.events.core.index.Section;
 import dev.trimaran.events.core.index.SegmentDirectory;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import java.io.IOException;
@@ -109,6 +110,42 @@ final class IndexFiles {
       }
       return new SealedSegment<>(directory, block -> block(first, block));
     } finally {
+      release(opened);
+    }
+  }
+
+  /**
+   * Verifies all checksums of a segment's file, bypassing the block cache. This method blocks.
+   *
+   * @return the number of bytes in the blocks
+   * @throws DamagedFileException if the file is missing or corrupt
+   */
+  long verify(long first) throws IOException {
+    long bytes = 0;
+    SharedFile opened = acquire(first);
+    try {
+      SegmentDirectory directory = open(first).directory();
+      for (Section section : Section.values()) {
+        for (int number = 0; number < directory.blocks(section); number++) {
+          SegmentDirectory.Block block = directory.block(section, number);
+          var _ = SegmentDirectory.verify(read(opened.file, block.offset(), block.bytes()));
+          bytes += block.bytes();
+        }
+      }
+      return bytes;
+    } catch (DecodeException e) {
+      throw new DamagedFileException(
+          disk.describe(IndexFileNames.path(first)), bytes, String.valueOf(e.getMessage()));
+    } finally {
+      release(opened);
+    }
+  }
+
+  /** Deletes a corrupt file and has it rebuilt, unless it is being rebuilt already. */
+  void rebuild(long first) throws IOException {
+    if (!damaged.contains(first)) {
+      SharedFile opened = acquire(first);
+      discard(first, opened);
       release(opened);
     }
   }
