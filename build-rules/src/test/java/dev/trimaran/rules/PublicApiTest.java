@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -56,8 +58,17 @@ class PublicApiTest {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       Set<String> released = zip.stream().map(ZipEntry::getName).collect(Collectors.toSet());
       assertThat(Compatibility.breaks(Files.readAllBytes(jar), api.jar(released)))
+          .filteredOn(line -> !isNestedInHiddenType(line, released))
           .containsExactlyInAnyOrderElementsOf(shippedBreaks(release));
     }
+  }
+
+  /**
+   * A type in an interface is marked public, but no program can name it unless the interface is.
+   */
+  private static boolean isNestedInHiddenType(String line, Set<String> released) {
+    Matcher outer = Pattern.compile("([\\w.]+)\\$").matcher(line);
+    return outer.lookingAt() && !released.contains(outer.group(1).replace('.', '/') + ".class");
   }
 
   /** Breaks that a later release has shipped. Undoing them would break that release's users. */
