@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -133,6 +134,15 @@ public final class CacheServer implements AutoCloseable {
         return new CacheServer(
             disk, CacheNode.start(config.cache().config(), outside, share), null, isOnlyRole);
       }
+      var started = new AtomicReference<@Nullable CacheServer>();
+      if (host != null) {
+        // The gate must exist as soon as the group runs, or a member could leave with its data.
+        host.members()
+            .addGate(member -> {
+              CacheServer running = started.get();
+              return running == null ? "cache: starting" : running.waitsFor(member);
+            });
+      }
       RaftTable table = host == null ? null : new RaftTable(host, ring.node().rules());
       ClusterSetup setup =
           new ClusterSetup(
@@ -148,8 +158,8 @@ public final class CacheServer implements AutoCloseable {
               CacheNode.start(config.cache().config(), outside, share, setup),
               table,
               isOnlyRole);
+      started.set(server);
       if (host != null) {
-        host.members().addGate(server::waitsFor);
         host.memberService().onLost(server::declareLost);
       }
       return server;

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  *       groups need only one joint configuration.
  *   <li>After a removal, a majority of the voters must be running each group. The change could
  *       otherwise never commit.
- *   <li>The first change waits until every founder that stays has reported {@link #RELEASE}. Older
- *       releases take their members from their flags.
+ *   <li>A change waits until every voter that stays has reported {@link #RELEASE}. Older releases
+ *       take their members from their flags.
  *   <li>A member is removed only after every group has demoted it. Peers reject a removed member,
  *       and a group that still counted it could lose its quorum.
  *   <li>A group's first voters are recorded once. Two different first configurations could elect
@@ -120,7 +120,9 @@ public final class ListChanges {
       throw new MembershipException(
           Reason.NO_QUORUM, "a cluster needs at least one voter; add another member first");
     }
-    requireUpgraded(list, ids);
+    if (ids.stream().anyMatch(list.voters()::contains)) {
+      requireUpgraded(list, ids);
+    }
     return with(list, leaving);
   }
 
@@ -324,12 +326,12 @@ public final class ListChanges {
   }
 
   private static void requireUpgraded(MemberList list, Set<NodeId> leaving) {
-    if (list.hasChanged()) {
-      return; // only an exempted founder can still be old, and it must not block its own removal
-    }
+
     List<String> old =
-        list.active().stream()
-            .filter(member -> member.release() < RELEASE && !leaving.contains(member.id()))
+        list.members().stream()
+            .filter(member -> member.state() == State.VOTER && member.release() < RELEASE)
+            .filter(member ->
+                !leaving.contains(member.id()) && replacementOf(list, member.id()).isEmpty())
             .map(ClusterMember::label)
             .toList();
     if (!old.isEmpty()) {

@@ -163,6 +163,13 @@ class ListChangesTest {
   }
 
   @Test
+  void cancellingTheReplacementOfAnOldMemberRestoresTheUpgradeCheck() {
+    MemberList replacing = ListChanges.add(reported(FOUNDING, N1, N2), N4, FOURTH, N3);
+    MemberList cancelled = ListChanges.remove(replacing, Set.of(N4));
+    assertRejected(Reason.UPGRADE_PENDING, () -> ListChanges.add(cancelled, N5, FOURTH, null));
+  }
+
+  @Test
   void theNumberOfMembersIsLimited() {
     MemberList list = LIST;
     for (int n = 4; n <= ListChanges.MAX_MEMBERS; n++) {
