@@ -110,11 +110,17 @@ public final class Main {
     boolean print = arguments.contains("--print-config");
     List<String> flags = new ArrayList<>(arguments);
     flags.removeIf(word -> word.equals("--print-config"));
+    RecoverMode recover = RecoverMode.extract(dialect, flags);
     Optional<RestoreMode> restore;
+    boolean forceNewCluster;
     ResolvedSettings resolution;
     ServerConfig config;
     try {
       restore = RestoreMode.extract(dialect, flags);
+      if (restore.isPresent() && recover != RecoverMode.NONE) {
+        throw new ConfigException(
+            "--recover keeps this node's data, and a restore needs an empty directory; choose one");
+      }
       if (flags.indexOf(IMAGE_FLAG) == 0) {
         ImageSettings image = ImageSettings.of(flags.subList(1, flags.size()), System.getenv());
         dialect = image.dialect();
@@ -123,6 +129,7 @@ public final class Main {
         resolution = ResolvedSettings.of(dialect, flags, System.getenv());
       }
       config = ConfigReader.read(resolution);
+      forceNewCluster = ConfigReader.forcesNewCluster(resolution);
     } catch (ConfigException e) {
       err.println(dialect.command() + ": " + e.getMessage());
       return EXIT_USAGE;
@@ -143,11 +150,18 @@ public final class Main {
       err.println(dialect.command() + ": " + objection.get());
       return EXIT_FAILURE;
     }
+    if (recover != RecoverMode.NONE) {
+      startLogging(config);
+      return recover.run(config, out, err) ? 0 : EXIT_FAILURE;
+    }
     // Open the probe endpoints first, even before logging starts, so that /livez responds as early
     // as possible.
     try (var _ = StartupProbes.open(config)) {
       startLogging(config);
-      return Lifecycle.start(config, dialect, resolution.warnings(), out) ? 0 : EXIT_FAILURE;
+      boolean started =
+          RecoverMode.beforeStart(config, forceNewCluster)
+              && Lifecycle.start(config, dialect, resolution.warnings(), out);
+      return started ? 0 : EXIT_FAILURE;
     }
   }
 

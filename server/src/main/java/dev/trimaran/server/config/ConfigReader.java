@@ -60,6 +60,17 @@ public final class ConfigReader {
     return new ConfigReader(settings).read();
   }
 
+  /**
+   * Returns whether {@code --force-new-cluster} is set. Like etcd, this accepts Go's spellings.
+   *
+   * @throws ConfigException if the value is invalid
+   */
+  public static boolean forcesNewCluster(ResolvedSettings settings) {
+    Set<String> spellings = Set.of("true", "t", "1", "false", "f", "0");
+    String value = new SettingParser(settings).oneOf(Setting.CLUSTER_FORCE_NEW, spellings);
+    return Set.of("true", "t", "1").contains(value);
+  }
+
   private ServerConfig read() {
     String name = settings.text(Setting.NAME);
     if (name.isEmpty() || name.contains("=") || name.contains(",")) {

@@ -51,6 +51,7 @@ public record Dialect(
     addSettingFlag(flags, "initial-cluster", Setting.CLUSTER_INITIAL);
     addSettingFlag(flags, "initial-cluster-token", Setting.CLUSTER_TOKEN);
     addSettingFlag(flags, "initial-cluster-state", Setting.CLUSTER_STATE);
+    addSettingFlag(flags, "force-new-cluster", Setting.CLUSTER_FORCE_NEW);
     addSettingFlag(flags, "snapshot-count", Setting.RAFT_SNAPSHOT_COUNT);
     addSettingFlag(flags, "trace-file", Setting.TRACE_FILE); // Specific to Trimaran.
     addSettingFlag(flags, "quota-backend-bytes", Setting.STORE_QUOTA_BYTES);

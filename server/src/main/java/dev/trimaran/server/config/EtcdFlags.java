@@ -51,7 +51,7 @@ final class EtcdFlags {
   private static final String UNSUPPORTED_SWITCHES =
       """
       auto-tls client-cert-auth discovery-insecure-skip-tls-verify
-      experimental-peer-skip-client-san-verification force-new-cluster peer-auto-tls
+      experimental-peer-skip-client-san-verification peer-auto-tls
       peer-client-cert-auth peer-skip-client-san-verification
       """;
 

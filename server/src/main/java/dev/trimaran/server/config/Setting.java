@@ -88,6 +88,12 @@ public enum Setting {
       "What to do if the data directory is empty: 'new' starts a new cluster, 'existing' joins as"
           + " a member that was added and otherwise exits with an error, and"
           + " 'rejoin' recovers a member that has lost its data."),
+  CLUSTER_FORCE_NEW(
+      "cluster.force-new",
+      "force-new-cluster",
+      "false",
+      "Makes this node the only member before it starts, as 'trimaran server --recover --yes' does."
+          + " Writes may be lost. The flag acts only once, until the node is started without it."),
   RAFT_HEARTBEAT_MS(
       "raft.heartbeat-interval-ms",
       "heartbeat-interval-ms",
@@ -534,6 +540,7 @@ public enum Setting {
   boolean isSwitch() {
     return this == SECURITY_INSECURE_BIND
         || this == CHAOS
+        || this == CLUSTER_FORCE_NEW
         || this == CACHE_RESTORE_PARTIAL
         || this == CACHE_APPEND_ONLY
         || this == CACHE_DISCARD_DATA;

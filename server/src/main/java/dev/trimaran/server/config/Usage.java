@@ -66,12 +66,19 @@ public final class Usage {
         });
     general.append(
         entry("print-config", "Prints the value and source of every setting, and exits."));
+    RestoreOptions.HELP.forEach(flag -> general.append(entry(flag.getKey(), flag.getValue())));
     if (isTrimaran) {
       general.append(
           entry(
               "restore-events",
               "Restores the event store from the backup in the given directory, and exits. The data"
                   + " directory must be empty."));
+      general.append(
+          entry(
+              "recover",
+              "Reports what would be lost if this stopped node became the only member of its"
+                  + " cluster, and exits. Use it after a majority of the members is lost for good."));
+      general.append(entry("yes", "Makes --recover carry out the recovery after the report."));
       general.append(
           entry(
               "health-check",

@@ -3,7 +3,7 @@
  * a vote or an acknowledgment. A deleted data directory, or one that was restored from an older
  * copy, breaks that assumption, and the node could then help to elect a leader that lacks committed
  * entries. This package sees every frame before the consensus core does, and keeps such a node out
- * of all quorums until it is safe again. See also {@code docs/internals/membership.md}.
+ * of all quorums until it is safe again. See also {@code docs/internals/admission.md}.
  *
  * <p>Each data directory has a random <em>storage ID</em>, which the node sends with every frame.
  * Peers record it, so they notice when a node returns with another directory.

@@ -1,0 +1,150 @@
+package dev.trimaran.server.recovery;
+
+import dev.trimaran.raft.kv.machine.KvCommand;
+import dev.trimaran.raft.node.model.ClusterMember;
+import dev.trimaran.raft.node.model.StoredLog;
+import dev.trimaran.server.identity.NodeIdentity;
+import dev.trimaran.server.node.OfflineGroup;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Describes a survivor's data, and what a recovery on it may lose.
+ *
+ * @param logs the groups to recover, in the order of their IDs
+ * @param setAside the directories in which healing has kept damaged files
+ * @param wasRemoved whether this node has learned of its own removal
+ */
+record RecoveryReport(
+    NodeIdentity node,
+    Map<OfflineGroup, StoredLog> logs,
+    RunningPeers peers,
+    List<Path> setAside,
+    boolean wasRemoved) {
+
+  private static final int LINE_WIDTH = 100;
+  private static final String ROW = "%-9s %10s %12s  %s";
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Node %s (%s) of cluster %s has these logs:"
+            .formatted(node.name(), node.self(), Long.toHexString(node.clusterId())));
+    lines.add("");
+    lines.add(ROW.formatted("GROUP", "LAST TERM", "LAST INDEX", "STATE"));
+    logs.forEach((group, log) ->
+        lines.add(ROW.formatted(name(group), log.lastTerm(), log.lastIndex(), state(log))));
+    lines.add("");
+    lines.addAll(
+        wrap(
+            "",
+            "If several nodes have survived, recover only the most up-to-date node: the one with the"
+                + " highest last term and, among equal terms, the highest last index."));
+    lines.add("");
+    lines.add("A recovery on this node has these effects:");
+    effects().forEach(effect -> lines.addAll(wrap("- ", effect)));
+    for (String warning : warnings()) {
+      lines.add("");
+      lines.addAll(wrap("", "Warning: " + warning));
+    }
+    return lines;
+  }
+
+  private static String name(OfflineGroup group) {
+    return group.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String state(StoredLog log) {
+    if (log.lastIndex() == 0) {
+      return "no data";
+    }
+    return log.caughtUp() ? "intact" : "incomplete: this node had not caught up";
+  }
+
+  private List<String> effects() {
+    List<String> others =
+        peers.list().members().stream()
+            .filter(member -> member.state() != ClusterMember.State.REMOVED)
+            .filter(member -> !member.id().equals(node.self()))
+            .map(ClusterMember::label)
+            .toList();
+    List<String> effects = new ArrayList<>();
+    effects.add(
+        others.isEmpty()
+            ? node.name() + " remains the only member."
+            : "%s becomes the only member. These members are removed for good: %s."
+                .formatted(node.name(), String.join(", ", others)));
+    effects.add(
+        "Acknowledged writes that had not reached this node are lost. Writes in its logs that were"
+            + " never acknowledged take effect.");
+    logs.keySet().forEach(group -> effects.addAll(effects(group)));
+    return effects;
+  }
+
+  private static List<String> effects(OfflineGroup group) {
+    return switch (group) {
+      case KV ->
+          List.of(
+              String.format(
+                  Locale.ROOT,
+                  "Key-value store: recent keys, leases, users and permissions may be lost, and"
+                      + " deleted ones may return. The revision is raised by %,d and the history is"
+                      + " compacted, so fencing tokens do not repeat and watchers must read again.",
+                  KvCommand.DEFAULT_REVISION_BUMP));
+      case EVENTS ->
+          List.of(
+              "Event store: recent events may be lost, and new events reuse their positions and"
+                  + " revisions. Rebuild all read models, and reset the checkpoints of all"
+                  + " subscribers.");
+      case SUBJECTS ->
+          List.of(
+              "Personal data: the keys of recent subjects may be lost, which makes their data"
+                  + " unreadable. Recent erasures of subjects may be undone, so repeat them.");
+      case CACHE ->
+          List.of(
+              "Cache: keys that this node has not saved to disk are lost. Users and settings stay."
+                  + " Restart the nodes that joined with --cache-seeds.");
+      case MEMBERS -> List.of();
+    };
+  }
+
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    if (wasRemoved) {
+      warnings.add(
+          "this node has been removed from the cluster, so it lacks everything that was written"
+              + " since. Prefer any node that was still a member.");
+    }
+    if (!peers.running().isEmpty() && !peers.haveMajority()) {
+      warnings.add(
+          ("these members are still running: %s. They may have newer data. Stop them, and compare"
+                  + " their reports with this one.")
+              .formatted(String.join(", ", peers.names())));
+    }
+    for (Path directory : setAside) {
+      warnings.add(
+          directory
+              + " holds damaged files that this node has set aside. A recovery neither reads nor"
+              + " deletes them.");
+    }
+    return warnings;
+  }
+
+  /** Breaks a paragraph into lines, indenting all but the first by the width of the bullet. */
+  private static List<String> wrap(String bullet, String text) {
+    List<String> lines = new ArrayList<>();
+    StringBuilder line = new StringBuilder(bullet);
+    for (String word : text.split(" ", -1)) {
+      if (line.length() > bullet.length() && line.length() + 1 + word.length() > LINE_WIDTH) {
+        lines.add(line.toString());
+        line = new StringBuilder(" ".repeat(bullet.length()));
+      }
+      line.append(line.length() > bullet.length() ? " " : "").append(word);
+    }
+    lines.add(line.toString());
+    return lines;
+  }
+}
