@@ -106,7 +106,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
     String refusal = refusal(hello);
     if (!refusal.isEmpty()) {
-      logRejection(context.channel().remoteAddress() + " was rejected: ", refusal);
+      logRejection(
+          context.channel().remoteAddress() + " (node " + hello.from() + ") was rejected: ",
+          refusal);
       send(context, network.hello(hello.from(), refusal).encode())
           .addListener(ChannelFutureListener.CLOSE);
       return false;
