@@ -9,6 +9,7 @@ import dev.trimaran.server.node.EventServer;
 import dev.trimaran.server.node.KvServer;
 import dev.trimaran.server.node.MemberPort;
 import dev.trimaran.server.node.RaftHost;
+import dev.trimaran.server.node.Scrubs;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -82,6 +83,8 @@ final class RunningRoles implements AutoCloseable {
     if (opened == null) {
       return;
     }
+    metrics.add(Scrubs.metrics(opened));
+    Scrubs.includeClusterFile(opened);
     if (config.roles().contains(Role.EVENTS)) {
       EventServer started = EventServer.start(opened, config, List.copyOf(metrics), checks);
       events = started;

@@ -33,7 +33,8 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
   static final String ALREADY_CONNECTED = "the two nodes are already connected";
 
   /** The end of the text with which releases up to 0.2.0 reject a node that has a larger ID. */
-  private static final String SMALLER_ID_DIALS = " opens the connection";
+  private static final String SMALLER_ID_DIALS =
+      " must not dial: the node with the smaller id does";
 
   private static final int MAGIC = 0x54524d4e; // "TRMN"
   private static final int FIXED_BYTES = 30;

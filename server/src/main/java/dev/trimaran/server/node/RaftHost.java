@@ -97,6 +97,7 @@ public final class RaftHost implements AutoCloseable {
     world.answerInquiries(keeper::answer);
     World counted = new World(real.clock(), real.randomness(), real.disk(), network, real.loops());
     this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
+    groups.scrub(config.raft().scrub());
     groups.decorate((group, builtIn) -> {
       ConsensusFactory chosen = group == HostedGroups.KV && custom != null ? custom : builtIn;
       Consumer<String> lines = instruments.trace();
