@@ -6,6 +6,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.chaos.history.Command;
 import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Role;
@@ -79,7 +80,7 @@ class GroupsSeedsTest {
     Run(Simulation simulation) {
       this.simulation = simulation;
       this.random = simulation.randomness();
-      groups.forEach(group -> Cluster.watchAll(group.invariantChecker, 2));
+      groups.forEach(group -> Cluster.watchAll(group.invariantChecker, Configuration.of(NODES)));
       simulation.afterEveryEvent(this::requireSound);
     }
 

@@ -5,6 +5,7 @@ import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.simulation.invariant.CommitsOwnTerm;
 import dev.trimaran.raft.node.simulation.invariant.CommittedIsDurable;
+import dev.trimaran.raft.node.simulation.invariant.ConfigurationSafety;
 import dev.trimaran.raft.node.simulation.invariant.DurableBeforeSent;
 import dev.trimaran.raft.node.simulation.invariant.DurableIsRestored;
 import dev.trimaran.raft.node.simulation.invariant.ElectionSafety;
@@ -36,6 +37,10 @@ public final class Cluster {
   private final Coverage coverage = new Coverage();
   private final OutcomeResolver outcomeResolver = new OutcomeResolver();
   private final List<Member> members = new ArrayList<>();
+  private final List<InvariantChecker> checkers = new ArrayList<>(List.of(invariantChecker));
+  private final NodeFactory factory;
+  private final Configuration firstVoters;
+  private final ConfigurationSafety configurations;
 
   public Cluster(Simulation simulation, Options options, NodeFactory factory) {
     this.simulation = simulation;
@@ -44,25 +49,50 @@ public final class Cluster {
     for (int i = 1; i <= options.nodes(); i++) {
       ids.add(new NodeId(i));
     }
-    Configuration configuration = Configuration.of(ids);
-    for (NodeId id : ids) {
-      members.add(new Member(this, id, configuration, factory));
-    }
-    watch();
+    this.factory = factory;
+    firstVoters = Configuration.of(ids);
+    invariantChecker.watch(coverage);
+    configurations = watchAll(invariantChecker, firstVoters);
     simulation.network().settings(options.link());
-    for (Member member : members) {
-      simulation.disk(member.id()).settings(options.disk());
-    }
+    ids.forEach(this::add);
     simulation.afterEveryEvent(this::requireSound);
   }
 
-  private void watch() {
-    invariantChecker.watch(coverage);
-    watchAll(invariantChecker, options.nodes() / 2 + 1);
+  /** Adds a node, which is down until it is started. */
+  public Member add(NodeId id) {
+    var member = new Member(this, id, firstVoters, factory);
+    members.add(member);
+    simulation.disk(id).settings(options.disk());
+    return member;
+  }
+
+  /** Stops a node that has been removed. Its disk remains. */
+  public void retire(Member member) {
+    member.supervised(false);
+    member.kill();
+    members.remove(member);
+  }
+
+  /** Starts a retired node again. */
+  public void reinstate(Member member) {
+    members.add(member);
+    member.heal();
+  }
+
+  /** Makes the run fail when an invariant of another group breaks. */
+  public void failOn(InvariantChecker other) {
+    checkers.add(other);
+  }
+
+  public ConfigurationSafety configurations() {
+    return configurations;
   }
 
   /** Watches a group with all invariants. */
-  public static void watchAll(InvariantChecker invariantChecker, int quorum) {
+  public static ConfigurationSafety watchAll(
+      InvariantChecker invariantChecker, Configuration first) {
+    var configurations = new ConfigurationSafety(invariantChecker, first);
+    invariantChecker.watch(configurations);
     invariantChecker.watch(new ElectionSafety());
     invariantChecker.watch(new OneVoteATerm());
     invariantChecker.watch(new DurableBeforeSent());
@@ -70,11 +100,12 @@ public final class Cluster {
     invariantChecker.watch(new LeaderAppendOnly());
     invariantChecker.watch(new LogMatching());
     invariantChecker.watch(new LeaderCompleteness());
-    invariantChecker.watch(new CommittedIsDurable(invariantChecker::nodes, quorum));
-    invariantChecker.watch(new CommitsOwnTerm(invariantChecker::nodes, quorum));
+    invariantChecker.watch(new CommittedIsDurable(configurations));
+    invariantChecker.watch(new CommitsOwnTerm(configurations));
     invariantChecker.watch(new MonotonicPointers());
     invariantChecker.watch(new StateMachineSafety());
     invariantChecker.watch(new ExactlyOnce());
+    return configurations;
   }
 
   public Simulation simulation() {
@@ -158,9 +189,11 @@ public final class Cluster {
   }
 
   private void requireSound() {
-    Invariant.Broken broken = invariantChecker.broken();
-    if (broken != null) {
-      throw broken;
+    for (InvariantChecker checker : checkers) {
+      Invariant.Broken broken = checker.broken();
+      if (broken != null) {
+        throw broken;
+      }
     }
     for (Member member : members) {
       Invariant.Broken unexpected = member.unexpected();

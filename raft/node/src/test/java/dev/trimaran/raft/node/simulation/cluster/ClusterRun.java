@@ -44,7 +44,7 @@ public final class ClusterRun {
     clients.stop();
     requireProgress();
     simulation.network().heal();
-    cluster.members().forEach(this::heal);
+    cluster.members().forEach(Member::heal);
     clients.requireLinearizable(PROGRESS); // may still add to the log
     cluster.await("equal state on all nodes", PROGRESS, this::converged);
     return cluster.coverage();
@@ -61,7 +61,7 @@ public final class ClusterRun {
       member.supervised(false);
     }
     simulation.network().settings(LinkSettings.CALM);
-    majority.forEach(this::heal);
+    majority.forEach(Member::heal);
     for (Member one : majority) {
       for (Member other : majority) {
         if (one != other) {
@@ -85,18 +85,6 @@ public final class ClusterRun {
       member.crash();
     } else {
       simulation.network().isolate(member.id());
-    }
-  }
-
-  private void heal(Member member) {
-    simulation.disk(member.id()).settings(cluster.options().disk());
-    simulation.clockRate(member.id(), 1);
-    if (simulation.running(member.id())) {
-      simulation.resume(member.id());
-    }
-    member.supervised(true);
-    if (!member.up()) {
-      member.start();
     }
   }
 

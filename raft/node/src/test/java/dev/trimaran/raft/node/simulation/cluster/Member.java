@@ -29,6 +29,7 @@ public final class Member {
   private @Nullable Store store;
   private Invariant.@Nullable Broken unexpected;
   private boolean supervised = true;
+  private boolean damageExpected;
   private int life;
 
   Member(Cluster cluster, NodeId id, Configuration configuration, NodeFactory factory) {
@@ -75,7 +76,7 @@ public final class Member {
     if (node != null) {
       return;
     }
-    int mine = ++life;
+    life++;
     Options options = cluster.options();
     Store machine =
         new Store(
@@ -96,16 +97,41 @@ public final class Member {
                   cluster.invariantChecker()));
       store = machine;
       node = started;
-      started
-          .stopped()
-          .whenComplete((nothing, failure) -> {
-            if (failure != null && mine == life) {
-              stopped(failure);
-            }
-          });
+      supervise(started.stopped());
     } catch (IOException e) {
       stopped(e);
     }
+  }
+
+  /** Watches a part of the present incarnation. A failure of the part is a failure of the node. */
+  public void supervise(CompletableFuture<Void> stopped) {
+    int mine = life;
+    stopped.whenComplete((nothing, failure) -> {
+      if (failure != null && mine == life) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (damageExpected && cause instanceof IOException) {
+          restartSoon(); // the next start must heal the damage
+        } else {
+          stopped(failure);
+        }
+      }
+    });
+  }
+
+  /** Sets whether the running node may stop because it finds a damaged file. */
+  public void expectDamage(boolean expected) {
+    damageExpected = expected;
+  }
+
+  /** Ends all faults of this node, and starts it if it is down. */
+  public void heal() {
+    simulation().disk(id).settings(cluster.options().disk());
+    simulation().clockRate(id, 1);
+    if (simulation().running(id)) {
+      simulation().resume(id);
+    }
+    supervised = true;
+    start();
   }
 
   /** Ends it as a power failure would. */
@@ -165,6 +191,10 @@ public final class Member {
       return;
     }
     cluster.coverage().saw(CoveragePoint.STOPPED_BY_FAULT);
+    restartSoon();
+  }
+
+  private void restartSoon() {
     int mine = life;
     simulation()
         .at(

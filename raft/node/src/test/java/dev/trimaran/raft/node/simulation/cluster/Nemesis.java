@@ -67,6 +67,9 @@ public final class Nemesis {
   }
 
   private void cut() {
+    if (cluster.members().size() < 2) {
+      return;
+    }
     List<Member> shuffled = new ArrayList<>(cluster.members());
     for (int i = shuffled.size() - 1; i > 0; i--) {
       shuffled.set(i, shuffled.set(random.nextInt(i + 1), shuffled.get(i)));

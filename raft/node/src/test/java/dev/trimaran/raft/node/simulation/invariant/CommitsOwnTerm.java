@@ -3,10 +3,7 @@ package dev.trimaran.raft.node.simulation.invariant;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.simulation.model.Invariant;
 import dev.trimaran.raft.node.simulation.model.LogMirror;
-import dev.trimaran.raft.node.simulation.model.NodeRecord;
 import dev.trimaran.raft.node.simulation.model.Step;
-import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * A leader commits what lies at or before an entry of its own term that is durable on a majority,
@@ -15,12 +12,10 @@ import java.util.function.Supplier;
  */
 public final class CommitsOwnTerm implements Invariant {
 
-  private final Supplier<List<NodeRecord>> nodes;
-  private final int quorum;
+  private final ConfigurationSafety configurations;
 
-  public CommitsOwnTerm(Supplier<List<NodeRecord>> nodes, int quorum) {
-    this.nodes = nodes;
-    this.quorum = quorum;
+  public CommitsOwnTerm(ConfigurationSafety configurations) {
+    this.configurations = configurations;
   }
 
   @Override
@@ -48,8 +43,6 @@ public final class CommitsOwnTerm implements Invariant {
     while (index <= log.last() && log.termAt(index) != term) {
       index++;
     }
-    long own = index;
-    return index <= log.last()
-        && nodes.get().stream().filter(node -> node.durable().covers(own, term)).count() >= quorum;
+    return index <= log.last() && configurations.isOnQuorum(index, term);
   }
 }

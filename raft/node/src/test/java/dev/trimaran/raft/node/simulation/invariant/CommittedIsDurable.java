@@ -4,12 +4,9 @@ import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.node.simulation.model.Invariant;
 import dev.trimaran.raft.node.simulation.model.LogMirror;
-import dev.trimaran.raft.node.simulation.model.NodeRecord;
 import dev.trimaran.raft.node.simulation.model.Step;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * An index is committed once, durable on a majority by then, and never cut from a log that has it.
@@ -18,13 +15,11 @@ public final class CommittedIsDurable implements Invariant {
 
   private static final String NAME = "committed is durable";
 
-  private final Supplier<List<NodeRecord>> nodes;
-  private final int quorum;
+  private final ConfigurationSafety configurations;
   private final Map<Long, Long> termByIndex = new HashMap<>();
 
-  public CommittedIsDurable(Supplier<List<NodeRecord>> nodes, int quorum) {
-    this.nodes = nodes;
-    this.quorum = quorum;
+  public CommittedIsDurable(ConfigurationSafety configurations) {
+    this.configurations = configurations;
   }
 
   @Override
@@ -66,8 +61,7 @@ public final class CommittedIsDurable implements Invariant {
   }
 
   private void requireQuorum(Step step, long index, long term) {
-    long durable = nodes.get().stream().filter(node -> node.durable().covers(index, term)).count();
-    if (durable < quorum) {
+    if (!configurations.isOnQuorum(index, term)) {
       throw new Broken(
           NAME,
           step.node().id()
@@ -75,9 +69,7 @@ public final class CommittedIsDurable implements Invariant {
               + index
               + " of term "
               + term
-              + " which is durable on "
-              + durable
-              + " nodes");
+              + " which is not durable on a quorum");
     }
   }
 }

@@ -4,14 +4,18 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.node.simulation.model.Invariant;
+import dev.trimaran.raft.node.simulation.model.NodeRecord;
 import dev.trimaran.raft.node.simulation.model.Step;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A node, in all its lives, votes for at most one candidate in a term (section 5.2). */
+/**
+ * A node, in all its lives, votes for at most one candidate in a term (section 5.2). After a loss
+ * of data it may vote again, because its forgotten vote can no longer elect anyone.
+ */
 public final class OneVoteATerm implements Invariant {
 
-  private record Ballot(NodeId voter, long term) {}
+  private record Ballot(NodeId voter, int losses, long term) {}
 
   private final Map<Ballot, NodeId> votes = new HashMap<>();
 
@@ -20,19 +24,19 @@ public final class OneVoteATerm implements Invariant {
     if (effect instanceof Effect.Send(var to, Message.VoteResponse(var term, var pre, var granted))
         && granted
         && !pre) {
-      vote(step.node().id(), term, to);
+      vote(step.node(), term, to);
     } else if (effect instanceof Effect.Send(var to, Message.VoteRequest request)
         && !request.pre()) {
-      vote(step.node().id(), request.term(), step.node().id());
+      vote(step.node(), request.term(), step.node().id());
     }
   }
 
-  private void vote(NodeId voter, long term, NodeId candidate) {
-    NodeId other = votes.putIfAbsent(new Ballot(voter, term), candidate);
+  private void vote(NodeRecord voter, long term, NodeId candidate) {
+    NodeId other = votes.putIfAbsent(new Ballot(voter.id(), voter.losses(), term), candidate);
     if (other != null && !other.equals(candidate)) {
       throw new Broken(
           "one vote a term",
-          voter + " votes in term " + term + " for " + other + " and for " + candidate);
+          voter.id() + " votes in term " + term + " for " + other + " and for " + candidate);
     }
   }
 }

@@ -41,6 +41,13 @@ public final class InvariantChecker {
     return broken;
   }
 
+  /** Records a violation that was found elsewhere, such as in a callback of a future. */
+  public void report(Invariant.Broken failure) {
+    if (broken == null) {
+      broken = failure;
+    }
+  }
+
   /** Follows the consensus of a node that starts. */
   public Consensus follow(NodeId id, Restored restored, Consensus consensus) {
     NodeRecord node = node(id);
@@ -59,9 +66,7 @@ public final class InvariantChecker {
     try {
       check.run();
     } catch (Invariant.Broken failure) {
-      if (broken == null) {
-        broken = failure;
-      }
+      report(failure);
       throw failure;
     }
   }

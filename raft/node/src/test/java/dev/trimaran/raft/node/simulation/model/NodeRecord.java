@@ -6,7 +6,9 @@ import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Restored;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 
 /** What one node has, and what its disk has told it is durable; outlives the node's crashes. */
 public final class NodeRecord {
@@ -16,6 +18,8 @@ public final class NodeRecord {
   private LogMirror log = new LogMirror();
   private LogMirror durable = new LogMirror();
   private HardState durableState = HardState.INITIAL;
+  private final List<LogMirror> lostLogs = new ArrayList<>();
+  private boolean mayLoseData;
   private int life;
 
   NodeRecord(NodeId id) {
@@ -51,7 +55,33 @@ public final class NodeRecord {
     return pending;
   }
 
+  /** Sets whether the disk was wiped or damaged, so that a start may find less than it stored. */
+  public void mayLoseData(boolean now) {
+    mayLoseData = now;
+  }
+
+  public boolean mayLoseData() {
+    return mayLoseData;
+  }
+
+  /** Returns the number of starts at which the node may have lost data. */
+  public int losses() {
+    return lostLogs.size();
+  }
+
+  /**
+   * Returns whether an entry is durable here, or was before a loss of data. An acknowledgment from
+   * before the loss still counts, as that of a crashed node would.
+   */
+  public boolean hasStored(long index, long term) {
+    return durable.covers(index, term)
+        || lostLogs.stream().anyMatch(lost -> lost.covers(index, term));
+  }
+
   void started(Restored restored) {
+    if (mayLoseData) {
+      lostLogs.add(durable);
+    }
     life++;
     pending.clear();
     log = LogMirror.of(restored);

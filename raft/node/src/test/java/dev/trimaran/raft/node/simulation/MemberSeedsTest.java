@@ -1,0 +1,81 @@
+package dev.trimaran.raft.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.raft.node.simulation.members.Event;
+import dev.trimaran.raft.node.simulation.members.MemberRun;
+import dev.trimaran.simulation.SeedRunner;
+import dev.trimaran.simulation.Simulation;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Clusters whose members change under faults drawn from their seeds. {@code -Dsim.seed=N} replays
+ * one seed twice, and {@code -Dsim.seeds=N -Dsim.firstSeed=N} runs a range of seeds, once each,
+ * instead of the recorded ones.
+ */
+class MemberSeedsTest {
+
+  private static final long[] RECORDED = {1, 2, 3};
+  private static final int MIN_SEEDS_FOR_COVERAGE = 200;
+  private static final int MAX_FAILURES = 8;
+
+  @Test
+  void everySeedIsSafeAndLive() {
+    Long only = Long.getLong("sim.seed");
+    if (only != null) {
+      SeedRunner.twice(only, MemberSeedsTest::run);
+      return;
+    }
+    long[] seeds = Seeds.selected(RECORDED);
+    Map<Event, Integer> seen = new EnumMap<>(Event.class);
+    Map<Long, String> failures = new TreeMap<>();
+    for (int i = 0; i < seeds.length && failures.size() < MAX_FAILURES; i++) {
+      try {
+        run(new Simulation(seeds[i])).forEach(event -> seen.merge(event, 1, Integer::sum));
+      } catch (AssertionError e) {
+        failures.put(seeds[i], e.getMessage() + "\n");
+      }
+    }
+    report(seeds.length + " seeds with changing members; seeds that reached each event: " + seen);
+    assertThat(failures.isEmpty())
+        .as("seeds fail; replay with -Dsim.seed=N:\n%s", failures)
+        .isTrue();
+    if (seeds.length >= MIN_SEEDS_FOR_COVERAGE) {
+      assertThat(seen).containsOnlyKeys(Event.values());
+    }
+  }
+
+  @Test
+  void aRunIsDeterministic() {
+    SeedRunner.twice(RECORDED[0], MemberSeedsTest::run);
+  }
+
+  private static Set<Event> run(Simulation simulation) {
+    MemberRun run = MemberRun.drawn(simulation, null);
+    try {
+      return run.run();
+    } catch (AssertionError | RuntimeException e) {
+      throw new AssertionError(
+          "seed "
+              + simulation.seed()
+              + " at "
+              + simulation.nowNanos() / 1_000_000
+              + " ms: "
+              + e
+              + "\nafter "
+              + run.members().notes()
+              + "\nwith "
+              + run.members().cluster().options(),
+          e);
+    }
+  }
+
+  @SuppressWarnings("SystemOut") // a summary for the build log
+  private static void report(String text) {
+    System.out.println(text);
+  }
+}

@@ -1,0 +1,17 @@
+package dev.trimaran.raft.node.simulation.members;
+
+/** Situations that a set of seeds must reach, or it tests less than it claims. */
+public enum Event {
+  ADDED,
+  REPLACED,
+  PROMOTED,
+  REMOVED,
+  CHANGE_DURING_CHANGE,
+  CHANGE_DURING_REJOIN,
+  ELECTED_IN_JOINT_CONSENSUS,
+  LEADER_DEMOTED,
+  REMOVED_NODE_RETURNED,
+  WIPED,
+  DAMAGED,
+  DISCARDED_FILES
+}
