@@ -1,0 +1,64 @@
+package dev.trimaran.raft.node.simulation.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.raft.core.membership.MembershipBug;
+import dev.trimaran.raft.node.fault.NodeBug;
+import dev.trimaran.raft.node.simulation.model.Invariant;
+import dev.trimaran.simulation.Simulation;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Random seeds must find the planted bugs of membership changes, and pass on the correct code. Each
+ * search starts at a seed that found the bug, and goes on from there if that seed no longer does.
+ */
+@Tag("long")
+class MemberBugHuntTest {
+
+  private static final int BUDGET = 150;
+
+  @ParameterizedTest
+  @CsvSource({
+    "NO_JOINT_STEP, 1, overlapping quorums",
+    "IN_FORCE_AT_COMMIT, 1, committed is durable",
+    "SURVIVES_TRUNCATION, 1, latest configuration",
+    "SURVIVES_SNAPSHOT, 1, latest configuration",
+    "LEAVING_LEADER_COUNTS_ITSELF, 1, committed is durable",
+  })
+  void aBugInTheCoreIsFound(MembershipBug bug, long firstSeed, String invariant) {
+    hunt(firstSeed, invariant, seed -> brokenBy(seed, bug));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STALE_LIST, 1, no member comes back",
+    "VOTERS_FROM_FLAGS, 1, latest configuration",
+  })
+  void aBugInTheNodeIsFound(NodeBug bug, long firstSeed, String invariant) {
+    hunt(firstSeed, invariant, seed -> bug.plantIn(() -> brokenBy(seed, null)));
+  }
+
+  private static void hunt(long firstSeed, String invariant, LongFunction<String> planted) {
+    long seed = firstSeed;
+    while (seed < firstSeed + BUDGET && !planted.apply(seed).equals(invariant)) {
+      seed++;
+    }
+    System.out.println("HUNT " + invariant + " " + seed);
+    assertThat(seed).as("a seed breaks '%s'", invariant).isLessThan(firstSeed + BUDGET);
+    assertThat(brokenBy(seed, null)).as("the correct code with seed %d", seed).isEmpty();
+  }
+
+  /** Returns the name of the invariant that a run breaks, or an empty string. */
+  private static String brokenBy(long seed, @Nullable MembershipBug bug) {
+    try {
+      MemberRun.drawn(new Simulation(seed), bug).run();
+      return "";
+    } catch (Invariant.Broken broken) {
+      return broken.invariant();
+    }
+  }
+}
