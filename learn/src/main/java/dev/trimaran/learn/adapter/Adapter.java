@@ -11,11 +11,13 @@ import dev.trimaran.learn.raft.RequestVote;
 import dev.trimaran.learn.raft.Status;
 import dev.trimaran.learn.raft.VoteReply;
 import dev.trimaran.raft.core.log.RaftLog;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.Refusal;
@@ -70,10 +72,43 @@ final class Adapter implements Consensus {
     return node.takeEffects();
   }
 
+  @Override
+  public List<Effect> changeMembers(View seen, Configuration target) {
+    throw unsupportedChange();
+  }
+
+  /**
+   * Stops the node if a production leader changes the members. The learner's Raft would go on
+   * counting the old voters, and could elect a second leader.
+   */
+  private void requireSameMembers(Message message) {
+    boolean changes =
+        switch (message) {
+          case Message.AppendRequest request ->
+              request.entries().stream().anyMatch(entry -> entry.kind() == EntryKind.CONFIGURATION);
+          case Message.SnapshotChunk chunk ->
+              !chunk.meta().configuration().equals(node.configuration);
+          default -> false;
+        };
+    if (changes) {
+      throw unsupportedChange();
+    }
+  }
+
+  private static MemberChangeException unsupportedChange() {
+    return new MemberChangeException(
+        MemberChangeException.Reason.UNSUPPORTED,
+        "this node runs the Raft of the course, which cannot change its members; run every node"
+            + " with the built-in Raft before adding or removing a member");
+  }
+
   private void dispatch(Input input) {
     switch (input) {
       case Input.Tick _ -> tick();
-      case Input.Received i -> onMessage(i.from(), i.message());
+      case Input.Received i -> {
+        requireSameMembers(i.message());
+        onMessage(i.from(), i.message());
+      }
       case Input.Proposed i -> onProposals(i.proposals());
       case Input.ReadRequested i -> reads.onReadRequested(i.id(), status);
       case Input.TransferRequested i ->

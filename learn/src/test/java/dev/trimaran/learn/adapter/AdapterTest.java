@@ -8,6 +8,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.events.toolkit.snapshot.Snapshot;
 import dev.trimaran.learn.solutions.MyRaft;
 import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.ConsensusFactory;
@@ -197,5 +198,26 @@ class AdapterTest {
     await(read::isDone);
     assertThat(read).isCompletedExceptionally();
     await(() -> node(FIRST).view().role() != Role.LEADER);
+  }
+
+  @Test
+  void aLearnersLeaderRejectsAMembershipChange() throws IOException {
+    startLedByFirst(0b001);
+    var change = node(FIRST).changeMembers(node(FIRST).view(), Configuration.of(Set.of(FIRST)));
+    await(change::isDone);
+    assertThat(change.exceptionNow()).hasMessageContaining("cannot change its members");
+    write(FIRST, 1);
+  }
+
+  @Test
+  void aLearnersFollowerStopsWhenTheMembersChange() throws IOException {
+    startLedByFirst(0b100);
+    var target = new Configuration(Set.copyOf(IDS), Set.of(), Set.of(new NodeId(4)));
+    var change = node(FIRST).changeMembers(node(FIRST).view(), target);
+    var stopped = node(IDS.getLast()).stopped();
+    assertThat(
+            simulation.runUntil(() -> stopped.isDone() && change.isDone(), Duration.ofSeconds(5)))
+        .isTrue();
+    assertThat(stopped.exceptionNow()).hasMessageContaining("cannot change its members");
   }
 }
