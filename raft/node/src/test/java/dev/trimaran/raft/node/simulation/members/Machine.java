@@ -116,7 +116,7 @@ public final class Machine {
         RaftNodeConfig.of(id(), 1, start.configuration().voters())
             .withRaft(TICK, new RaftLimits(10, 2, 2000, 16, 8, 8000, 1 << 20, 512))
             .withLimits(LIMITS)
-            .withWal(new WalConfig(8 << 10, 8192, 1, 0))
+            .withWal(new WalConfig(64 << 10, 8192, 1, 0))
             .withSnapshots(new SnapshotPolicy(every, Long.MAX_VALUE, every / 4))
             .withRejoin(wiped);
     RaftGroups groups = RaftGroups.open(start.world(), TICK.multipliedBy(2));

@@ -110,7 +110,7 @@ public final class MemberRun {
         cluster.members().get(simulation.randomness().nextInt(cluster.members().size()));
     if (member.up()) {
       long number = clients.nextNumber();
-      byte[] command = StoreCommands.encode(number, new Command.Put("k", "v".repeat(300)));
+      byte[] command = StoreCommands.encode(number, new Command.Put("k", "v".repeat(1500)));
       members.machine(member.id()).node(2).propose(command);
     }
     if (loaded) {
