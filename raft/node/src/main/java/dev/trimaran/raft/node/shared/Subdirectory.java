@@ -116,4 +116,9 @@ public final class Subdirectory implements Disk {
       file.close();
     }
   }
+
+  @Override
+  public void beforeBlocking() {
+    disk.beforeBlocking();
+  }
 }
