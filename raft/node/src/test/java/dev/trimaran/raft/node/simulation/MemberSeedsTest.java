@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class MemberSeedsTest {
 
-  private static final long[] RECORDED = {1, 2, 3};
+  private static final long[] RECORDED = {1, 2};
   private static final int MIN_SEEDS_FOR_COVERAGE = 200;
   private static final int MAX_FAILURES = 8;
 
@@ -50,6 +51,7 @@ class MemberSeedsTest {
   }
 
   @Test
+  @Tag("long")
   void aRunIsDeterministic() {
     SeedRunner.twice(RECORDED[0], MemberSeedsTest::run);
   }

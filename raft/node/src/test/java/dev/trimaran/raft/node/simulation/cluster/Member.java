@@ -98,6 +98,7 @@ public final class Member {
       store = machine;
       node = started;
       supervise(started.stopped());
+      requireUndamaged(started);
     } catch (IOException e) {
       stopped(e);
     }
@@ -116,6 +117,13 @@ public final class Member {
         }
       }
     });
+  }
+
+  /** Fails the run if a starting node healed damage that no fault caused: a storage bug did. */
+  public void requireUndamaged(RaftNode started) {
+    if (!damageExpected && started.healing().metrics().damageFound() > 0) {
+      unexpected = new Invariant.Broken("the node's own checks", id + " found damaged files");
+    }
   }
 
   /** Sets whether the running node may stop because it finds a damaged file. */

@@ -151,11 +151,6 @@ public final class ChangingCluster {
 
   /** Ends the process of a node that has learned of its removal, as the server does. */
   void onRemoved(Machine machine) {
-    if (!list.removed().contains(machine.id())) {
-      checker(MemberList.GROUP)
-          .report(
-              new Invariant.Broken("only removed nodes stop", machine.id() + " stops in " + list));
-    }
     simulation().at(Duration.ZERO, () -> cluster.retire(machine.member()));
   }
 

@@ -105,6 +105,8 @@ public final class Machine {
     }
     mine.membership().onChange(this::learn);
     mine.membership().removed().thenRun(() -> cluster.onRemoved(this));
+    member.requireUndamaged(node(2));
+    member.requireUndamaged(node(MemberList.GROUP));
     member.supervise(node(2).stopped());
     member.supervise(mine.membership().stopped());
     return node(1);

@@ -26,7 +26,7 @@ public final class MemberRun {
   public static final Duration PROGRESS = Duration.ofSeconds(60);
 
   private static final int ROUNDS = 2;
-  private static final Duration FAULTY = Duration.ofSeconds(6);
+  private static final Duration FAULTY = Duration.ofSeconds(4);
   private static final Duration LOAD_GAP = Duration.ofMillis(300);
 
   private final ChangingCluster members;

@@ -7,10 +7,12 @@ import dev.trimaran.raft.node.simulation.cluster.Member;
 import dev.trimaran.simulation.Simulation;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whole changes of a cluster under load. {@code -Dsim.seeds=N} runs each with more seeds. */
+@Tag("long")
 class MemberScenariosTest {
 
   static LongStream seeds() {

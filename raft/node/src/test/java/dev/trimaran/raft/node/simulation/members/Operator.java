@@ -46,7 +46,7 @@ final class Operator {
     this.cluster = cluster;
     this.random = cluster.simulation().randomness();
     this.losesData = random.nextInt(3) > 0;
-    this.maxGapMillis = 300 + random.nextInt(900);
+    this.maxGapMillis = 400 + random.nextInt(1000);
     this.lastId = cluster.list().members().size();
   }
 
@@ -80,7 +80,7 @@ final class Operator {
     Membership through = cluster.machine(pick(up).id()).membership();
     MemberList list = cluster.list();
     NodeId target = pick(list.active()).id();
-    boolean hasRoom = list.active().size() < MAX_MEMBERS;
+    boolean hasRoom = list.members().size() - list.removed().size() < MAX_MEMBERS;
     switch (random.nextInt(10)) {
       case 0, 1 -> {
         if (hasRoom) {
