@@ -1,6 +1,7 @@
 package dev.trimaran.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -122,6 +123,25 @@ class MemberServiceTest {
       String learner = "{\"peerURLs\":[\"http://" + unused + "\"],\"isLearner\":true}";
       assertThat(post("add", learner)).contains("\"isLearner\":true");
       assertThat(post("add", learner)).contains("Peer URLs already exists", "\"code\":9");
+    }
+  }
+
+  @Test
+  void aNameThatALeavingMemberSharesIsNotRemoved() throws Exception {
+    try (RunningRoles roles = start()) {
+      requireNonNull(roles.host()).members().addGate(_ -> "its cache data to move");
+      MembersBlockingStub members = at(client);
+      String old = Long.toHexString(members.add(add("n2", unused)).getMember().getId());
+      members.remove(remove("n2"));
+      members.add(add("n2", unused));
+      assertRejected(
+          () -> members.remove(remove("n2").toBuilder().setLost(true).build()),
+          "INVALID_ARGUMENT",
+          old + " (leaving)");
+      members.remove(remove(old).toBuilder().setLost(true).build());
+      assertThat(members.list(LIST).getMembersList())
+          .extracting(ClusterMember::getState)
+          .containsExactly(MemberState.VOTER, MemberState.LEAVING, MemberState.JOINING);
     }
   }
 

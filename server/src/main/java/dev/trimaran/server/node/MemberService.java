@@ -114,12 +114,14 @@ final class MemberService extends MembersGrpc.MembersImplBase {
         observer,
         list -> {
           List<ClusterMember> members =
-              Stream.of(request.getMember().split(",", -1)).map(name -> find(list, name)).toList();
+              Stream.of(request.getMember().split(",", -1))
+                  .map(name -> findUnique(list, name))
+                  .toList();
           Set<NodeId> ids = members.stream().map(ClusterMember::id).collect(Collectors.toSet());
           Predicate<MemberList> areLeaving =
               next -> next.active().stream().noneMatch(member -> ids.contains(member.id()));
           return losing(
-              request.getLost() ? members : List.of(),
+              request.getLost() ? cacheOwners(list, members) : List.of(),
               () ->
                   recorded(membership.remove(ids), areLeaving)
                       .thenApply(_ -> members.getFirst().id()));
@@ -143,8 +145,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
     List<ClusterMember> present =
         list.members().stream().filter(member -> member.state() != State.REMOVED).toList();
     return Stream.concat(
-            present.reversed().stream()
-                .filter(member -> !nameOrId.isEmpty() && member.name().equals(nameOrId)),
+            namesakes(list, nameOrId).reversed().stream(),
             present.stream()
                 .filter(member -> Long.toHexString(member.id().value()).equalsIgnoreCase(nameOrId)))
         .findFirst()
@@ -157,6 +158,41 @@ final class MemberService extends MembersGrpc.MembersImplBase {
                         present.stream()
                             .map(ClusterMember::label)
                             .collect(Collectors.joining(", ")))));
+  }
+
+  /** Like {@link #find}, but rejects a name that a leaving member and its successor both have. */
+  private static ClusterMember findUnique(MemberList list, String nameOrId) {
+    List<ClusterMember> namesakes = namesakes(list, nameOrId);
+    if (namesakes.size() > 1) {
+      throw invalid(
+          "several members are named %s; specify an ID instead: %s"
+              .formatted(
+                  nameOrId,
+                  namesakes.stream()
+                      .map(member ->
+                          Long.toHexString(member.id().value())
+                              + (member.isActive() ? " (new)" : " (leaving)"))
+                      .collect(Collectors.joining(" or "))));
+    }
+    return find(list, nameOrId);
+  }
+
+  /** Returns the members with this name that have not been removed, oldest first. */
+  private static List<ClusterMember> namesakes(MemberList list, String name) {
+    return list.members().stream()
+        .filter(member -> member.state() != State.REMOVED)
+        .filter(member -> !name.isEmpty() && member.name().equals(name))
+        .toList();
+  }
+
+  /**
+   * Returns the members that can hold cache data. The cache knows its nodes by name, and a name
+   * belongs to its oldest member until that member has been removed.
+   */
+  private static List<ClusterMember> cacheOwners(MemberList list, List<ClusterMember> members) {
+    return members.stream()
+        .filter(member -> namesakes(list, member.name()).indexOf(member) == 0)
+        .toList();
   }
 
   /** Converts addresses or URLs to {@code host:port}. The member list validates the result. */
