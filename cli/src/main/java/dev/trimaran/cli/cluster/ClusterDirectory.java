@@ -397,9 +397,10 @@ final class ClusterDirectory {
           ExitCode.NOT_FOUND,
           "NOT_RESTORED",
           "the restore of a backup into " + path + " has not completed",
-          "restore again: trimaran stream restore BACKUP "
+          "restore again: trimaran restore BACKUP "
               + dirOption()
-              + ", or choose another --dir for an empty cluster");
+              + " (trimaran stream restore BACKUP for a backup of events), or choose"
+              + " another --dir for an empty cluster");
     }
   }
 

@@ -177,10 +177,11 @@ public final class MemberClient implements AutoCloseable {
   }
 
   private static CliError unreachable(String addresses, KvException failure) {
+    String reason = failure.text().replaceFirst(".*(Connection refused).*", "$1");
     return new CliError(
         ExitCode.UNREACHABLE,
         "UNREACHABLE",
-        "cannot get the member list from " + addresses + ": " + failure.text(),
+        "cannot get the member list from " + addresses + ": " + reason,
         "check the nodes with trimaran ps, or specify the client address of a member with"
             + " --endpoints (and --tls-ca if that port uses TLS)");
   }
