@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Continuing from one survivor after the loss of a majority. */
+/** The offline step that continues a group from one survivor after the loss of a majority. */
 class RecoveryTest {
 
   private static final long SEED = Long.getLong("seed", 1);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,9 +55,18 @@ public final class Admission {
   /** The number of election timeouts between two searches for the records of removed peers. */
   private static final int CLEANUP_ELECTION_TIMEOUTS = 10;
 
-  /** The parts of the node that this class uses. */
+  /**
+   * The parts of the node that this class uses.
+   *
+   * @param isDirectoryInUse whether another group shows that the data directory was not lost. It
+   *     may block, and is called only during construction.
+   */
   public record Context(
-      Network network, FrameCodec codec, Randomness randomness, Consumer<IOException> stop) {}
+      Network network,
+      FrameCodec codec,
+      Randomness randomness,
+      Consumer<IOException> stop,
+      BooleanSupplier isDirectoryInUse) {}
 
   /** How this node came by its storage ID since it started. */
   private enum Origin {
@@ -114,7 +124,10 @@ public final class Admission {
     this.record = new OwnRecord(file, startState);
     this.members = new KnownMembers(config, record, log.configuration());
     this.directories = new PeerDirectories(record);
-    this.founding = new Founding(config.voters(), config.raft().electionTicks());
+    boolean isNewGroupInUsedDirectory =
+        startState.state() == MemberState.NEWBORN && context.isDirectoryInUse().getAsBoolean();
+    this.founding =
+        new Founding(config.voters(), config.raft().electionTicks(), isNewGroupInUsedDirectory);
     this.quorumLoss = new QuorumLoss(config);
     this.state = startState.state();
     this.storageIdPending = state == MemberState.NEWBORN;

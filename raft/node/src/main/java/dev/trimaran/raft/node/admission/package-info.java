@@ -9,7 +9,7 @@
  * Peers record it, so they notice when a node returns with another directory.
  *
  * <pre>
- *   empty directory            founding rules 1 and 2
+ *   empty directory            the founding rules
  *        |        +---------+ ------------------------------------------> +--------+
  *        +------> | NEWBORN |                                             | MEMBER |
  *        |        +---------+ --- a peer knows another ID ---> stops      +--------+

@@ -33,6 +33,7 @@ import dev.trimaran.raft.node.requests.RejectingHandler;
 import dev.trimaran.raft.node.settings.NodeSettings;
 import dev.trimaran.raft.node.snapshot.Capture;
 import dev.trimaran.raft.node.snapshot.SnapshotLoop;
+import dev.trimaran.raft.node.startup.OtherGroups;
 import dev.trimaran.raft.node.startup.SelfRepair;
 import dev.trimaran.raft.node.startup.StartingMember;
 import dev.trimaran.raft.node.startup.StartupSync;
@@ -127,7 +128,7 @@ public final class NodeRuntime {
             core.view(),
             new MemberFile(
                 world.disk(), config.identity(), member.stored(), context.inbox(), this::stop),
-            new Admission.Context(world.network(), codec, world.randomness(), this::stop));
+            admissionContext(world, config));
     Outbound outbound = new Outbound(world.network(), codec);
     this.driver =
         new Driver(
@@ -161,6 +162,15 @@ public final class NodeRuntime {
           });
     }
     return created;
+  }
+
+  private Admission.Context admissionContext(World world, NodeSettings config) {
+    return new Admission.Context(
+        world.network(),
+        codec,
+        world.randomness(),
+        this::stop,
+        () -> OtherGroups.haveAdmitted(world.disk(), config.identity()));
   }
 
   private Wal openLog(StoredState stored) throws IOException {

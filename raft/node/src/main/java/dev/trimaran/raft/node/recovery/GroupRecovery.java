@@ -30,6 +30,7 @@ public final class GroupRecovery implements Poller, Wal.Listener {
   /** The free space required to begin. A write that waited for space would never be retried. */
   private static final long MIN_FREE_BYTES = 1 << 20;
 
+  /** How long the log may wait for space before the recovery fails. */
   private static final long FULL_DISK_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
 
   private enum Stage {

@@ -50,6 +50,7 @@ public record Survivor(NodeSettings config, StoredState stored, @Nullable Member
     }
   }
 
+  /** Returns the end of the log and the latest known members. */
   public StoredLog describe() {
     List<Entry> entries = stored.restored().entries();
     SnapshotMeta snapshot = stored.restored().snapshot();

@@ -31,6 +31,11 @@ public final class Subdirectory implements Disk {
     return String.format(Locale.ROOT, "group-%016x", group);
   }
 
+  /** Returns the disk that contains this directory. */
+  public Disk parent() {
+    return disk;
+  }
+
   @Override
   public String place() {
     return disk.place() + "/" + prefix.substring(0, prefix.length() - 1);
