@@ -121,7 +121,14 @@ public final class IdentityResolver {
         && !hasVoted(stored)) {
       // An earlier start without rejoin has stored the flags' view of the cluster (JoinRules, 1).
       NodeIdentity answered = ask(config, onWait);
-      return answered.isSameMember(identity) ? answered : identity;
+      if (!answered.isSameMember(identity)) {
+        throw new IOException(
+            ("an earlier start prepared %s for cluster %s, in which this node never took part, but the"
+                    + " other members list this node in cluster %s. Move that directory aside, and"
+                    + " start this node again with --initial-cluster-state rejoin")
+                .formatted(config.member().dataDir(), identity.cluster(), answered.cluster()));
+      }
+      return answered;
     }
     return identity;
   }

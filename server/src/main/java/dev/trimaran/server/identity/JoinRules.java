@@ -78,9 +78,11 @@ final class JoinRules {
       if (ofFlags.isPresent()) {
         return onFlags(flags.withList(list));
       }
-      if (listed.isPresent() && config.cluster().start() == Start.NEW) {
+      if (listed.filter(member -> !member.hasStarted()).isPresent()
+          && config.cluster().start() == Start.NEW) {
         // The founders' flags disagree, and either side may be right. The two clusters reject each
-        // other's connections and log both IDs.
+        // other's connections and log both IDs. A member that has started is different: its flags
+        // may have followed a 'member update', and acting on them would found a second cluster.
         return onFlags(flags);
       }
     }

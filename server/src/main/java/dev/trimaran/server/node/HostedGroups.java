@@ -58,8 +58,7 @@ final class HostedGroups {
   private final NodeIdentity identity;
   private final Set<Long> ids = new TreeSet<>();
   private final Set<Long> withFiles = new TreeSet<>();
-  private final boolean rejoins;
-  private final boolean listGroupRejoins;
+  private final Set<Long> rejoining = new TreeSet<>();
 
   HostedGroups(ServerConfig config, NodeIdentity identity, Disk disk) throws IOException {
     this.identity = identity;
@@ -81,17 +80,33 @@ final class HostedGroups {
         admitted.add(group);
       }
     }
-    // A node that was admitted to a role's group has not lost its directory, so any other group
-    // without files is new. The list's group does not count, because it starts before the others.
-    boolean hasListState = admitted.remove(MemberList.GROUP);
-    rejoins = config.cluster().start() == ServerConfig.Start.REJOIN && admitted.isEmpty();
-    // The directory may be a copy from before the upgrade that introduced the list's group.
-    boolean hasLostList =
-        !admitted.isEmpty()
-            && !hasListState
-            && identity.member().hasStarted()
-            && identity.list().voters().size() > 1;
-    listGroupRejoins = rejoins || hasLostList;
+    boolean mayRejoin = config.cluster().start() == ServerConfig.Start.REJOIN;
+    NAMES.keySet().stream()
+        .filter(group -> mustRejoin(group, mayRejoin, admitted))
+        .forEach(rejoining::add);
+  }
+
+  /**
+   * Returns whether this node must assume that it has lost its state of a group.
+   *
+   * @param admitted the groups to which this directory has been admitted
+   */
+  private boolean mustRejoin(long group, boolean mayRejoin, Set<Long> admitted) {
+    // The list's group starts first, so it does not show that the roles' files were ever there.
+    if (admitted.stream().allMatch(each -> each == MemberList.GROUP)) {
+      return mayRejoin;
+    }
+    MemberList stored = identity.list();
+    if (admitted.contains(group) || stored.voters().size() == 1) {
+      return false;
+    }
+    if (group == MemberList.GROUP) {
+      // The directory may be a copy from before the upgrade that introduced the list's group.
+      return identity.member().hasStarted();
+    }
+    // The group is either new or left over from an interrupted rejoin. A new group must not rejoin,
+    // even if the flag was left in place, because it would never have a leader.
+    return mayRejoin && stored.group(group).filter(MemberList.Group::established).isPresent();
   }
 
   /** Returns the IDs of the groups that this server's roles run. */
@@ -113,7 +128,7 @@ final class HostedGroups {
   RaftNodeConfig founded(long group) {
     return RaftNodeConfig.of(identity.self(), identity.clusterId(), identity.founders())
         .withGroup(group)
-        .withRejoin(group == MemberList.GROUP ? listGroupRejoins : rejoins);
+        .withRejoin(rejoining.contains(group));
   }
 
   /** Starts the group that replicates the member list. */

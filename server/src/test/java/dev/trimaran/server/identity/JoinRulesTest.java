@@ -12,13 +12,17 @@ import static dev.trimaran.server.identity.Flags.grown;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.raft.node.model.ClusterMember;
+import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.identity.JoinRules.Decision;
 import dev.trimaran.server.identity.JoinRules.Refuse;
 import dev.trimaran.server.identity.JoinRules.Run;
 import dev.trimaran.server.identity.JoinRules.Wait;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +61,19 @@ class JoinRulesTest {
     assertThat(decide(answers(mistaken), "--name=n1", FOUNDERS)).isEqualTo(new Run(founded()));
     assertThat(decide(answers(mistaken, founded()), "--name=n1", FOUNDERS))
         .isEqualTo(new Run(founded()));
+  }
+
+  @Test
+  void aWipedFounderWhoseAddressWasUpdatedDoesNotFoundASecondCluster() {
+    MemberList list = founded().list();
+    List<ClusterMember> members = new ArrayList<>(list.members());
+    members.set(
+        1, new ClusterMember(members.get(1).id(), "n2", List.of("e:1"), VOTER, 3, Set.of(), null));
+    NodeIdentity updated = founded().withList(new MemberList(5, 0, members, list.groups()));
+    assertSays(
+        decide(answers(updated), "--name=n2", "--initial-cluster=n1=a:1,n2=e:1,n3=c:1"),
+        Refuse.class,
+        "has run");
   }
 
   @Test
