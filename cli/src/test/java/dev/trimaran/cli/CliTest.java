@@ -162,6 +162,15 @@ class CliTest {
   }
 
   @Test
+  void shrinkingNeedsAConfirmation() throws IOException {
+    Path file = temporary.resolve("cluster.properties");
+    Files.writeString(file, "nodes=3\nport-base=2379\n");
+    Invocation.of("up --nodes 1 --dir " + temporary).assertFails(1, "n2, n3 will be removed");
+    assertThat(file).hasContent("nodes=3\nport-base=2379\n");
+    assertThat(temporary.resolve("n1")).doesNotExist();
+  }
+
+  @Test
   void aLayoutOfANewerFormatIsRefusedAndStays() throws IOException {
     Path file = temporary.resolve("cluster.properties");
     String newer = "\uFEFFformat=4\r\nnodes=3\r\nport-base=2379\r\n";

@@ -46,7 +46,7 @@ class MemberCommandsIT extends WithLocalCluster {
     assertServes("n1", "n2", "n3");
     run("up --nodes 5 --timeout 120");
     assertThat(run("member list")).endsWith("5 voters; 2 may fail\n");
-    run("up --nodes 3 --timeout 120");
+    run("up --nodes 3 --yes --timeout 120");
     assertServes("n1", "n2", "n3");
     assertThat(cluster().resolve("n5/data")).doesNotExist();
     assertThat(run("logs n5")).contains("removed");

@@ -4,6 +4,7 @@ import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Confirmation;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
@@ -51,6 +52,7 @@ public final class UpCommand implements Callable<Integer> {
 
   @Mixin private final DirectoryOption directory = new DirectoryOption();
   @Mixin private final RingOptions ring = new RingOptions();
+  @Mixin private final Confirmation confirmation = new Confirmation();
   @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
@@ -58,7 +60,8 @@ public final class UpCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Number of nodes, from 1 to 9 (default: 3, or the size of the existing cluster). A"
-              + " smaller number removes the newest nodes and deletes their data directories.")
+              + " smaller number removes the newest nodes and deletes their data directories, after"
+              + " a confirmation.")
   @Nullable Integer nodes;
 
   @Option(
@@ -169,6 +172,7 @@ public final class UpCommand implements Callable<Integer> {
     Optional<Layout> existing = cluster.layout().map(_ -> cluster.requireMembers());
     Layout stored = layout(existing);
     int size = nodes == null ? stored.raftNodes().size() : nodes;
+    confirmRemovals(stored, size);
     if (size > 1 && stored.hasLoneStandaloneCache() && isRunning(cluster, stored.member(1))) {
       stopToShareCache(cluster, stored, printer);
     }
@@ -251,6 +255,17 @@ public final class UpCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     Consumer<String> progress = output.isText() ? printer::note : _ -> {};
     return new Resize(cluster, progress, timeout).to(size, serverFlags);
+  }
+
+  /** Asks before shrinking, because a command meant for a new cluster may meet an existing one. */
+  private void confirmRemovals(Layout layout, int size) {
+    List<String> removed = layout.raftMembers().stream().skip(size).map(Member::name).toList();
+    if (!removed.isEmpty()) {
+      confirmation.require(
+          console,
+          "The cluster in %s has %s nodes. %s will be removed, and their data directories deleted."
+              .formatted(directory.path, layout.raftNodes().size(), String.join(", ", removed)));
+    }
   }
 
   private static void requireChaos(ClusterDirectory cluster) throws IOException {
