@@ -116,7 +116,7 @@ class BackupUnderLoadIT extends WithLocalCluster {
     Files.writeString(directory.resolve("other-master"), "1e".repeat(32));
     String masterKey = " -- --events-master-key-file @master";
     succeed(
-        "up --dir CLUSTER --timeout 120 --cache-vnodes 16 --port-base " + portBase() + masterKey);
+        "up --dir CLUSTER --timeout 120 --cache-vnodes 256 --port-base " + portBase() + masterKey);
     fillCache();
     String backup = "backup --dir CLUSTER --timeout 60 --to @backup --cache --keys-to @keys";
     succeed(backup);

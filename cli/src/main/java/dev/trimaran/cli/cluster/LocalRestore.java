@@ -56,6 +56,7 @@ final class LocalRestore {
    */
   void everything(int nodes, List<String> restoreFlags, List<String> serverFlags)
       throws IOException, InterruptedException {
+    Layout.requireNodeCount(nodes);
     if (!Files.exists(backup)) {
       throw new CliError(
           ExitCode.NOT_FOUND,
@@ -68,16 +69,33 @@ final class LocalRestore {
     flags.addAll(restoreFlags);
     flags.addAll(serverFlags);
     Layout.Member first = layout.member(1);
-    int earlierLines =
-        Files.exists(cluster.log(first)) ? Files.readAllLines(cluster.log(first)).size() : 0;
     printer.progress("restoring " + backup + " ...");
-    new ClusterRestore(cluster, new Spawner(cluster, layout, flags)::startTask).run(List.of(first));
-    Files.readAllLines(cluster.log(first)).stream()
-        .skip(earlierLines)
-        .filter(line -> line.startsWith(NOTE))
-        .forEach(printer::note);
+    runAlone(new Spawner(cluster, layout, flags), first);
     String passed = serverFlags.isEmpty() ? "" : " -- " + String.join(" ", serverFlags);
     finish(layout, first.name(), " --nodes " + nodes + passed);
+  }
+
+  /** Runs the restoring server, and passes on its notes or its error. */
+  private void runAlone(Spawner spawner, Layout.Member member)
+      throws IOException, InterruptedException {
+    Files.deleteIfExists(cluster.log(member)); // The log of an earlier attempt has other notes.
+    Process process = spawner.startTask(member);
+    try {
+      process.waitFor();
+    } finally {
+      process.destroyForcibly();
+    }
+    List<String> lines = Files.readAllLines(cluster.log(member));
+    if (process.exitValue() != 0) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "NOT_RESTORED",
+          lines.isEmpty()
+              ? "the restoring process exited without any output"
+              : lines.getLast().replaceFirst("^trimaran( server)?: ", ""),
+          "fix the cause, then restore again into " + cluster.path());
+    }
+    lines.stream().filter(line -> line.startsWith(NOTE)).forEach(printer::note);
   }
 
   private Layout begin(int nodes) throws IOException {
