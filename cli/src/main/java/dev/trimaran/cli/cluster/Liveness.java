@@ -70,8 +70,13 @@ final class Liveness {
     try {
       String line = Files.readString(procDirectory.resolve(pid + "/stat"));
       return List.of(line.substring(line.lastIndexOf(')') + 1).strip().split(" "));
-    } catch (NoSuchFileException _) {
-      return List.of("");
+    } catch (IOException e) {
+      // If the process exits after the file has been opened, the read fails with ESRCH.
+      if (e instanceof NoSuchFileException
+          || Files.notExists(procDirectory.resolve(pid + "/stat"))) {
+        return List.of("");
+      }
+      throw e;
     }
   }
 }
