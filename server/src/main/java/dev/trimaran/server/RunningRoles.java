@@ -69,6 +69,7 @@ final class RunningRoles implements AutoCloseable {
     host = opened;
     if (opened != null) {
       membershipEnded = opened.ended();
+      metrics.add(Scrubs.metrics(opened));
     }
     if (config.roles().contains(Role.CACHE)) {
       CacheServer started = CacheServer.start(config, opened, dashboard.instruments().faults());
@@ -77,13 +78,13 @@ final class RunningRoles implements AutoCloseable {
       checks = started.checks();
       HostPort probes = config.client().metricsListen().orElse(null);
       if (probes != null && config.roles().size() == 1) {
-        started.openProbePort(probes);
+        started.openProbePort(probes, List.copyOf(metrics));
       }
     }
     if (opened == null) {
       return;
     }
-    metrics.add(Scrubs.metrics(opened));
+
     Scrubs.includeClusterFile(opened);
     if (config.roles().contains(Role.EVENTS)) {
       EventServer started = EventServer.start(opened, config, List.copyOf(metrics), checks);

@@ -20,6 +20,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -189,10 +191,12 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /** Opens a TCP port for health probes and metrics, for a server whose only role is the cache. */
-  public void openProbePort(HostPort address) throws IOException {
+  public void openProbePort(HostPort address, List<Consumer<PrometheusRegistry>> collectors)
+      throws IOException {
     EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     probeLoop = loop;
-    Exposition metrics = new Exposition(metrics()::register);
+    Exposition metrics =
+        new Exposition(registry -> collectors.forEach(collector -> collector.accept(registry)));
     HttpRoutes routes =
         new HttpRoutes(
             Map.of(
