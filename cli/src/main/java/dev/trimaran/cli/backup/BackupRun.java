@@ -23,6 +23,9 @@ import java.util.Optional;
 /** One backup of a cluster into a directory. */
 final class BackupRun {
 
+  /** Half of the amount by which {@code --recover} raises the revision. */
+  private static final long MAX_NEW_REVISIONS = 500_000_000;
+
   /** One step of the backup. */
   private interface Step<T> {
     T run() throws IOException, InterruptedException;
@@ -96,17 +99,28 @@ final class BackupRun {
     }
     Store store = new StoreDownload(connection, progress).saveTo(writer.storeFile());
     Store previous = writer.previous().flatMap(Contents::store).orElse(store);
-    // A cluster that was wiped and started again with the same flags has the same ID, but its
-    // revision has gone back. Its empty store must not replace the only copy of the old data.
-    if (previous.clusterId() != store.clusterId() || previous.revision() > store.revision()) {
+    if (!continues(previous, store)) {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "OTHER_BACKUP",
           directory
-              + " has the backup of another cluster, or of an earlier cluster at this address",
+              + " has the backup of another cluster, or of this cluster before it was wiped or"
+              + " recovered",
           "start a new backup in an empty directory");
     }
     return Optional.of(store);
+  }
+
+  /**
+   * Returns whether a store continues the history of the one in the previous backup. A cluster
+   * keeps its ID if it is wiped, which lowers its revision, or recovered, which makes the revision
+   * jump. In both cases the previous backup may be the only copy of the lost keys.
+   */
+  static boolean continues(Store previous, Store current) {
+    long newRevisions = current.revision() - previous.revision();
+    return previous.clusterId() == current.clusterId()
+        && newRevisions >= 0
+        && newRevisions < MAX_NEW_REVISIONS;
   }
 
   private Optional<Long> copyEvents(ClusterBackupWriter writer) throws IOException {

@@ -9,6 +9,7 @@ import dev.trimaran.events.node.vault.MasterKeys;
 import dev.trimaran.raft.kv.backup.EtcdSnapshotReader;
 import dev.trimaran.raft.kv.backup.LoadedSnapshot;
 import dev.trimaran.raft.kv.bolt.MalformedFileException;
+import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.server.config.RestoreOptions;
@@ -55,6 +56,7 @@ final class RestorePlan implements Closeable {
     try {
       plan.loadKeys();
       plan.load(options.source());
+      plan.noteUnusedFlags();
       return plan;
     } catch (IOException | RuntimeException e) {
       plan.close();
@@ -84,21 +86,35 @@ final class RestorePlan implements Closeable {
   }
 
   private void loadCluster(ClusterBackup backup) throws IOException {
-    if (backup.manifest().contents().eventPosition().orElse(0L) > 0) {
-      expectEvents();
-    }
     RestoreProgress progress = new RestoreProgress("verifying the backup", backup.bytes());
     backup.verify(progress::update);
     if (backup.store().isPresent()) {
       loadStore(backup.store().get());
     }
     Backup log = backup.events();
-    events = log.isEmpty() ? null : RestoreSource.of(log);
+    if (!log.isEmpty()) {
+      expectEvents();
+      events = RestoreSource.of(log);
+    }
     if (backup.cache().isPresent() && config.roles().contains(Role.CACHE)) {
       cache = backup.cache().get();
+      notes.add(
+          config.cache().directory().resolve(ServerRestore.CACHE_FILE)
+              + " keeps the restored keys even if they are later deleted; remove this file once the"
+              + " started node has completed a BGSAVE");
       contents.add("cache: " + backup.manifest().contents().cacheKeys().orElseThrow() + " keys");
     } else if (backup.cache().isPresent()) {
       notes.add("the backup's cache was not restored, because this node lacks the cache role");
+    }
+  }
+
+  private void noteUnusedFlags() {
+    boolean hasStoreFlags =
+        options.withoutAuth() || options.revisionBump() != KvCommand.DEFAULT_REVISION_BUMP;
+    if (store == null && hasStoreFlags) {
+      notes.add(
+          "--bump-revision and --restore-without-auth have no effect, because the backup contains no"
+              + " key-value store");
     }
   }
 
@@ -215,7 +231,7 @@ final class RestorePlan implements Closeable {
     return contents;
   }
 
-  /** Returns what the operator should know about data that will not be restored. */
+  /** Returns what the operator should know about the result. */
   List<String> notes() {
     return notes;
   }

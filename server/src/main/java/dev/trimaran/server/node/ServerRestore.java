@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class ServerRestore {
 
   /** The name under which the cache imports a file at its first start. */
-  private static final String CACHE_FILE = "dump.rdb";
+  static final String CACHE_FILE = "dump.rdb";
 
   /** The names of the files with a cache's keys, or with the ID of its cluster. */
   private static final String CACHE_DATA = "cache-.*|dump.*\\.rdb|cluster\\.id";

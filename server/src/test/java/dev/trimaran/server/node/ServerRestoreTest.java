@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.events.client.archive.ArchivedEntry;
+import dev.trimaran.events.client.archive.Backup;
+import dev.trimaran.events.client.archive.BackupManifest;
+import dev.trimaran.events.client.archive.BackupWriter;
+import dev.trimaran.events.client.archive.ClusterBackupWriter;
 import dev.trimaran.events.client.archive.KeyExport;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.raft.client.KvClient;
@@ -23,10 +28,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,6 +118,32 @@ class ServerRestoreTest {
     assertRejected(
         "--restore @store.db --restore-keys @keys --roles=kv,events --events-master-key-file=@master",
         "master key of the original cluster");
+  }
+
+  /** Writes a backup of the cache, and of an event log that has an entry but no event. */
+  private void writeBackupWithoutStore() throws IOException {
+    try (var writer = ClusterBackupWriter.open(directory.resolve("backup"))) {
+      Files.createFile(writer.cacheFile());
+      try (BackupWriter log = Backup.open(writer.eventLog()).write(1024)) {
+        log.add(7, List.of(new ArchivedEntry(1, 1, 0, new byte[0])), new byte[1]);
+        log.finish(7, 0);
+      }
+      var contents =
+          new BackupManifest.Contents(Optional.of(0L), Optional.empty(), Optional.of(0L));
+      writer.finish(Instant.EPOCH, contents, _ -> {});
+    }
+  }
+
+  @Test
+  void aLogNeedsItsRoleAndUnusedFlagsAndLeftoverFilesAreReported() throws IOException {
+    writeBackupWithoutStore();
+    assertRejected("--restore @backup", "does not have the events role");
+
+    List<String> flags = flags("--restore @backup --bump-revision 0 --roles=events,cache");
+    RestoreOptions options = RestoreOptions.extract(flags).orElseThrow();
+    try (RestorePlan plan = RestorePlan.prepare(config(flags), options)) {
+      assertThat(String.join("\n", plan.notes())).contains("have no effect", "dump.rdb keeps");
+    }
   }
 
   @Test

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,20 +66,42 @@ public final class ClusterBackupWriter implements AutoCloseable {
       throw new BadBackupException(directory, "it is a file", "a backup must be a directory");
     }
     PrivateFiles.createDirectories(directory);
-    for (String name : names(directory)) {
-      if (!OTHER_FILES.contains(name) && !SNAPSHOT.matcher(name).matches()) {
-        throw new BadBackupException(
-            directory,
-            "it contains " + name + ", which trimaran backup did not write",
-            "choose another directory");
-      }
-    }
+    // Check before creating the lock file, which marks the directory as a backup from then on.
+    boolean isUsed =
+        Files.exists(directory.resolve(LOCK))
+            || Files.exists(directory.resolve(ClusterBackup.MANIFEST));
+    requireOwnFiles(directory, name -> isUsed && SNAPSHOT.matcher(name).matches());
     FileChannel lock = Backup.lock(directory, LOCK);
     try {
-      return new ClusterBackupWriter(directory, lock);
+      ClusterBackupWriter writer = new ClusterBackupWriter(directory, lock);
+      requireOwnFiles(directory, writer::isOwnSnapshot);
+      return writer;
     } catch (IOException | RuntimeException e) {
       lock.close();
       throw e;
+    }
+  }
+
+  /**
+   * Returns whether a file is a snapshot that this writer may delete: one of the new backup, of the
+   * previous backup, or of the backup before that, whose deletion a crash may have interrupted.
+   * Other jobs may use similar names, such as {@code store-20260301.db}.
+   */
+  private boolean isOwnSnapshot(String name) {
+    return LongStream.rangeClosed(Math.max(1, number - 2), number)
+        .anyMatch(n ->
+            name.equals(ClusterBackup.cacheName(n)) || name.equals(ClusterBackup.storeName(n)));
+  }
+
+  private static void requireOwnFiles(Path directory, Predicate<String> isOwnSnapshot)
+      throws IOException {
+    for (String name : names(directory)) {
+      if (!OTHER_FILES.contains(name) && !isOwnSnapshot.test(name)) {
+        throw new BadBackupException(
+            directory,
+            "it contains " + name + ", which does not belong to a backup by trimaran backup",
+            "choose another directory");
+      }
     }
   }
 
@@ -137,7 +161,7 @@ public final class ClusterBackupWriter implements AutoCloseable {
           mayBePublished = true;
         });
     for (String name : names(directory)) {
-      if (SNAPSHOT.matcher(name).matches() && !checksums.containsKey(name)) {
+      if (isOwnSnapshot(name) && !checksums.containsKey(name)) {
         Files.delete(directory.resolve(name));
       }
     }

@@ -107,6 +107,22 @@ class ClusterBackupTest {
   }
 
   @Test
+  void snapshotsOfOtherJobsAreNeverDeleted() throws IOException {
+    Path unrelated = Files.writeString(directory.resolve("store-1.db"), "another job's");
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThatThrownBy(() -> backUp(1)).hasMessageContaining("contains store-1.db");
+    }
+    assertThat(unrelated).hasContent("another job's");
+    Files.delete(unrelated);
+    backUp(1);
+
+    Path dated = Files.createFile(directory.resolve("store-20260301.db"));
+    assertThatThrownBy(() -> backUp(2)).hasMessageContaining("contains store-20260301.db");
+    assertThat(dated).exists();
+    assertValid(1);
+  }
+
+  @Test
   void aDirectoryThatIsInUseOrHasOtherFilesIsRejected() throws IOException {
     try (var _ = ClusterBackupWriter.open(directory)) {
       assertThatThrownBy(() -> backUp(1)).hasMessageContaining("another backup is writing");
