@@ -30,7 +30,7 @@ import redis.clients.jedis.Jedis;
 /** Three server processes on loopback that run all roles and scrub their files every second. */
 final class ThreeServers implements AutoCloseable {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Pattern VALUE = Pattern.compile("\"value\":\"([^\"]*)\"");
 
   enum Port {
@@ -103,7 +103,7 @@ final class ThreeServers implements AutoCloseable {
         "--cache-listen=" + address(node, Port.CACHE),
         "--cache-cluster-listen=" + address(node, Port.CACHE_CLUSTER),
         "--cache-bus-listen=" + address(node, Port.CACHE_BUS),
-        "--cache-vnodes=16",
+        "--cache-vnodes=256",
         "--cache-append-only=true",
         "--cache-failure-timeout=2s");
   }

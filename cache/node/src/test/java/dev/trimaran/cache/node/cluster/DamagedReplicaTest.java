@@ -38,6 +38,7 @@ final class DamagedReplicaTest {
   }
 
   private void flip(String node, String suffix, int bit) {
+    cluster.expectsDamage = true;
     DiskFaults disk = cluster.disk(node);
     String path = disk.paths().stream().filter(name -> name.endsWith(suffix)).toList().getLast();
     disk.flipBit(path, disk.size(path) / 2, bit);

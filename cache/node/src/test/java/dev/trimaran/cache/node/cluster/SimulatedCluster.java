@@ -140,6 +140,9 @@ final class SimulatedCluster {
   /** Memory limits that override the shape's, by node name. They apply from the next start. */
   final Map<String, Long> memoryLimits = new TreeMap<>();
 
+  /** Whether a test has damaged files on purpose. */
+  boolean expectsDamage;
+
   SimulatedCluster(Simulation simulation, Shape shape, int nodes) {
     this.simulation = simulation;
     this.shape = shape;
@@ -173,6 +176,8 @@ final class SimulatedCluster {
   }
 
   void logged(String node, Level level, String text) {
+    // A repair would hide a bug that leaves the files unreadable after a crash.
+    assertThat(expectsDamage || !text.contains("damaged files")).as(text).isTrue();
     log.add(new LogLine(node, level, text));
     note(node + " " + level + ": " + text);
   }

@@ -6,6 +6,8 @@ import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.SegmentRefill;
 import dev.trimaran.raft.node.RaftNode;
 import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -20,6 +22,9 @@ public final class IndexRepair {
   private final EventIndex index;
   private final Supplier<EventState> emptyState;
   private final ReentrantLock repairLock = new ReentrantLock();
+
+  /** The segments whose repair is running or waiting for the lock. */
+  private final Set<Long> scheduled = ConcurrentHashMap.newKeySet();
 
   private IndexRepair(RaftNode raft, EventIndex index, Supplier<EventState> emptyState) {
     this.raft = raft;
@@ -38,6 +43,9 @@ public final class IndexRepair {
   }
 
   private void schedule(long first) {
+    if (!scheduled.add(first)) {
+      return;
+    }
     Thread.ofVirtual()
         .name("index repair")
         .start(() -> {
@@ -45,6 +53,7 @@ public final class IndexRepair {
           try {
             repair(first);
           } finally {
+            scheduled.remove(first);
             repairLock.unlock();
           }
         });
@@ -62,7 +71,7 @@ public final class IndexRepair {
       LOG.info("rebuilt the index segment at position {}", first);
     } catch (IOException | RuntimeException e) {
       LOG.error(
-          "cannot rebuild the index segment at position {} until the node is restarted: {}",
+          "cannot rebuild the index segment at position {} until the next scrub or restart: {}",
           first,
           e.getMessage());
     }

@@ -55,7 +55,7 @@ final class IndexFiles {
   /** Segments that are being rebuilt. */
   private final Set<Long> damaged = ConcurrentHashMap.newKeySet();
 
-  /** Called once for each corrupt segment, with its first position. */
+  /** Called for each corrupt segment, with its first position. */
   private volatile LongConsumer damageListener = _ -> {};
 
   /**
@@ -141,9 +141,14 @@ final class IndexFiles {
     }
   }
 
-  /** Deletes a corrupt file and has it rebuilt, unless it is being rebuilt already. */
+  /**
+   * Deletes a corrupt file and has it rebuilt. If the file is already deleted, the request is
+   * repeated, because an earlier attempt may have met a log entry that has been repaired since.
+   */
   void rebuild(long first) throws IOException {
-    if (!damaged.contains(first)) {
+    if (damaged.contains(first)) {
+      damageListener.accept(first);
+    } else {
       SharedFile opened = acquire(first);
       discard(first, opened);
       release(opened);

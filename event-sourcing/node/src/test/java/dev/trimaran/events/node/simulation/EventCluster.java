@@ -1,5 +1,7 @@
 package dev.trimaran.events.node.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.events.core.model.EventLimits;
@@ -99,7 +101,10 @@ final class EventCluster {
             config.index(),
             config.scavenge());
     try {
-      nodes.put(id, PlantedEventNode.start(groups, simulation.world(id), own, bugs));
+      EventNode node = PlantedEventNode.start(groups, simulation.world(id), own, bugs);
+      nodes.put(id, node);
+      // A repair would hide a bug that leaves the log unreadable after a crash.
+      assertThat(node.raft().healing().metrics().rejoining()).as("discarded files").isFalse();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
