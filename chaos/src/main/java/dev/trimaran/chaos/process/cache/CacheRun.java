@@ -5,6 +5,7 @@ import dev.trimaran.chaos.process.cluster.ClusterSpec;
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.FaultKind;
 import dev.trimaran.chaos.process.cluster.Node;
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.Role;
 import dev.trimaran.chaos.process.run.Downtime;
 import dev.trimaran.chaos.process.run.Impact;
@@ -55,9 +56,13 @@ public final class CacheRun {
    */
   public static CacheReport run(CachePlan plan, Consumer<CacheReport.InjectedFault> progress)
       throws IOException, InterruptedException {
+    // The plan requires the flags of trimaran server, whichever style the program declares.
+    Program given = plan.program();
+    var program =
+        new Program(given.name(), given.command(), given.environment(), Program.Flags.EVENTS);
     var spec =
         new ClusterSpec(
-            CacheWorkload.withSlowMoves(plan.program()),
+            CacheWorkload.withSlowMoves(program),
             Set.of(Role.CACHE),
             VOTERS,
             plan.vnodes(),

@@ -11,6 +11,8 @@ import java.util.Set;
 public final class CacheProbe {
 
   private static final String DEGRADED = "ring_vnodes_degraded";
+  private static final List<String> UNSETTLED_FIELDS =
+      List.of("ring_vnodes_unavailable", DEGRADED, "ring_vnodes_moving");
   private static final List<String> ALARM_FIELDS =
       List.of("ring_differences_total", "ring_read_repairs_total", "ring_failed_effects_total");
 
@@ -20,10 +22,15 @@ public final class CacheProbe {
   public static List<Node> replicas(ClusterUnderTest cluster, String key) throws IOException {
     try (var client = new RespClient(cluster.members().getFirst().cacheAddress())) {
       List<String> words = client.call("RING", "LOOKUP", key).lines().toList();
-      return words.subList(words.indexOf("primary"), words.indexOf("planned")).stream()
-          .distinct()
-          .flatMap(word -> cluster.nodes().stream().filter(node -> node.name().equals(word)))
-          .toList();
+      List<Node> replicas =
+          words.subList(words.indexOf("primary"), words.indexOf("planned")).stream()
+              .distinct()
+              .flatMap(word -> cluster.nodes().stream().filter(node -> node.name().equals(word)))
+              .toList();
+      if (replicas.isEmpty()) {
+        throw new UnavailableException("the key " + key + " has no in-sync replica: " + words);
+      }
+      return replicas;
     }
   }
 
@@ -57,8 +64,7 @@ public final class CacheProbe {
       Map<String, String> info = info(node);
       if (!"1".equals(info.get("ring_ready"))
           || !Integer.toString(nodes.size()).equals(info.get("ring_nodes"))
-          || !areZero(info, List.of("ring_vnodes_unavailable", "ring_vnodes_moving"))
-          || (nodes.size() > 1 && !areZero(info, List.of(DEGRADED)))) {
+          || !areZero(info, UNSETTLED_FIELDS)) {
         return node.name() + " is not settled: " + info;
       }
       if (!areZero(info, ALARM_FIELDS)) {
