@@ -45,6 +45,16 @@ abstract class MixedCommand implements Callable<Integer> {
   private int vnodes;
 
   @Option(
+      names = "--pace",
+      converter = Durations.Millis.class,
+      paramLabel = "MS",
+      defaultValue = "200",
+      description =
+          "Time that each of the 43 writing clients waits between two requests, in milliseconds."
+              + " Lower it on a machine with many cores (default: ${DEFAULT-VALUE}).")
+  private Duration pace = Duration.ZERO;
+
+  @Option(
       names = "--max-pause",
       converter = Durations.Millis.class,
       paramLabel = "MS",
@@ -87,6 +97,7 @@ abstract class MixedCommand implements Callable<Integer> {
         vnodes,
         faults,
         options.every(),
+        pace,
         maxPause == null ? ELECTION_TIMEOUT : maxPause,
         options.seed,
         keep,

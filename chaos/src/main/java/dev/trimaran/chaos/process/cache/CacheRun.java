@@ -32,6 +32,7 @@ public final class CacheRun {
   private static final int VOTERS = 3;
   private static final int ADDED_NODES = 2;
   private static final int STAGES = 3;
+  private static final Duration WRITE_PAUSE = Duration.ofMillis(25);
   private static final Duration WARM_UP = Duration.ofSeconds(3);
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -45,7 +46,7 @@ public final class CacheRun {
       CachePlan plan, ClusterUnderTest cluster, Consumer<CacheReport.InjectedFault> progress) {
     this.plan = plan;
     this.cluster = cluster;
-    this.workload = new CacheWorkload(cluster, CacheWorkload.Losses.NEVER);
+    this.workload = new CacheWorkload(cluster, WRITE_PAUSE, CacheWorkload.Losses.NEVER);
     this.progress = progress;
   }
 

@@ -42,8 +42,6 @@ public final class CacheWorkload implements Workload {
 
   private static final int LIST_COUNT = 10;
   private static final int BATCH_SIZE = 500;
-  private static final Duration WRITE_PAUSE = Duration.ofMillis(25);
-  private static final Duration SLOTS_PAUSE = Duration.ofMillis(50);
 
   private interface Step {
     void run() throws IOException;
@@ -51,6 +49,7 @@ public final class CacheWorkload implements Workload {
 
   private final ClusterUnderTest cluster;
   private final Losses losses;
+  private final Duration writePause;
   private final Errors errors = new Errors();
   private final SlotChecker slots = new SlotChecker(errors);
   private final List<ListWriter.Target> lists = new ArrayList<>();
@@ -60,8 +59,13 @@ public final class CacheWorkload implements Workload {
   private int lost;
   private volatile boolean stopped;
 
-  /** Creates the clients without starting them. */
-  public CacheWorkload(ClusterUnderTest cluster, Losses losses) {
+  /**
+   * Creates the clients without starting them.
+   *
+   * @param writePause the pause of each writer between two requests
+   */
+  public CacheWorkload(ClusterUnderTest cluster, Duration writePause, Losses losses) {
+    this.writePause = writePause;
     this.cluster = cluster;
     this.losses = losses;
     for (int i = 0; i < LIST_COUNT; i++) {
@@ -109,17 +113,17 @@ public final class CacheWorkload implements Workload {
     for (int i = 0; i < LIST_COUNT; i++) {
       for (ListWriter.Mode mode : ListWriter.Mode.values()) {
         var writer = new ListWriter(lists.get(i), cluster::serving, i + mode.ordinal(), mode);
-        repeat(writer::step, WRITE_PAUSE, writer::close);
+        repeat(writer::step, writePause, writer::close);
       }
     }
-    repeat(this::pollNewNodes, SLOTS_PAUSE, () -> {});
+    repeat(this::pollNewNodes, writePause.multipliedBy(2), () -> {});
   }
 
   /** Starts a thread for each new node, so that a paused node does not delay the other polls. */
   private void pollNewNodes() {
     for (Node node : cluster.nodes()) {
       if (polled.add(node)) {
-        repeat(() -> pollSlots(node), SLOTS_PAUSE, () -> {});
+        repeat(() -> pollSlots(node), writePause.multipliedBy(2), () -> {});
       }
     }
   }

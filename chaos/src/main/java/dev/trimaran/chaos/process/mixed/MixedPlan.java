@@ -15,6 +15,7 @@ import java.util.List;
  * @param vnodes the number of the cache's virtual nodes (shards), 1 or 256
  * @param faults the kinds of faults to inject; may be empty
  * @param every the minimum duration of a step, and of its fault
+ * @param pace the pause of each client between two requests
  * @param maxPause the longest acceptable gap between two acknowledged writes of one system. It is
  *     checked only if {@code faults} is empty
  * @param seed the seed for the schedule and the clients' operations. The same seed does not
@@ -28,6 +29,7 @@ public record MixedPlan(
     int vnodes,
     List<FaultKind> faults,
     Duration every,
+    Duration pace,
     Duration maxPause,
     long seed,
     boolean keep,
@@ -56,6 +58,7 @@ public record MixedPlan(
     faults = List.copyOf(faults);
     Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 virtual nodes");
     Checks.argument(every.isPositive(), "the interval between faults must be positive");
+    Checks.argument(pace.isPositive(), "the interval between requests must be positive");
     Checks.argument(maxPause.isPositive(), "the maximum pause must be positive");
     Checks.argument(
         program.command().stream().noneMatch(word -> word.startsWith("--cache-append-")),

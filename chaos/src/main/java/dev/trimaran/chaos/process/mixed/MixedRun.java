@@ -8,6 +8,7 @@ import dev.trimaran.chaos.process.cache.CacheReport;
 import dev.trimaran.chaos.process.cache.CacheWorkload;
 import dev.trimaran.chaos.process.cluster.ClusterSpec;
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
+import dev.trimaran.chaos.process.cluster.FaultKind;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.Role;
 import dev.trimaran.chaos.process.events.EventWorkload;
@@ -40,7 +41,6 @@ public final class MixedRun {
 
   private static final Duration WARM_UP = Duration.ofSeconds(5);
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final Duration WRITE_INTERVAL = Duration.ofMillis(20);
   private static final int LABEL_WIDTH = 15;
 
   /**
@@ -64,11 +64,13 @@ public final class MixedRun {
     this.plan = plan;
     this.cluster = cluster;
     this.progress = progress;
-    keyValue = new KeyValueWorkload(cluster, WRITE_INTERVAL, plan.seed());
+    keyValue = new KeyValueWorkload(cluster, plan.pace(), plan.pace(), plan.seed());
     cache =
         new CacheWorkload(
-            cluster, hasFaults() ? CacheWorkload.Losses.AT_LEVEL_ONE : CacheWorkload.Losses.NEVER);
-    events = new EventWorkload(cluster, WRITE_INTERVAL, plan.seed());
+            cluster,
+            plan.pace(),
+            hasFaults() ? CacheWorkload.Losses.AT_LEVEL_ONE : CacheWorkload.Losses.NEVER);
+    events = new EventWorkload(cluster, plan.pace(), plan.seed());
     stepRunner = new StepRunner(cluster, cache.keys(), Downtime.atLeast(plan.every()), this::log);
   }
 
@@ -82,7 +84,10 @@ public final class MixedRun {
       throws IOException, InterruptedException {
     Program program = CacheWorkload.withSlowMoves(plan.program()).with(DURABLE_CACHE);
     int nodes = plan.script() instanceof Script.Random ? Steps.MIN_NODES : 1;
-    var spec = new ClusterSpec(program, Set.of(Role.values()), nodes, plan.vnodes(), true, TIMEOUT);
+    boolean isPartitionable = plan.faults().contains(FaultKind.CUT);
+    var spec =
+        new ClusterSpec(
+            program, Set.of(Role.values()), nodes, plan.vnodes(), isPartitionable, TIMEOUT);
     return new MixedRun(plan, ClusterUnderTest.start(spec, plan.directory()), progress).run();
   }
 

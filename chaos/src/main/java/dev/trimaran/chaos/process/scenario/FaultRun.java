@@ -10,6 +10,7 @@ import dev.trimaran.chaos.process.run.RunResult;
 import dev.trimaran.chaos.process.run.RunSettings;
 import dev.trimaran.chaos.process.run.Runner;
 import dev.trimaran.chaos.process.run.Schedule;
+import dev.trimaran.chaos.process.workload.Load;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class FaultRun {
   private FaultRun(RunPlan plan, ClusterUnderTest cluster) {
     this.plan = plan;
     this.cluster = cluster;
-    this.workload = new KeyValueWorkload(cluster, plan.pace(), plan.seed());
+    this.workload = new KeyValueWorkload(cluster, plan.pace(), Load.PAUSE, plan.seed());
   }
 
   /** Runs {@code plan} and stops all of its processes afterwards. */

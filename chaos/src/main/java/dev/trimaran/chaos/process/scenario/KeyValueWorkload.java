@@ -41,11 +41,13 @@ public final class KeyValueWorkload implements Workload {
    * Creates the clients without starting them.
    *
    * @param pace the interval between puts of unique keys
+   * @param pause the pause of each other client between two requests
    */
-  public KeyValueWorkload(ClusterUnderTest cluster, Duration pace, long seed) {
+  public KeyValueWorkload(ClusterUnderTest cluster, Duration pace, Duration pause, long seed) {
     this.cluster = cluster;
     this.load =
-        new Load(cluster.endpoints(), new Load.Clients(SHARED_KEY_CLIENTS, pace, seed), meter);
+        new Load(
+            cluster.endpoints(), new Load.Clients(SHARED_KEY_CLIENTS, pace, seed), pause, meter);
   }
 
   @Override

@@ -19,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Load implements AutoCloseable {
 
-  private static final Duration PAUSE = Duration.ofMillis(10);
+  /** The default pause of a shared-key client between two requests. */
+  public static final Duration PAUSE = Duration.ofMillis(10);
 
   /**
    * The request timeout for half of the clients. The other half use {@link #LONG_TIMEOUT}, which is
@@ -54,12 +55,21 @@ public final class Load implements AutoCloseable {
   public record Clients(int sharedKeyClients, Duration pace, long seed) {}
 
   public Load(List<String> endpoints, Clients settings, OutageMeter meter) {
+    this(endpoints, settings, PAUSE, meter);
+  }
+
+  /**
+   * Creates the clients without starting them.
+   *
+   * @param pause the pause of each shared-key client between two requests
+   */
+  public Load(List<String> endpoints, Clients settings, Duration pause, OutageMeter meter) {
     this.meter = meter;
     long startNanos = System.nanoTime();
     this.recorder = new HistoryRecorder(() -> System.nanoTime() - startNanos);
     for (int i = 0; i < settings.sharedKeyClients(); i++) {
       RecordingClient client = client(endpoints, i, i % 2 == 0 ? SHORT_TIMEOUT : LONG_TIMEOUT);
-      shared.add(new SharedKeysClient(i, client, PAUSE, settings.seed() + i));
+      shared.add(new SharedKeysClient(i, client, pause, settings.seed() + i));
     }
     unique =
         new UniqueKeysClient(
