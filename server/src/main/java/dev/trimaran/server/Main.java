@@ -110,14 +110,15 @@ public final class Main {
     boolean print = arguments.contains("--print-config");
     List<String> flags = new ArrayList<>(arguments);
     flags.removeIf(word -> word.equals("--print-config"));
-    RecoverMode recover = RecoverMode.extract(dialect, flags);
+    Optional<RecoverMode> recover;
     Optional<RestoreMode> restore;
     boolean forceNewCluster;
     ResolvedSettings resolution;
     ServerConfig config;
     try {
+      recover = RecoverMode.extract(dialect, flags);
       restore = RestoreMode.extract(dialect, flags);
-      if (restore.isPresent() && recover != RecoverMode.NONE) {
+      if (restore.isPresent() && recover.isPresent()) {
         throw new ConfigException(
             "--recover keeps this node's data, and a restore needs an empty directory; choose one");
       }
@@ -150,9 +151,9 @@ public final class Main {
       err.println(dialect.command() + ": " + objection.get());
       return EXIT_FAILURE;
     }
-    if (recover != RecoverMode.NONE) {
+    if (recover.isPresent()) {
       startLogging(config);
-      return recover.run(config, out, err) ? 0 : EXIT_FAILURE;
+      return recover.get().run(config, out, err) ? 0 : EXIT_FAILURE;
     }
     // Open the probe endpoints first, even before logging starts, so that /livez responds as early
     // as possible.

@@ -94,7 +94,7 @@ class ServerRecoveryTest {
 
   private String recover(String name, boolean confirmed) throws IOException {
     List<String> lines = new ArrayList<>();
-    ClusterRecovery.run(config(name), confirmed, lines::add);
+    ClusterRecovery.run(config(name), confirmed, 2_000, lines::add);
     return String.join(" ", lines).replaceAll(" +", " ");
   }
 
@@ -134,8 +134,8 @@ class ServerRecoveryTest {
     stop("n2");
     assertThat(recover("n1", false))
         .containsPattern("kv \\d+ \\d+ intact members")
-        .contains("removed for good: n2, n3.", "raised by 1,000,000,000")
-        .doesNotContain("Event store");
+        .contains("removed for good: n2, n3.", "raised by 2,000")
+        .doesNotContain("Event store", "users", "Warning");
     assertThat(files("n1")).isEqualTo(before);
 
     recover("n1", true);
@@ -171,6 +171,38 @@ class ServerRecoveryTest {
     ClusterRecovery.beforeStart(config, true);
     assertThat(listVersion("n1")).isGreaterThan(finished);
     await(start("n1").ready());
+  }
+
+  @Test
+  @Tag("slow")
+  void aSurvivorWithoutItsStoreIsRecoveredOnlyOnRequest() throws IOException {
+    await(start("n1").ready());
+    await(members("n1").await(list -> list.group(1).isPresent()));
+    stop("n1");
+    Files.move(root.resolve("n1/wal"), root.resolve("lost"));
+    assertThatThrownBy(() -> ClusterRecovery.beforeStart(config("n1"), true))
+        .hasMessageContainingAll("these groups: kv.", "--recover --yes");
+    assertThat(root.resolve("n1/recovery.unfinished")).doesNotExist();
+    assertThat(recover("n1", true)).contains("the group kv is missing on this node, so ALL");
+    await(start("n1").ready());
+  }
+
+  @Test
+  void theRevisionBumpIsParsed() {
+    assertThat(mode("--yes")).isEqualTo(new RecoverMode(true, 1_000_000_000));
+    assertThat(mode("--bump-revision", "5")).isEqualTo(new RecoverMode(false, 5));
+    assertThat(mode("--bump-revision=0")).isEqualTo(new RecoverMode(false, 0));
+    for (String bad : List.of("", "=", "=-1", "=x", "=1000000000000001")) {
+      assertThatThrownBy(() -> mode("--bump-revision" + bad)).hasMessageContaining("whole number");
+    }
+  }
+
+  private static RecoverMode mode(String... more) {
+    List<String> flags = new ArrayList<>(List.of(more));
+    flags.add("--recover");
+    RecoverMode mode = RecoverMode.extract(Dialect.TRIMARAN, flags).orElseThrow();
+    assertThat(flags).isEmpty();
+    return mode;
   }
 
   @Test

@@ -77,7 +77,8 @@ public final class Usage {
           entry(
               "recover",
               "Reports what would be lost if this stopped node became the only member of its"
-                  + " cluster, and exits. Use it after a majority of the members is lost for good."));
+                  + " cluster, and exits. Use it after a majority of the members is lost for good."
+                  + " It also accepts --bump-revision."));
       general.append(entry("yes", "Makes --recover carry out the recovery after the report."));
       general.append(
           entry(

@@ -48,10 +48,12 @@ public enum OfflineGroup {
   /**
    * Returns the commands that keep the group from reusing numbers which the entries lost in a
    * recovery may have issued: revisions, which serve as fencing tokens, and the cache's epochs.
+   *
+   * @param revisionBump the amount by which to raise the store's revision, or 0 to keep it
    */
-  public List<byte[]> recoveryCommands(NodeIdentity survivor) {
+  public List<byte[]> recoveryCommands(NodeIdentity survivor, long revisionBump) {
     return switch (this) {
-      case KV -> List.of(KvCommand.raiseRevision(KvCommand.DEFAULT_REVISION_BUMP));
+      case KV -> revisionBump == 0 ? List.of() : List.of(KvCommand.raiseRevision(revisionBump));
       case CACHE -> List.of(TableCodec.encode(new TableCommand.Recover(survivor.name())));
       case EVENTS, SUBJECTS, MEMBERS -> List.of();
     };

@@ -7,6 +7,7 @@ import dev.trimaran.io.SystemClock;
 import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.io.loop.ThreadLoops;
+import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.node.GroupFiles;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.model.ClusterMember;
@@ -40,9 +41,11 @@ public final class ClusterRecovery {
   private final ServerConfig config;
   private final Path directory;
   private final World world;
+  private final long revisionBump;
 
-  private ClusterRecovery(ServerConfig config, FileDisk disk) {
+  private ClusterRecovery(ServerConfig config, FileDisk disk, long revisionBump) {
     this.config = config;
+    this.revisionBump = revisionBump;
     this.directory = config.member().dataDir();
     this.world =
         new World(
@@ -57,10 +60,12 @@ public final class ClusterRecovery {
    * Implements {@code --recover}.
    *
    * @param confirmed whether to recover. Otherwise this method only reports and checks.
+   * @param revisionBump the amount by which to raise the store's revision, or 0 to keep it
    * @param out receives the lines of the report, before anything is changed
    * @throws IOException if the node cannot or must not be recovered; the message suggests a remedy
    */
-  public static void run(ServerConfig config, boolean confirmed, Consumer<String> out)
+  public static void run(
+      ServerConfig config, boolean confirmed, long revisionBump, Consumer<String> out)
       throws IOException {
     Path directory = config.member().dataDir();
     if (!Files.isDirectory(directory)) {
@@ -68,7 +73,7 @@ public final class ClusterRecovery {
           "the data directory " + directory + " does not exist; check --data-dir");
     }
     try (FileDisk disk = FileDisk.open(directory, "recovery")) {
-      ClusterRecovery recovery = new ClusterRecovery(config, disk);
+      ClusterRecovery recovery = new ClusterRecovery(config, disk, revisionBump);
       RecoveryReport report =
           recovery
               .inspect()
@@ -116,7 +121,7 @@ public final class ClusterRecovery {
             "--force-new-cluster is ignored, because the previous start had it too. Remove the"
                 + " flag. To recover this node again, run 'trimaran server --recover'");
       } else {
-        new ClusterRecovery(config, disk).force();
+        new ClusterRecovery(config, disk, KvCommand.DEFAULT_REVISION_BUMP).force();
         forced.create();
         unfinished.delete();
       }
@@ -131,6 +136,15 @@ public final class ClusterRecovery {
     }
     report.lines().stream().filter(line -> !line.isEmpty()).forEach(line -> LOG.warn("{}", line));
     requireNoMajority(report);
+    // The flag gives nobody time to read the warnings. An interrupted recovery was already
+    // accepted.
+    if (!report.incompleteGroups().isEmpty() && !Marker.unfinished(directory).exists()) {
+      throw new IOException(
+          ("--force-new-cluster is rejected, because this node has none or only part of the data of"
+                  + " these groups: %s. Recover another node instead. To accept the loss, run"
+                  + " 'trimaran server --recover --yes', and start without --force-new-cluster")
+              .formatted(String.join(", ", report.incompleteGroups())));
+    }
     write(report);
     LOG.warn(
         "{} is now the only member of its cluster; remove --force-new-cluster before the next start",
@@ -159,7 +173,8 @@ public final class ClusterRecovery {
         new ClusterFile(directory).isRemoved()
             || node.member().state() == ClusterMember.State.REMOVED;
     return Optional.of(
-        new RecoveryReport(node, logs, RunningPeers.ask(node, config), setAside(), wasRemoved));
+        new RecoveryReport(
+            node, logs, RunningPeers.ask(node, config), setAside(), wasRemoved, revisionBump));
   }
 
   private List<Path> setAside() throws IOException {
@@ -201,7 +216,8 @@ public final class ClusterRecovery {
     Marker.unfinished(directory).create();
     for (OfflineGroup group : report.logs().keySet()) {
       try {
-        RaftGroups.recover(world, group.config(node), group.recoveryCommands(node)).join();
+        RaftGroups.recover(world, group.config(node), group.recoveryCommands(node, revisionBump))
+            .join();
       } catch (CompletionException e) {
         throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
       }

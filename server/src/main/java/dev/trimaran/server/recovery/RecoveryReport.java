@@ -1,6 +1,5 @@
 package dev.trimaran.server.recovery;
 
-import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.StoredLog;
 import dev.trimaran.server.identity.NodeIdentity;
@@ -17,13 +16,15 @@ import java.util.Map;
  * @param logs the groups to recover, in the order of their IDs
  * @param setAside the directories in which healing has kept damaged files
  * @param wasRemoved whether this node has learned of its own removal
+ * @param revisionBump the amount by which the store's revision is raised, or 0
  */
 record RecoveryReport(
     NodeIdentity node,
     Map<OfflineGroup, StoredLog> logs,
     RunningPeers peers,
     List<Path> setAside,
-    boolean wasRemoved) {
+    boolean wasRemoved,
+    long revisionBump) {
 
   private static final int LINE_WIDTH = 100;
   private static final String ROW = "%-9s %10s %12s  %s";
@@ -84,21 +85,17 @@ record RecoveryReport(
     return effects;
   }
 
-  private static List<String> effects(OfflineGroup group) {
+  private List<String> effects(OfflineGroup group) {
     return switch (group) {
       case KV ->
           List.of(
-              String.format(
-                  Locale.ROOT,
-                  "Key-value store: recent keys, leases, users and permissions may be lost, and"
-                      + " deleted ones may return. The revision is raised by %,d and the history is"
-                      + " compacted, so fencing tokens do not repeat and watchers must read again.",
-                  KvCommand.DEFAULT_REVISION_BUMP));
+              "Key-value store: recent keys and leases may be lost, and deleted ones may return. "
+                  + revisionEffect());
       case EVENTS ->
           List.of(
               "Event store: recent events may be lost, and new events reuse their positions and"
                   + " revisions. Rebuild all read models, and reset the checkpoints of all"
-                  + " subscribers.");
+                  + " subscribers. Deleted users and old passwords may return.");
       case SUBJECTS ->
           List.of(
               "Personal data: the keys of recent subjects may be lost, which makes their data"
@@ -111,8 +108,45 @@ record RecoveryReport(
     };
   }
 
+  private String revisionEffect() {
+    if (revisionBump == 0) {
+      return "The revision is not raised, so fencing tokens may repeat and watchers may miss changes.";
+    }
+    return String.format(
+        Locale.ROOT,
+        "The revision is raised by %,d and the history is compacted, so watchers must read again."
+            + " Fencing tokens repeat if the cluster was further ahead of this node, for example"
+            + " through a restore or recovery that this node missed; then use a larger"
+            + " --bump-revision.",
+        revisionBump);
+  }
+
+  /**
+   * Returns the names of the groups of which this node may lack more than the latest writes. The
+   * member list's group is exempt, because the recovery replaces the list.
+   */
+  List<String> incompleteGroups() {
+    return logs.entrySet().stream()
+        .filter(log -> isIncomplete(log.getKey(), log.getValue()))
+        .map(log -> name(log.getKey()))
+        .toList();
+  }
+
+  private static boolean isIncomplete(OfflineGroup group, StoredLog log) {
+    return group != OfflineGroup.MEMBERS && (log.lastIndex() == 0 || !log.caughtUp());
+  }
+
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
+    logs.forEach((group, log) -> {
+      if (isIncomplete(group, log)) {
+        String loss =
+            log.lastIndex() == 0
+                ? "is missing on this node, so ALL of its data is lost."
+                : "is incomplete on this node, so any amount of its data may be lost.";
+        warnings.add("the group " + name(group) + " " + loss + " Prefer another node or a backup.");
+      }
+    });
     if (wasRemoved) {
       warnings.add(
           "this node has been removed from the cluster, so it lacks everything that was written"
