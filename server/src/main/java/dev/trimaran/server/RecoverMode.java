@@ -1,8 +1,8 @@
 package dev.trimaran.server;
 
-import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.Dialect;
+import dev.trimaran.server.config.RestoreOptions;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.recovery.ClusterRecovery;
 import java.io.IOException;
@@ -19,8 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 record RecoverMode(boolean confirmed, long revisionBump) {
 
-  private static final String BUMP_FLAG = "--bump-revision";
-
   /**
    * Removes the command's flags from {@code flags}.
    *
@@ -31,25 +29,8 @@ record RecoverMode(boolean confirmed, long revisionBump) {
     if (!dialect.equals(Dialect.TRIMARAN) || !flags.removeIf("--recover"::equals)) {
       return Optional.empty();
     }
-    return Optional.of(new RecoverMode(flags.removeIf("--yes"::equals), extractBump(flags)));
-  }
-
-  private static long extractBump(List<String> flags) {
-    for (int at = 0; at < flags.size(); at++) {
-      String word = flags.get(at);
-      if (word.equals(BUMP_FLAG) || word.startsWith(BUMP_FLAG + "=")) {
-        flags.remove(at);
-        boolean valueFollows = word.equals(BUMP_FLAG) && at < flags.size();
-        String text = valueFollows ? flags.remove(at) : word.replaceFirst("^[^=]*=?", "");
-        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) > KvCommand.MAX_REVISION_BUMP) {
-          throw new ConfigException(
-              "%s must be a whole number from 0 to %s, but is '%s'"
-                  .formatted(BUMP_FLAG, KvCommand.MAX_REVISION_BUMP, text));
-        }
-        return Long.parseLong(text);
-      }
-    }
-    return KvCommand.DEFAULT_REVISION_BUMP;
+    return Optional.of(
+        new RecoverMode(flags.removeIf("--yes"::equals), RestoreOptions.extractBump(flags)));
   }
 
   /** Calls {@link ClusterRecovery#beforeStart}, and returns whether the server may start. */

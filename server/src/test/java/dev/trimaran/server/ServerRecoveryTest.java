@@ -193,7 +193,8 @@ class ServerRecoveryTest {
     assertThat(mode("--bump-revision", "5")).isEqualTo(new RecoverMode(false, 5));
     assertThat(mode("--bump-revision=0")).isEqualTo(new RecoverMode(false, 0));
     for (String bad : List.of("", "=", "=-1", "=x", "=1000000000000001")) {
-      assertThatThrownBy(() -> mode("--bump-revision" + bad)).hasMessageContaining("whole number");
+      assertThatThrownBy(() -> mode("--bump-revision" + bad))
+          .hasMessageContainingAll("--bump-revision", "number");
     }
   }
 

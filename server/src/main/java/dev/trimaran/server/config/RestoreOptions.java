@@ -27,7 +27,7 @@ public record RestoreOptions(
                   + " and exits. The data directory must be empty. Other nodes join afterwards."),
           Map.entry(
               "bump-revision",
-              "With --restore, raises the key-value store's revision by this amount and discards"
+              "With --restore or --recover, raises the key-value store's revision by this amount and discards"
                   + " its history. 0 keeps both. Default: "
                   + KvCommand.DEFAULT_REVISION_BUMP
                   + "."),
@@ -63,6 +63,18 @@ public record RestoreOptions(
             bump.isPresent() ? parseBump(bump.get()) : KvCommand.DEFAULT_REVISION_BUMP,
             keys.map(Path::of),
             withoutAuth));
+  }
+
+  /**
+   * Removes {@code --bump-revision} from the command line of a recovery, and returns its value or
+   * the default.
+   *
+   * @throws ConfigException if the value is missing or invalid
+   */
+  public static long extractBump(List<String> flags) {
+    return take(flags, "--bump-revision", "a number")
+        .map(RestoreOptions::parseBump)
+        .orElse(KvCommand.DEFAULT_REVISION_BUMP);
   }
 
   private static long parseBump(String text) {
