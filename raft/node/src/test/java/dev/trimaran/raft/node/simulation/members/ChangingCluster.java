@@ -246,8 +246,8 @@ public final class ChangingCluster {
       if (step.before().role() != Role.LEADER && after.configuration().joint()) {
         saw(Event.ELECTED_IN_JOINT_CONSENSUS);
       }
-      if (step.before().configuration().joint() && !after.configuration().isVoter(after.self())) {
-        saw(Event.LEADER_DEMOTED);
+      if (!after.configuration().voters().contains(after.self())) {
+        saw(Event.LEADER_LEAVES);
       }
     }
   }

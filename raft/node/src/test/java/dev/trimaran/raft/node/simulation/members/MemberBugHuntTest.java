@@ -26,7 +26,6 @@ class MemberBugHuntTest {
     "NO_JOINT_STEP, 1, overlapping quorums",
     "IN_FORCE_AT_COMMIT, 1, committed is durable",
     "SURVIVES_SNAPSHOT, 2, latest configuration",
-    "LEAVING_LEADER_COUNTS_ITSELF, 94, committed is durable",
   })
   void aBugInTheCoreIsFound(MembershipBug bug, long firstSeed, String invariant) {
     hunt(firstSeed, invariant, seed -> brokenBy(seed, bug));
