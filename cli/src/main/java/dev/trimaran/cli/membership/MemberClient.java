@@ -111,7 +111,7 @@ public final class MemberClient implements AutoCloseable {
    * removal of the node that it is connected to. These are addresses of the key-value store, which
    * has neither TLS nor users, so a client with TLS or credentials does not use them.
    */
-  public void discover(MemberListing listing) {
+  void discover(MemberListing listing) {
     if (!(transport instanceof Transport.Plaintext) || !headers.keys().isEmpty()) {
       return;
     }

@@ -562,8 +562,4 @@ public enum Setting {
   static Optional<Setting> ofKey(String key) {
     return List.of(values()).stream().filter(s -> s.key.equals(key)).findFirst();
   }
-
-  static Optional<Setting> ofFlag(String flag) {
-    return List.of(values()).stream().filter(s -> s.flag.equals(flag)).findFirst();
-  }
 }

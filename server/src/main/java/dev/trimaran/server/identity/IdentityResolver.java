@@ -2,11 +2,11 @@ package dev.trimaran.server.identity;
 
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.io.disk.FileDisk;
-import dev.trimaran.raft.node.GroupFiles;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.model.WrongDirectoryException;
+import dev.trimaran.raft.node.startup.StoredGroups;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.PeerAnswers.Answer;
@@ -135,7 +135,7 @@ public final class IdentityResolver {
 
   private boolean hasVoted(NodeIdentity identity) throws IOException {
     for (long group = 1; group < MemberList.GROUP; group++) {
-      if (GroupFiles.participates(
+      if (StoredGroups.participates(
           disk, new StorageIdentity(identity.clusterId(), group, identity.self()))) {
         return true;
       }
@@ -167,7 +167,7 @@ public final class IdentityResolver {
     if (answered.isPresent() || owns(flags, owner)) {
       return answered.orElse(flags);
     }
-    if (isDamaged || GroupFiles.owner(disk, MemberList.GROUP).isPresent()) {
+    if (isDamaged || StoredGroups.owner(disk, MemberList.GROUP).isPresent()) {
       throw new IOException(
           ("%s is missing or damaged, and neither the flags nor a peer identify this directory, which"
                   + " belongs to node %s of cluster %s. Nothing was changed. Start this node with its"
@@ -216,7 +216,7 @@ public final class IdentityResolver {
 
   private Optional<StorageIdentity> owner() throws IOException {
     for (long group = 1; group <= MemberList.GROUP; group++) {
-      Optional<StorageIdentity> owner = GroupFiles.owner(disk, group);
+      Optional<StorageIdentity> owner = StoredGroups.owner(disk, group);
       if (owner.isPresent()) {
         return owner;
       }

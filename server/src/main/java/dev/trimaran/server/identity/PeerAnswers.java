@@ -88,7 +88,7 @@ public record PeerAnswers(List<Answer> members, List<HostPort> oldReleases, List
   }
 
   /** Returns the answer with the newest list among the members of the given cluster. */
-  public Optional<Answer> ofCluster(long clusterId) {
+  Optional<Answer> ofCluster(long clusterId) {
     return members.stream().filter(one -> one.identity().clusterId() == clusterId).findFirst();
   }
 

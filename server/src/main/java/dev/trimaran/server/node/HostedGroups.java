@@ -1,13 +1,15 @@
 package dev.trimaran.server.node;
 
 import dev.trimaran.base.port.Disk;
-import dev.trimaran.raft.node.GroupFiles;
+import dev.trimaran.events.node.EventNodeConfig;
+import dev.trimaran.events.node.vault.Vault;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.MembershipConfig;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.StorageIdentity;
+import dev.trimaran.raft.node.startup.StoredGroups;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.identity.NodeIdentity;
@@ -32,9 +34,9 @@ import org.slf4j.LoggerFactory;
 final class HostedGroups {
 
   static final long KV = 1;
-  static final long EVENTS = 2;
-  static final long SUBJECT_KEYS = 3;
-  static final long CACHE_TABLE = 4;
+  static final long EVENTS = EventNodeConfig.GROUP;
+  static final long SUBJECT_KEYS = Vault.GROUP;
+  static final long CACHE_TABLE = RaftTable.GROUP;
 
   private static final Logger LOG = LoggerFactory.getLogger("trimaran");
 
@@ -74,9 +76,9 @@ final class HostedGroups {
     }
     Set<Long> admitted = new TreeSet<>();
     for (long group : NAMES.keySet()) {
-      GroupFiles.owner(disk, group).ifPresent(_ -> withFiles.add(group));
+      StoredGroups.owner(disk, group).ifPresent(_ -> withFiles.add(group));
       var files = new StorageIdentity(identity.clusterId(), group, identity.self());
-      if (GroupFiles.participates(disk, files)) {
+      if (StoredGroups.participates(disk, files)) {
         admitted.add(group);
       }
     }

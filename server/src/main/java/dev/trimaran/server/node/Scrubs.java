@@ -3,6 +3,7 @@ package dev.trimaran.server.node;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.FileCheck;
+import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.ScrubbedFiles;
 import dev.trimaran.server.metrics.ScrubMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 public final class Scrubs {
 
   /** The group of the member list, which has the highest ID and runs on every member. */
-  private static final int MEMBER_GROUP = 5;
+  private static final int MEMBER_GROUP = (int) MemberList.GROUP;
 
   private static final String CLUSTER_FILE = "member/cluster";
 

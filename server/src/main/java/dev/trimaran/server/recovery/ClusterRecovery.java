@@ -8,11 +8,11 @@ import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.io.loop.ThreadLoops;
 import dev.trimaran.raft.kv.machine.KvCommand;
-import dev.trimaran.raft.node.GroupFiles;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.StoredLog;
+import dev.trimaran.raft.node.startup.StoredGroups;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.ClusterFile;
 import dev.trimaran.server.identity.IdentityResolver;
@@ -162,7 +162,7 @@ public final class ClusterRecovery {
     for (OfflineGroup group : OfflineGroup.values()) {
       // A listed group without files would otherwise wait for its first voters, which are gone.
       if (node.list().group(group.id()).isPresent()
-          || GroupFiles.owner(world.disk(), group.id()).isPresent()) {
+          || StoredGroups.owner(world.disk(), group.id()).isPresent()) {
         logs.put(group, RaftGroups.inspect(world, group.config(node)));
       }
     }

@@ -9,15 +9,13 @@ import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.kept.LogExport;
 import dev.trimaran.raft.node.kept.LogImport;
-import dev.trimaran.raft.node.member.MemberFile;
-import dev.trimaran.raft.node.member.MemberRecord;
-import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.ScrubPolicy;
 import dev.trimaran.raft.node.model.StoredLog;
 import dev.trimaran.raft.node.recovery.GroupRecovery;
 import dev.trimaran.raft.node.recovery.Survivor;
 import dev.trimaran.raft.node.shared.SharedNetwork;
 import dev.trimaran.raft.node.shared.Subdirectory;
+import dev.trimaran.raft.node.startup.StoredGroups;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -49,9 +47,6 @@ import org.slf4j.LoggerFactory;
 public final class RaftGroups implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-
-  /** The group whose files are stored directly in the data directory. */
-  private static final long FIRST_GROUP = 1;
 
   private static final Duration DEFAULT_HEARTBEAT_DELAY = Duration.ofMillis(100);
 
@@ -223,7 +218,7 @@ public final class RaftGroups implements AutoCloseable {
     return new World(
         world.clock(),
         world.randomness(),
-        diskOf(world.disk(), config.group()),
+        Subdirectory.forGroup(world.disk(), config.group()),
         world.network(),
         world.loops());
   }
@@ -236,7 +231,7 @@ public final class RaftGroups implements AutoCloseable {
    *     with peers
    */
   public static EntrySource exportLog(Disk disk, RaftNodeConfig config) throws IOException {
-    return new LogExport(diskOf(disk, config.group()), config.settings())::next;
+    return new LogExport(Subdirectory.forGroup(disk, config.group()), config.settings())::next;
   }
 
   /**
@@ -249,13 +244,7 @@ public final class RaftGroups implements AutoCloseable {
    * @throws IOException if the files cannot be read or belong to another node
    */
   public static boolean participates(World world, RaftNodeConfig config) throws IOException {
-    try {
-      MemberRecord found =
-          MemberFile.read(diskOf(world.disk(), config.group()), config.settings().identity());
-      return found != null && found.state().participates();
-    } catch (DamagedFileException e) {
-      return true; // a damaged file still shows that the directory was not lost
-    }
+    return StoredGroups.participates(world.disk(), config.settings().identity());
   }
 
   /** Same as {@link #participates}. */
@@ -291,12 +280,8 @@ public final class RaftGroups implements AutoCloseable {
     return new World(
         world.clock(),
         world.randomness(),
-        diskOf(world.disk(), group),
+        Subdirectory.forGroup(world.disk(), group),
         network.forGroup(group),
         world.loops());
-  }
-
-  private static Disk diskOf(Disk disk, long group) {
-    return group == FIRST_GROUP ? disk : new Subdirectory(disk, Subdirectory.ofGroup(group));
   }
 }

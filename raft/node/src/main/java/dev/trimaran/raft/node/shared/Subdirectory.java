@@ -26,6 +26,11 @@ public final class Subdirectory implements Disk {
     this.prefix = directory + "/";
   }
 
+  /** Returns the directory of a group's files. Group 1 uses the data directory itself. */
+  public static Disk forGroup(Disk dataDirectory, long group) {
+    return group == 1 ? dataDirectory : new Subdirectory(dataDirectory, ofGroup(group));
+  }
+
   /** Returns the directory name for any group other than group 1. */
   public static String ofGroup(long group) {
     return String.format(Locale.ROOT, "group-%016x", group);

@@ -25,7 +25,7 @@ public final class OtherGroups {
   public static boolean haveAdmitted(Disk disk, StorageIdentity identity) {
     Disk root = identity.group() != 1 && disk instanceof Subdirectory own ? own.parent() : disk;
     for (long group = 1; group < MemberList.GROUP; group++) {
-      Disk files = group == 1 ? root : new Subdirectory(root, Subdirectory.ofGroup(group));
+      Disk files = Subdirectory.forGroup(root, group);
       if (group != identity.group()
           && isMember(files, new StorageIdentity(identity.clusterId(), group, identity.node()))) {
         return true;

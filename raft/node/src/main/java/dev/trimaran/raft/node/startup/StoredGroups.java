@@ -1,4 +1,4 @@
-package dev.trimaran.raft.node;
+package dev.trimaran.raft.node.startup;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Disk;
@@ -16,9 +16,9 @@ import java.util.Optional;
  * Inspects the files of a Raft group before the group is started. The methods block and change
  * nothing.
  */
-public final class GroupFiles {
+public final class StoredGroups {
 
-  private GroupFiles() {}
+  private StoredGroups() {}
 
   /**
    * Returns the cluster and node that created a group's files.
@@ -27,7 +27,7 @@ public final class GroupFiles {
    * @return the identity, or empty if the group has no intact file that records it
    */
   public static Optional<StorageIdentity> owner(Disk disk, long group) throws IOException {
-    Disk files = directoryOf(disk, group);
+    Disk files = Subdirectory.forGroup(disk, group);
     StorageIdentity guess = new StorageIdentity(0, group, new NodeId(1));
     try {
       return MemberFile.read(files, guess) == null ? LogOwner.read(files) : Optional.of(guess);
@@ -38,20 +38,13 @@ public final class GroupFiles {
     }
   }
 
-  /**
-   * Returns whether the node has been admitted to the group with these files. See {@link
-   * RaftGroups#participates}, which needs a network.
-   */
+  /** Returns whether the files show that the node has been admitted to the group. */
   public static boolean participates(Disk disk, StorageIdentity identity) throws IOException {
     try {
-      MemberRecord found = MemberFile.read(directoryOf(disk, identity.group()), identity);
+      MemberRecord found = MemberFile.read(Subdirectory.forGroup(disk, identity.group()), identity);
       return found != null && found.state().participates();
     } catch (DamagedFileException _) {
       return true; // a damaged file still shows that the directory was not lost
     }
-  }
-
-  private static Disk directoryOf(Disk disk, long group) {
-    return group == 1 ? disk : new Subdirectory(disk, Subdirectory.ofGroup(group));
   }
 }
