@@ -87,8 +87,8 @@ final class DataMoveMonitor {
 
   /**
    * Returns whether the node is a voter that holds no data. A voter is a member of the ring's Raft
-   * group. It remains listed in the ring after it is removed, so its removal is complete once it is
-   * empty.
+   * group. It remains listed in the ring for as long as it is a member, so its removal from the
+   * ring is complete once it is empty.
    */
   private static boolean isEmptyVoter(RingReply node) {
     return node.number("voter") == 1 && node.number("in_sets_of") + node.number("planned") == 0;

@@ -212,7 +212,10 @@ abstract sealed class RingChange implements Callable<Integer> {
                   + (lost
                       ? "; data that had no other replica is lost"
                       : "; the other nodes have its data");
-      String advice = lost ? "start it again" : "keep its process running";
+      String advice =
+          (lost ? "start it again" : "keep its process running")
+              + ", or remove it from the cluster with trimaran member remove "
+              + name;
       printer()
           .result(
               data,

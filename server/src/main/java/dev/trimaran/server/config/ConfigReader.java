@@ -150,16 +150,17 @@ public final class ConfigReader {
   }
 
   /**
-   * Returns the roles of this node when it is part of a sharded cache cluster. A node that is not
-   * listed in {@code --initial-cluster} is a non-voter. It runs no Raft group, so its only possible
-   * role is the cache.
+   * Returns the roles of this node when it is part of a sharded cache cluster. A node that joins
+   * through {@code --cache-seeds} is a non-voter. It runs no Raft group, so its only possible role
+   * is the cache.
    */
   private Set<Role> rolesInRing(boolean isVoter) {
     Set<Role> roles = isVoter || settings.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);
     if (!isVoter && !roles.equals(Set.of(Role.CACHE))) {
       throw new ConfigException(
           ("%s is '%s', but a node that joins through %s can run only the cache;"
-                  + " use --roles cache, or add the node to %s")
+                  + " use --roles cache, or make the node a member: list it in %s of a new cluster,"
+                  + " or run 'trimaran member add' and start it with --join instead of seeds")
               .formatted(
                   settings.sourceName(Setting.ROLES),
                   settings.text(Setting.ROLES),

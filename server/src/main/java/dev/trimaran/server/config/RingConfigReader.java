@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads the settings of a cache cluster node. A <em>voter</em> is a member of {@code
- * --initial-cluster} and runs the Raft group that manages the cache cluster. Any other node is a
- * non-voter, which joins by contacting the seed nodes in {@code --cache-seeds}.
+ * Reads the settings of a cache cluster node. A <em>voter</em> is a member of the cluster, from
+ * {@code --initial-cluster} or {@code trimaran member add}, and runs the Raft group that manages
+ * the cache cluster. Any other node is a non-voter, which joins by contacting the seed nodes in
+ * {@code --cache-seeds}.
  */
 final class RingConfigReader {
 
