@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * A run of {@code trimaran server --recover}.
+ * The options of {@code trimaran server --recover}.
  *
  * @param confirmed whether to recover after the report
  * @param revisionBump the amount by which to raise the store's revision, or 0 to keep it

@@ -66,7 +66,7 @@ final class BackupRun {
     }
   }
 
-  /** Keeps a forgotten option from replacing a backup with one that lacks a whole system. */
+  /** Rejects a backup that would lack a system which the previous backup contains. */
   private void requireSameSystems(Contents previous) {
     requireKept(previous.cacheKeys(), sources.cache(), "the cache", "add --cache");
     requireKept(previous.store(), sources.store(), "the key-value store", "remove --no-store");

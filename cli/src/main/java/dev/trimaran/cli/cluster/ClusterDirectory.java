@@ -240,7 +240,7 @@ final class ClusterDirectory {
     return !Files.exists(data(member)) && process(member).running().isEmpty();
   }
 
-  /** Deletes the marks that an earlier node with the same name has left. */
+  /** Deletes the marker files that an earlier node with the same name has left. */
   void resetMarks(Member member) throws IOException {
     Files.deleteIfExists(home(member).resolve("removed"));
     setLeaving(member, false);
@@ -505,7 +505,7 @@ final class ClusterDirectory {
     return String.join(",", numbers.stream().map(String::valueOf).toList());
   }
 
-  /** Like {@link #member}, but also finds a node that has left the cluster and its log behind. */
+  /** Like {@link #member}, but also finds a removed node whose log file still exists. */
   Member memberWithLog(String name) {
     Layout layout = requireLayout();
     return IntStream.rangeClosed(1, Layout.MAX_TOTAL_NODES)

@@ -157,7 +157,10 @@ public final class LocalMembers {
     return listed.getRelease().isEmpty() && !listed.getReachable() && isSame(listed, candidate);
   }
 
-  /** Returns whether a listed member is the local node, rather than a namesake elsewhere. */
+  /**
+   * Returns whether a listed member is the local node, rather than a remote node with the same
+   * name.
+   */
   private static boolean isSame(ClusterMember listed, Member local) {
     return listed.getName().equals(local.name())
         && listed.getPeerUrlsList().stream().anyMatch(url -> url.endsWith(":" + local.peerPort()));

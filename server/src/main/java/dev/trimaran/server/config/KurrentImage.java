@@ -95,7 +95,7 @@ final class KurrentImage {
   }
 
   /**
-   * Returns the hosts of all members. Raft needs the full membership at the first start, so {@code
+   * Returns the hosts of the founding members. Raft needs all of them at the first start, so {@code
    * KURRENTDB_GOSSIP_SEED} must list every other node.
    */
   private SortedSet<String> hosts(String self, String size) {

@@ -166,7 +166,7 @@ public record ServerConfig(
   /**
    * The initial membership of the cluster.
    *
-   * @param members all members at the first start
+   * @param members the founding members; later members are known only from the member list
    * @param token the token that, together with the members' addresses, determines the cluster ID
    * @param isTokenGiven whether the token was set explicitly
    * @param start how to treat an empty data directory

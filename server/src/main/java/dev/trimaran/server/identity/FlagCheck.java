@@ -73,7 +73,10 @@ record FlagCheck(ServerConfig config, NodeIdentity stored) {
     }
   }
 
-  /** Returns whether another cluster is the one that the flags intend, rather than a bystander. */
+  /**
+   * Returns whether another cluster is the one that the flags describe, rather than an unrelated
+   * cluster at one of their addresses.
+   */
   private boolean isMeantForThisNode(Answer answer) {
     return answer.identity().list().active().stream()
             .anyMatch(member -> JoinRules.hasAny(member, config.selfSpec().peers()))

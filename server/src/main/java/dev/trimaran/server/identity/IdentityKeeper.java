@@ -20,7 +20,10 @@ public final class IdentityKeeper implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger("trimaran");
 
-  /** Matches the questions that may be logged. Anything can be sent to the peer port. */
+  /**
+   * Matches the questions that may be logged. The filter is needed because any process can send
+   * text to the peer port.
+   */
   private static final Pattern ADDRESS = Pattern.compile("[\\w.:%\\[\\]-]{1,300}");
 
   private final ClusterFile file;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides what a node with an empty data directory does, given its flags and the answers of the
+ * Chooses the action of a node with an empty data directory, given its flags and the answers of the
  * addresses in those flags. The first rule that fits applies.
  *
  * <ol>

@@ -183,8 +183,8 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Gives up the data that only the named member has, so that a member that will never return can
-   * be removed. A standalone cache has nothing to give up.
+   * Declares lost the data of which the named member has the only replica, so that a member that
+   * will never return can be removed. Has no effect on a standalone cache.
    */
   public CompletableFuture<Void> declareLost(String name) {
     return table == null ? CompletableFuture.completedFuture(null) : table.declareLost(name);

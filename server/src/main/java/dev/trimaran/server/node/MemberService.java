@@ -43,7 +43,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
   private final Membership membership;
   private final MemberListings listings;
 
-  /** Gives up the cache data of the named node. Null if this node is not in a cache cluster. */
+  /** Declares the named node's cache data lost. Null if this node is not in a cache cluster. */
   private volatile @Nullable Function<String, CompletableFuture<Void>> declareLost;
 
   MemberService(Membership membership, MemberListings listings) {
@@ -140,7 +140,10 @@ final class MemberService extends MembersGrpc.MembersImplBase {
         });
   }
 
-  /** Finds a member by name or ID. An active member takes precedence over a leaving namesake. */
+  /**
+   * Finds a member by name or ID. An active member takes precedence over a leaving member with the
+   * same name.
+   */
   private static ClusterMember find(MemberList list, String nameOrId) {
     List<ClusterMember> present =
         list.members().stream().filter(member -> member.state() != State.REMOVED).toList();
@@ -234,8 +237,9 @@ final class MemberService extends MembersGrpc.MembersImplBase {
   }
 
   /**
-   * Runs a change, and gives up the cache data of the {@code lost} members once the change has been
-   * accepted. A member that still responds can hand its data over, so it is never declared lost.
+   * Runs a change, and declares the cache data of the {@code lost} members lost once the change has
+   * been accepted. A member that still responds can hand its data over, so it is never declared
+   * lost.
    */
   private CompletableFuture<NodeId> losing(
       List<ClusterMember> lost, Supplier<CompletableFuture<NodeId>> change) {

@@ -134,7 +134,10 @@ final class RaftTable implements TableGroup, AutoCloseable {
         : raft.propose(TableCodec.encode(command)).thenRun(() -> {});
   }
 
-  /** Gives up the data that only the named member has, like {@code RING REMOVE name LOST}. */
+  /**
+   * Declares lost the data of which the named member has the only replica, like {@code RING REMOVE
+   * name LOST}.
+   */
   CompletableFuture<Void> declareLost(String name) {
     return raft.readIndex()
         .thenCompose(_ -> {

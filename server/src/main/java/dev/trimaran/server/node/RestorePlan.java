@@ -231,7 +231,7 @@ final class RestorePlan implements Closeable {
     return contents;
   }
 
-  /** Returns what the operator should know about the result. */
+  /** Returns the notes for the operator about the result. */
   List<String> notes() {
     return notes;
   }

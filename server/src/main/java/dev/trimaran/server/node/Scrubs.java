@@ -37,8 +37,9 @@ public final class Scrubs {
   }
 
   /**
-   * The host verifies and rewrites the file in one call. The scrub counts only damage that it sees
-   * twice, so the finding is repeated until the scrub asks for the repair.
+   * Adapts {@link RaftHost#repairClusterFile}, which verifies and rewrites the file in one call.
+   * The scrub counts only damage that it sees twice, so the finding is repeated until the scrub
+   * asks for the repair.
    */
   private static final class ClusterFileScrub implements ScrubbedFiles {
     private final RaftHost host;

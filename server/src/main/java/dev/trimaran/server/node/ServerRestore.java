@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *       the same configuration instead, those without the backup could outvote this node.
  *   <li>The cluster ID is random, so that surviving nodes of the old cluster cannot mix in.
  *   <li>The process exits after the restore. A flag that also started the server could be left in a
- *       unit file, and would silently bring an old backup to life after a disk is replaced.
+ *       unit file, and would silently restore an old backup after a disk is replaced.
  *   <li>A marker keeps servers off the directory until every file is durable; see {@link
  *       DataDirectory}.
  * </ol>

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** An empty file in the data directory whose existence is a durable fact. */
+/** An empty file in the data directory that durably records one flag. */
 record Marker(Path file) {
 
   /** Exists from before the first change of a recovery until after the last. */

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Describes a survivor's data, and what a recovery on it may lose.
+ * Describes a survivor's data, and the writes that a recovery on that node may lose.
  *
  * @param logs the groups to recover, in the order of their IDs
  * @param setAside the directories in which healing has kept damaged files

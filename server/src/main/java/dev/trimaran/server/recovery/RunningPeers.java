@@ -41,7 +41,7 @@ record RunningPeers(NodeId survivor, MemberList list, Set<NodeId> running) {
           newest = peer.list().version() > newest.version() ? peer.list() : newest;
         }
       }
-      // An earlier release does not say who it is, so it counts as the member at its address.
+      // A node of an earlier release reports no ID, so it counts as the member at its address.
       for (ClusterMember member : newest.active()) {
         if (addresses(member).stream().anyMatch(answers.oldReleases()::contains)) {
           running.add(member.id());

@@ -125,7 +125,10 @@ public final class RaftGroups implements AutoCloseable {
     decorator = next;
   }
 
-  /** Sets the schedule of the scrub for every group that is started after this call. */
+  /**
+   * Sets the schedule of the scrub, which verifies files in the background, for every group that is
+   * started after this call.
+   */
   public synchronized void scrub(ScrubPolicy policy) {
     scrubPolicy = policy;
   }

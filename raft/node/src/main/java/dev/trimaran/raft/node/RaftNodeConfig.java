@@ -19,8 +19,8 @@ import java.util.Set;
  * @param self the ID of this node
  * @param clusterId the ID of the cluster; the node rejects files and peers from other clusters
  * @param group the ID of the Raft group within the cluster
- * @param voters the initial voters of a new group; once the group exists, its log determines the
- *     voters
+ * @param voters the first voters of the group, which must be the same on every node, including
+ *     nodes that are added later. Once the members have changed, the log determines the voters.
  * @param tick the unit of time for the protocol's timeouts
  * @param raft the protocol's size limits and its timeouts, which are measured in ticks
  * @param wal the size limits of the write-ahead log

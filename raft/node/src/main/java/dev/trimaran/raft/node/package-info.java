@@ -1,7 +1,8 @@
 /**
  * An embeddable Raft node. It runs the consensus core and applies committed commands to a {@link
  * dev.trimaran.raft.node.StateMachine}. The entry point for applications is {@link
- * dev.trimaran.raft.node.RaftNode}.
+ * dev.trimaran.raft.node.RaftNode}. {@link dev.trimaran.raft.node.RaftGroups} runs several groups
+ * on one node, and {@link dev.trimaran.raft.node.Membership} adds and removes members.
  *
  * <p>The consensus core performs no I/O. The {@link dev.trimaran.raft.node.driver.Driver} takes
  * events from a queue (the inbox) and passes them to the core one at a time. The core returns

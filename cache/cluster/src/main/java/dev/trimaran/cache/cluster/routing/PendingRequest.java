@@ -52,9 +52,9 @@ final class PendingRequest {
 
   /** Whether the request names a stream position that depends on when the request runs. */
   private enum Position {
-    /** It does not. */
+    /** The request names no such position. */
     ABSOLUTE,
-    /** It contains {@code $}, and no primary has confirmed which ID that means. */
+    /** The request contains {@code $}, and no primary has confirmed which ID that means. */
     RELATIVE,
     /** The client sent {@code $}, and {@link #replay} contains the ID that it meant. */
     RESOLVED

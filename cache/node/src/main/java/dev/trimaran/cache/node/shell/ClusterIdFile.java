@@ -10,7 +10,7 @@ final class ClusterIdFile {
 
   private static final int DIGITS = 16;
 
-  /** The number of unreadable digits up to which the rest still identifies the cluster. */
+  /** The maximum number of unreadable digits with which an ID still identifies the cluster. */
   private static final int MAX_UNREADABLE_DIGITS = 2;
 
   private ClusterIdFile() {}

@@ -113,7 +113,7 @@ public final class Discard {
     }
   }
 
-  /** Copies the sound part of a segment, and preallocates the rest as for any active segment. */
+  /** Copies the intact part of a segment, and preallocates the rest as for any active segment. */
   private void copyPrefix(Cut cut) throws IOException {
     DiskFile from = disk.open(cut.path(), Disk.IoQueue.BULK);
     try {

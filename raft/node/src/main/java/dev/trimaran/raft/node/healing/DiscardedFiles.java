@@ -22,7 +22,7 @@ import java.util.List;
  */
 final class DiscardedFiles {
 
-  /** The node's standing in its group. */
+  /** The node's membership state, as far as it affects the discarded files. */
   enum Standing {
     /** The node may not vote yet, or knows of no leader. */
     WAITING,
@@ -70,7 +70,7 @@ final class DiscardedFiles {
     return state == State.WAITING;
   }
 
-  /** Acts on the node's standing. This method blocks. */
+  /** Keeps or deletes the files according to the node's state. This method blocks. */
   void observe(Standing standing) throws IOException {
     if (state != State.WAITING) {
       return;

@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The healing of a running node: the scrub, and the deletion of discarded files after the rejoin.
- * Both run on the snapshot loop, which may block on the disk.
+ * Runs the scrub of a running node, and deletes discarded files after a rejoin. Both tasks run on
+ * the snapshot loop, which may block on the disk.
  */
 public final class Healer implements Healing, Poller {
 
@@ -156,7 +156,7 @@ public final class Healer implements Healing, Poller {
     }
   }
 
-  /** Ends the scrub. Must be called after the snapshot loop has stopped. */
+  /** Stops the scrub. Must be called after the snapshot loop has stopped. */
   public void close() {
     stopped = true;
     scrub.closeCheck();

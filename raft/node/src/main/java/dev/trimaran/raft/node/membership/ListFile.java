@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This node's copy of the latest list: a CRC32C followed by the encoded list. A restarted node
- * needs its peers' addresses before its log can tell it which entries are committed. The log holds
- * the same information, so a failed write is retried and a damaged file is replaced.
+ * needs its peers' addresses before it can learn which entries of its log are committed. The log
+ * holds the same information, so a failed write is retried and a damaged file is replaced.
  */
 final class ListFile {
 

@@ -38,6 +38,7 @@ public final class MembershipException extends RuntimeException {
 
   private final Reason reason;
 
+  /** Creates an exception without a stack trace. */
   public MembershipException(Reason reason, String message) {
     super(message, null, false, false);
     this.reason = reason;

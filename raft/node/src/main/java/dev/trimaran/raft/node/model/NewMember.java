@@ -47,14 +47,17 @@ public final class NewMember {
     return id;
   }
 
+  /** Returns the name, or an empty string if the member reports its name when it starts. */
   public String name() {
     return name;
   }
 
+  /** Returns the peer addresses as {@code host:port}. */
   public List<String> addresses() {
     return addresses;
   }
 
+  /** Returns whether the member remains a learner until it is promoted. */
   public boolean isLearner() {
     return learner;
   }

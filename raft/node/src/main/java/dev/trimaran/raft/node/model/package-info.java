@@ -1,4 +1,7 @@
-/** Limits, metrics and exceptions that are shared by the node's packages. */
+/**
+ * The values and exceptions in the API of {@code dev.trimaran.raft.node}: limits, policies,
+ * metrics, the member list, and the interfaces of the scrub.
+ */
 @NullMarked
 package dev.trimaran.raft.node.model;
 

@@ -26,7 +26,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of one group on the node that is to be recovered, and what a recovery adds to them.
+ * The files of one group on the node that is to be recovered, and the records that a recovery adds.
  *
  * @param member the content of the member file, or null if the file is missing or damaged
  */
