@@ -53,6 +53,13 @@ public final class CacheNode implements AutoCloseable {
   private final List<InetSocketAddress> addresses = new ArrayList<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
+  /**
+   * Serializes {@link #close}, which a removed node and its server call at the same time. A second,
+   * overlapping call would find the log closed and start a final snapshot, and would wait for that
+   * snapshot forever once the first call has stopped the event loop.
+   */
+  private final Object closeLock = new Object();
+
   private CacheNode(
       CacheConfig config,
       Outside outside,
@@ -300,7 +307,9 @@ public final class CacheNode implements AutoCloseable {
    */
   @Override
   public void close() {
-    shutDown(true);
+    synchronized (closeLock) {
+      shutDown(true);
+    }
     stopped.complete(null);
   }
 
