@@ -41,7 +41,7 @@ metadata:
   name: trimaran
 spec:
   serviceName: trimaran
-  # Must match TRIMARAN_INITIAL_CLUSTER: cluster members cannot be added or removed.
+  # Must match the cluster's members. Scaling does not add or remove members; use `trimaran member`.
   replicas: 3
   # The default, OrderedReady, would wait forever: the first pod is not ready without a majority.
   podManagementPolicy: Parallel

@@ -168,7 +168,7 @@ abstract sealed class RingChange implements Callable<Integer> {
         "Removes a node from the cache cluster after moving its data.",
         "Waits until the data has moved to the other nodes. The node then exits, unless it is a"
             + " voter. A voter is a member of the Raft group that records which nodes store which"
-            + " keys, so it must keep running."
+            + " keys. To remove a voter from the cluster, use 'trimaran member remove'."
       },
       footer = {"", "Example:", "  trimaran ring remove n4"},
       mixinStandardHelpOptions = true)

@@ -40,8 +40,7 @@ public final class DataDirectory {
           "the data directory "
               + directory
               + " contains only part of a backup, because a restore was interrupted. Run the same"
-              + " command with --restore BACKUP (or --restore-events BACKUP) again to restart"
-              + " the restore");
+              + " command with --restore-events BACKUP or --restore BACKUP again to restart the restore");
     }
   }
 

@@ -110,7 +110,11 @@ final class LocalMembership implements Membership {
 
   @Override
   public CompletableFuture<MemberList> promote(NodeId id) {
-    return change(seen -> ListChanges.promote(seen, ListChanges.requireLearner(seen, id).id()));
+    return change(seen -> {
+      // A learner that has caught up has also reported.
+      String name = ListChanges.requireLearner(seen, id).name();
+      return ListChanges.promote(ListChanges.report(seen, id, name, Set.of(1L), Set.of()), id);
+    });
   }
 
   @Override
