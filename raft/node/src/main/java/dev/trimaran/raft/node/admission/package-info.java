@@ -8,19 +8,19 @@
  * <p>Each data directory has a random <em>storage ID</em>, which the node sends with every frame.
  * Peers record it, so they notice when a node returns with another directory.
  *
- * <pre>
- *   empty directory            the founding rules
- *        |        +---------+ ------------------------------------------> +--------+
- *        +------> | NEWBORN |                                             | MEMBER |
- *        |        +---------+ --- a peer knows another ID ---> stops      +--------+
- *        |             | not a first voter,                                |     ^
- *        |             | or the members have changed                       |     | all members
- *        |             v                                                   |     | know the ID
- *        | rejoin +-----------+ <--------- the startup check fails --------+     |
- *        +------> | REJOINING |                                           +----------+
- *                 +-----------+ ---------- the barrier is committed ----> | REJOINED |
- *                                                                         +----------+
- * </pre>
+ * <pre>{@code
+ * empty directory            the founding rules
+ *      |        +---------+ ------------------------------------------> +--------+
+ *      +------> | NEWBORN |                                             | MEMBER |
+ *      |        +---------+ --- a peer knows another ID ---> stops      +--------+
+ *      |             | not a first voter,                                |     ^
+ *      |             | or the members have changed                       |     | all members
+ *      |             v                                                   |     | know the ID
+ *      | rejoin +-----------+ <--------- the startup check fails --------+     |
+ *      +------> | REJOINING |                                           +----------+
+ *               +-----------+ ---------- the barrier is committed ----> | REJOINED |
+ *                                                                       +----------+
+ * }</pre>
  *
  * <p><b>Joining is rejoining.</b> Only the first voters of an unchanged group may start with an
  * empty log and vote at once ({@code Founding}). Every other node enters through a barrier ({@code
