@@ -12,6 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Voters leave the table when they leave its Raft group, and after the loss of a majority. */
+@SuppressWarnings("NullAway.Init") // each test calls startWithOneKey first
 final class DeparturesTest {
 
   private static final List<String> NODES = List.of("n1", "n2", "n3");
