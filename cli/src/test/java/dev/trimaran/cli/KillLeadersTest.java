@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
  * nodes must serve every acknowledged write and accept new ones.
  */
 @Timeout(300)
+@Tag("slow")
 class KillLeadersTest extends WithLocalCluster {
 
   private enum Service {

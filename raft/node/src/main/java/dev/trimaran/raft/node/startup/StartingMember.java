@@ -97,6 +97,12 @@ public record StartingMember(@Nullable MemberRecord stored, MemberRecord initial
               world.disk().place());
     }
     DamagedFileException truncation = stored.log().truncation();
+    if (truncation == null
+        && stored.log().corruptTail() != null
+        && Remedy.find(world.disk(), config).canRejoin()) {
+      // With two voters, the other voter has every committed entry and wins the next election.
+      truncation = stored.log().corruptTail();
+    }
     if (truncation != null) {
       config
           .logger()

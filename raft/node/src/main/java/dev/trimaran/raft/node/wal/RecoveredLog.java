@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param base the index after which the log starts; earlier entries exist only in a snapshot
  * @param truncation an error if the log ends before the position that the file {@code wal/end}
  *     records as durable, otherwise null
+ * @param corruptTail an error if the batch after the last valid batch was written completely and
+ *     corrupted later, otherwise null
  * @param tail the position at which writing continues
  * @param indexSampler the object that selects entries for the sparse index of the current segment
  * @param kept the mapping from log indexes to segments for a log that is never compacted, otherwise
@@ -25,6 +27,7 @@ public record RecoveredLog(
     List<Entry> entries,
     long base,
     @Nullable DamagedFileException truncation,
+    @Nullable DamagedFileException corruptTail,
     Tail tail,
     IndexSampler indexSampler,
     @Nullable KeptLog kept) {

@@ -52,6 +52,8 @@ public final class Recovery {
    */
   private @Nullable String damagedHeaderPath;
 
+  private @Nullable DamagedFileException corruptTail;
+
   private Recovery(Disk disk, StorageIdentity identity, @Nullable KeptLog kept) {
     this.disk = disk;
     this.identity = identity;
@@ -129,7 +131,14 @@ public final class Recovery {
     boolean shortened = !used.isEmpty() && used.getFirst().header().number() > 1;
     long base = Math.max(replay.base(), shortened && kept == null ? 1 : 0);
     return new RecoveredLog(
-        replay.hardState(), replay.entries(), base, truncation, tail, replay.indexSampler(), kept);
+        replay.hardState(),
+        replay.entries(),
+        base,
+        truncation,
+        corruptTail,
+        tail,
+        replay.indexSampler(),
+        kept);
   }
 
   /**
@@ -402,7 +411,16 @@ public final class Recovery {
               + proofOffset
               + " shows that it had been synced");
     }
-    if (reader.hasBatchAt(position, segment.header().salt())) {
+    if (reader.batch(position, segment.header().salt()) == null
+        && FlippedBit.explains(reader, position, segment.header().salt())) {
+      corruptTail = damagedFileError(segment.path(), position, "the last batch has a flipped bit");
+      new GroupLog(identity)
+          .warn(
+              "the last batch of {}, at offset {}, has a flipped bit and is discarded. Its writes may"
+                  + " have been acknowledged, and are lost unless another node has them",
+              disk.describe(segment.path()),
+              position);
+    } else if (reader.hasBatchAt(position, segment.header().salt())) {
       new GroupLog(identity)
           .warn(
               "{} ends with an incomplete batch at offset {}, which is discarded. The node stopped"

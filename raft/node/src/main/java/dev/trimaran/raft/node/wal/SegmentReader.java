@@ -145,7 +145,7 @@ final class SegmentReader {
   }
 
   /** Returns a view of {@code length} bytes at {@code position}, reading them if necessary. */
-  private ByteBuffer view(long position, int length) throws IOException {
+  ByteBuffer view(long position, int length) throws IOException {
     if (position < bufferStart || position + length > bufferStart + buffer.limit()) {
       long wanted = Math.min(Math.max(readAheadBytes, length), size - position);
       if (buffer.capacity() < wanted) {

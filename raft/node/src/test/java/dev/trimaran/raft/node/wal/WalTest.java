@@ -117,6 +117,22 @@ class WalTest {
       }
       assertThat(indexes(LogFixture.read(torn))).as("pattern " + pattern).startsWith(1L);
       assertThat(LogFixture.read(torn)).hasSizeBetween(1, 4);
+      assertThat(Recovery.read(torn, LogFixture.IDENTITY).corruptTail()).isNull();
+    }
+  }
+
+  @Test
+  void aFlippedBitInTheLastBatchIsNotTakenForATornWrite() throws IOException {
+    LogFixture log = LogFixture.open(new MemoryDisk());
+    log.batch(null, entry(1, 1, 100));
+    int start = (LogFixture.end(log.disk, 1) + 7) / 8 * 8;
+    log.batch(STATE, entry(2, 1, 600));
+    for (int at = start; at < LogFixture.end(log.disk, 1); at++) {
+      MemoryDisk damaged = log.disk.copy();
+      damaged.bytes(Layout.path(1))[at] ^= (byte) (1 << (at % 8));
+      RecoveredLog found = Recovery.read(damaged, LogFixture.IDENTITY);
+      assertThat(found.corruptTail()).as("byte " + at).isNotNull();
+      assertThat(indexes(found.entries())).containsExactly(1L);
     }
   }
 

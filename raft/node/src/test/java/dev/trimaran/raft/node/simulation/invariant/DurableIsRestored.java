@@ -36,11 +36,7 @@ public final class DurableIsRestored implements Invariant {
       if (!node.mayLoseData()) {
         throw loss;
       }
-      // A damaged last batch cannot be told from a torn write, so no barrier is required for it.
-      // The other invariants still fail the run if a committed entry is lost as a result.
-      if (!node.lacksOnlyTheLastSync(restored)) {
-        losses.put(node.id(), String.valueOf(loss.getMessage()));
-      }
+      losses.put(node.id(), String.valueOf(loss.getMessage()));
     }
   }
 

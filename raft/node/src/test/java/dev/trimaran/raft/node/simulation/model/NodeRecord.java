@@ -20,8 +20,7 @@ public final class NodeRecord {
   private HardState durableState = HardState.INITIAL;
   private final List<LogMirror> lostLogs = new ArrayList<>();
   private boolean mayLoseData;
-  private long indexBeforeLastSync;
-  private long termBeforeLastSync;
+
   private int life;
 
   NodeRecord(NodeId id) {
@@ -80,12 +79,6 @@ public final class NodeRecord {
         || lostLogs.stream().anyMatch(lost -> lost.covers(index, term));
   }
 
-  /** Returns whether a start found everything except the writes of the last sync. */
-  public boolean lacksOnlyTheLastSync(Restored found) {
-    return found.hardState().term() >= termBeforeLastSync
-        && LogMirror.of(found).last() >= indexBeforeLastSync;
-  }
-
   void started(Restored restored) {
     if (mayLoseData) {
       lostLogs.add(durable);
@@ -100,8 +93,7 @@ public final class NodeRecord {
   /** Takes in what the input tells of the disk; called before the step. */
   void told(Input input) {
     if (input instanceof Input.Persisted(long sequence)) {
-      indexBeforeLastSync = durable.last();
-      termBeforeLastSync = durableState.term();
+
       while (!pending.isEmpty() && pending.getFirst().sequence() <= sequence) {
         Effect.Persist write = pending.removeFirst();
         if (write.hardState() != null) {
