@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
     description = {
       "Lists, adds, replaces and removes the members of a cluster.",
       "A change applies to the key-value store, the event store and the cache together. The cluster"
-          + " carries it out by itself, so interrupting a command does no harm."
+          + " carries it out automatically, so interrupting a command does no harm."
     },
     footer = {
       "",

@@ -2,7 +2,7 @@
  * A client of the gRPC member service, shared by {@code trimaran member} and {@code trimaran up}.
  *
  * <p>A request only records a change in the cluster's member list. The cluster carries the change
- * out by itself, and the client polls the list to show the progress. Interrupting the client
+ * out automatically, and the client polls the list to show the progress. Interrupting the client
  * therefore never leaves a change half done.
  */
 @NullMarked

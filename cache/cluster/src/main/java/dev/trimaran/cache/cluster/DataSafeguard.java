@@ -28,9 +28,10 @@ import java.util.stream.Stream;
  *       aside. Otherwise the next resync would erase the only copy of those writes.
  *   <li>If a virtual node reopens from files that may have lagged behind, the node warns. No other
  *       node knows how this node's previous process ended.
- *   <li>A node that has discarded damaged files acts as if it were down, until no in-sync set names
- *       an earlier incarnation of it. Otherwise it would report empty replicas, and a virtual node
- *       whose other replicas are damaged too would reopen empty without an operator's decision.
+ *   <li>A node that has discarded damaged files acts as if it were down, until no in-sync replica
+ *       set names an earlier incarnation of it. Otherwise it would report empty replicas, and a
+ *       virtual node whose other replicas are damaged too would reopen empty without an operator's
+ *       decision.
  * </ol>
  */
 final class DataSafeguard {

@@ -207,7 +207,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     try {
       signal.accept(node.process());
     } catch (UnavailableException e) {
-      // A leaving node exits by itself, possibly just before the signal.
+      // A leaving node exits automatically, possibly just before the signal.
       if (node.state() != State.LEAVING) {
         throw e;
       }
@@ -271,7 +271,9 @@ public final class ClusterUnderTest implements AutoCloseable {
     added.forEach(node -> node.advanceTo(State.MEMBER));
   }
 
-  /** Requests the removal of a node. Its process exits by itself when the removal is complete. */
+  /**
+   * Requests the removal of a node. Its process exits automatically when the removal is complete.
+   */
   public void remove(Node node) throws IOException, InterruptedException {
     node.advanceTo(State.LEAVING);
     if (node.isVoter()) {

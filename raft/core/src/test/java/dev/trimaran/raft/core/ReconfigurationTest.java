@@ -198,7 +198,7 @@ class ReconfigurationTest {
         .withMessageContaining("durable on a quorum");
   }
 
-  /** Of the old voters, node 2 is rejoining and node 3 is cut off. Returns the commit index. */
+  /** Returns the commit index while old voter 2 is rejoining and old voter 3 is partitioned. */
   private long rejoinDuringJointConsensus() {
     grow("123", "45");
     long committed = first.view().committed();
