@@ -15,9 +15,11 @@ import dev.trimaran.server.cluster.TestProgram;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What random operations do not reach: large messages, large watches, leases that expire. */
+@Tag("long")
 class LimitsIT {
 
   private static final boolean SELF = Boolean.getBoolean("differential.self");

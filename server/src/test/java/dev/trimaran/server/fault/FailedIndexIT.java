@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server process whose files beside the log fail ends as one whose log does. */
+@Tag("long")
 class FailedIndexIT {
 
   private static final int SEGMENT_EVENTS = 65_536;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code SAVE}, {@code BGSAVE}, {@code BGREWRITEAOF} and {@code LASTSAVE} over sockets. */
 @Timeout(60)
+@Tag("slow")
 final class SaveTest {
 
   private static final String BUSY = "-ERR Background save already in progress";
@@ -274,7 +275,6 @@ final class SaveTest {
   }
 
   @Test
-  @Tag("slow")
   void whileSnapshotsFailNothingIsChanged() throws IOException {
     Durability saved = new Durability(false, SyncPolicy.NO, List.of(new SavePoint(3600, 1)));
     try (FileDisk disk = FileDisk.open(directory, "test-cache");

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * A voter whose disk was restored from a copy has forgotten what it acknowledged since, and for
  * whom it voted. It must not act on what it has, and it must not hang either.
  */
+@Tag("slow")
 class OlderCopyTest {
 
   private static final int SEEDS = 15;
@@ -155,7 +156,6 @@ class OlderCopyTest {
   /** Copies of any age, again and again, while leaders change and others are down for a while. */
   @ParameterizedTest
   @EnumSource(Retention.class)
-  @Tag("slow")
   void nothingIsLostWheneverACopyComesBack(Retention retention) {
     play(
         5,
@@ -188,7 +188,6 @@ class OlderCopyTest {
   /** Since the copy another node has got a new directory, and is none of its own to the copy. */
   @ParameterizedTest
   @EnumSource(Retention.class)
-  @Tag("slow")
   void itRefusesNobodyByWhatItKnewThen(Retention retention) {
     play(
         3,
@@ -236,7 +235,6 @@ class OlderCopyTest {
   /** The copy was taken while the node came back from an older one, and one voter was down. */
   @ParameterizedTest
   @EnumSource(Retention.class)
-  @Tag("slow")
   void theSameCopyMayComeBackTwice(Retention retention) {
     play(
         5,

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * it had acknowledged. It is refused; and when the operator lets it rejoin, it has no say until it
  * holds all that it may have promised.
  */
+@Tag("slow")
 class WipedVoterTest {
 
   private static final int SEEDS = 15;
@@ -114,7 +115,6 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  @Tag("slow")
   void whoRejoinsHasNoSayUntilItHoldsWhatItMayHavePromised(Retention retention) {
     play(
         3,
@@ -171,7 +171,6 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  @Tag("slow")
   void ofFiveTheWipedRejoinsWhileTheOthersWork(Retention retention) {
     play(
         5,

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Simulates entire clusters. {@code -Dseed=N} replays one run with random faults, and {@code
  * -Dseeds=N} sets the number of runs.
  */
+@Tag("slow")
 class GossipSimulationTest {
 
   private static long suspicions(SimulatedGossip cluster) {
