@@ -18,6 +18,9 @@ public final class Clients {
 
   private static final int AUDITOR = 999;
 
+  /** A node that is killed never replies. A running node times out before this. */
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(20);
+
   private final Cluster cluster;
   private final HistoryRecorder recorder;
   private final OutcomeResolver outcomeResolver;
@@ -74,18 +77,19 @@ public final class Clients {
     long number = nextNumber();
     Command command = new Command.Put(key, "w" + number);
     long id = recorder.invoke(AUDITOR + (int) member.id().value(), command);
-    propose(member, id, number, command)
-        .whenComplete((answer, failure) -> {
-          if (answer != null) {
-            recorder.ok(id, answer);
-            done.complete(answer);
-            return;
-          }
-          recorder.info(id);
-          if (!done.isDone()) {
-            cluster.simulation().at(Duration.ofMillis(20), again);
-          }
-        });
+    CompletableFuture<Answer> reply = propose(member, id, number, command);
+    cluster.simulation().at(REPLY_TIMEOUT, () -> reply.cancel(false));
+    reply.whenComplete((answer, failure) -> {
+      if (answer != null) {
+        recorder.ok(id, answer);
+        done.complete(answer);
+        return;
+      }
+      recorder.info(id);
+      if (!done.isDone()) {
+        cluster.simulation().at(Duration.ofMillis(20), again);
+      }
+    });
   }
 
   /** Reads through one node until it is answered. */
