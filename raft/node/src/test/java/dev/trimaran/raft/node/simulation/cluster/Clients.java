@@ -124,7 +124,7 @@ public final class Clients {
   /** Reads every key through every node that is up, then judges the whole history. */
   public void requireLinearizable(Duration limit) {
     for (int key = 0; key < cluster.options().keys(); key++) {
-      for (Member member : cluster.members()) {
+      for (Member member : List.copyOf(cluster.members())) {
         if (member.up()) {
           get(member, "k" + key, limit);
         }
