@@ -18,6 +18,7 @@
   <modules>
     <module>bom</module>
     <module>base</module>
+    <module>pki</module>
     <module>io</module>
     <module>simulation</module>
     <module>raft/core</module>
@@ -99,6 +100,14 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>
         <version>${protobuf.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- Issues certificates and hashes passwords with bcrypt, neither of which the JDK can do -->
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bc-jdk18on-bom</artifactId>
+        <version>1.87</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -26,6 +26,11 @@
       </dependency>
       <dependency>
         <groupId>dev.trimaran</groupId>
+        <artifactId>trimaran-pki</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimaran</groupId>
         <artifactId>trimaran-io</artifactId>
         <version>${project.version}</version>
       </dependency>

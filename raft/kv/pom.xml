@@ -40,6 +40,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-simulation</artifactId>
       <version>${project.version}</version>

@@ -19,6 +19,7 @@ final class ImportArrows {
   private static final Map<String, Set<String>> ARROWS =
       Map.ofEntries(
           Map.entry("base", Set.of()),
+          Map.entry("pki", Set.of("base")),
           Map.entry("io", Set.of("base")),
           Map.entry("simulation", Set.of("base")),
           Map.entry("raft.core", Set.of("base")),
@@ -50,7 +51,12 @@ final class ImportArrows {
           Map.entry("events.examples", Set.of("events.toolkit", "events.testkit")),
           Map.entry(
               "spring",
-              Set.of("cache.node", "events.toolkit", "events.toolkit.remote", "events.embedded")),
+              Set.of(
+                  "base",
+                  "cache.node",
+                  "events.toolkit",
+                  "events.toolkit.remote",
+                  "events.embedded")),
           Map.entry("chaos", Set.of("base", "raft.client", "events.client")),
           Map.entry(
               "learn",
@@ -59,6 +65,7 @@ final class ImportArrows {
               "cli",
               Set.of(
                   "base",
+                  "pki",
                   "raft.client",
                   "events.client",
                   "events.toolkit",
@@ -67,6 +74,7 @@ final class ImportArrows {
               "server",
               Set.of(
                   "base",
+                  "pki",
                   "io",
                   "raft.core",
                   "raft.node",
@@ -82,6 +90,7 @@ final class ImportArrows {
               "benchmarks",
               Set.of(
                   "base",
+                  "pki",
                   "io",
                   "simulation",
                   "raft.core",
