@@ -103,7 +103,9 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                       next.sendWhole(
                           HttpReply.text(403, "requests from web pages are not allowed\n"));
                     } else {
-                      routes.posts().post(path, headers, body, next);
+                      routes
+                          .posts()
+                          .post(path, headers, ConnectionAttributes.of(ctx.channel()), body, next);
                     }
                   } catch (RuntimeException e) {
                     next.sendWhole(internalErrorReply(e));

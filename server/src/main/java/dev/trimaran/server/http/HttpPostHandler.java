@@ -1,5 +1,6 @@
 package dev.trimaran.server.http;
 
+import io.grpc.Attributes;
 import java.util.Map;
 
 /**
@@ -36,6 +37,24 @@ public interface HttpPostHandler {
   default void post(
       String path, Map<String, String> headers, byte[] body, ResponseStream response) {
     post(path, body, response);
+  }
+
+  /**
+   * Starts handling a request, with access to its HTTP headers and its connection. By default, the
+   * connection is ignored.
+   *
+   * @param headers the request headers, keyed by lowercase name
+   * @param connection the attributes that a gRPC call on the same connection would have: the local
+   *     and remote addresses and, with TLS, {@link io.grpc.Grpc#TRANSPORT_ATTR_SSL_SESSION}. If the
+   *     session has a peer certificate, that certificate was verified.
+   */
+  default void post(
+      String path,
+      Map<String, String> headers,
+      Attributes connection,
+      byte[] body,
+      ResponseStream response) {
+    post(path, headers, body, response);
   }
 
   /** The destination of a response. Any thread may call its methods, but not concurrently. */

@@ -1,5 +1,8 @@
 package dev.trimaran.server.http;
 
+import io.grpc.Attributes;
+import io.grpc.netty.InternalProtocolNegotiationEvent;
+import io.grpc.netty.ProtocolNegotiationEvent;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -28,7 +31,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
   private final HttpPipeline http;
   private final HttpLimits limits;
   private final ChannelGroup open;
-  private @Nullable Object negotiation;
+  private @Nullable ProtocolNegotiationEvent negotiation;
   private boolean decided;
 
   ProtocolDetector(
@@ -71,8 +74,8 @@ final class ProtocolDetector extends ByteToMessageDecoder {
    */
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
-    if (negotiation == null && !decided) {
-      negotiation = event;
+    if (!decided && event instanceof ProtocolNegotiationEvent fired) {
+      negotiation = fired;
     } else {
       super.userEventTriggered(ctx, event);
     }
@@ -95,7 +98,12 @@ final class ProtocolDetector extends ByteToMessageDecoder {
       ctx.pipeline().addAfter(ctx.name(), null, grpc.get());
       ctx.pipeline().addLast(MessageSplitter.HANDLER);
       if (negotiation != null) {
-        ctx.fireUserEventTriggered(negotiation);
+        Attributes attributes =
+            InternalProtocolNegotiationEvent.getAttributes(negotiation).toBuilder()
+                .setAll(ConnectionAttributes.of(ctx.channel()))
+                .build();
+        ctx.fireUserEventTriggered(
+            InternalProtocolNegotiationEvent.withAttributes(negotiation, attributes));
       }
       ctx.pipeline().remove(this);
     }
