@@ -82,6 +82,7 @@ final class ClusterDirectory {
   private static final String ADDED = "cache-added";
   private static final String EVENTS_PORT = "events-port";
   private static final String EVENTS_AUTHORITY = "events-tls-ca";
+  private static final String SECURE = "secure";
 
   private final Path path;
 
@@ -350,6 +351,13 @@ final class ClusterDirectory {
     String file =
         Files.isRegularFile(layoutFile()) ? properties().getProperty(EVENTS_AUTHORITY, "") : "";
     return file.isEmpty() ? new Transport.Plaintext() : new Transport.CustomTls(Path.of(file));
+  }
+
+  /** Returns the cluster's credentials, or empty if it was created without {@code --secure}. */
+  Optional<LocalCredentials> credentials() {
+    return Files.isRegularFile(layoutFile()) && properties().containsKey(SECURE)
+        ? Optional.of(new LocalCredentials(path))
+        : Optional.empty();
   }
 
   private int number(Properties properties, String key) {

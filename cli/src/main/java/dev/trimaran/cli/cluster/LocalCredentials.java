@@ -1,0 +1,103 @@
+package dev.trimaran.cli.cluster;
+
+import dev.trimaran.base.file.TextInput;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The certificates and passwords with which the CLI connects to a local cluster that {@code
+ * trimaran up --secure} created.
+ *
+ * <p>Every port of such a cluster requires TLS and a client certificate. The certificate's common
+ * name is {@link #KV_USER}, so the key-value store needs no password from the CLI. The event store,
+ * the cache and the dashboard need their passwords in addition to the certificate.
+ */
+public final class LocalCredentials {
+
+  /** The key-value user that the client certificate names. */
+  public static final String KV_USER = "root";
+
+  /** The event store user that {@link Password#EVENTS} belongs to. */
+  public static final String EVENTS_USER = "admin";
+
+  /** The passwords of a secure cluster. Each is in a file of its own. */
+  public enum Password {
+    /** The password of the key-value user {@code root}. */
+    KV("kv-root"),
+    /** The password of the event store user {@code admin}. */
+    EVENTS("events-admin"),
+    /** The password of the cache's default user. */
+    CACHE("cache"),
+    /** The dashboard's password. */
+    DASHBOARD("dashboard");
+
+    private final String fileName;
+
+    Password(String fileName) {
+      this.fileName = fileName;
+    }
+  }
+
+  private final Path directory;
+
+  LocalCredentials(Path directory) {
+    this.directory = directory;
+  }
+
+  /**
+   * Returns the credentials of the cluster in a directory, or empty if the directory contains no
+   * cluster or a cluster that was created without {@code --secure}.
+   */
+  public static Optional<LocalCredentials> in(Path directory) {
+    return new ClusterDirectory(directory).credentials();
+  }
+
+  Path certificates() {
+    return directory.resolve("certs");
+  }
+
+  Path passwords() {
+    return directory.resolve("passwords");
+  }
+
+  /** Returns the PEM file of the CA that signed the certificates of the nodes' client ports. */
+  public Path authority() {
+    return certificates().resolve("ca.crt");
+  }
+
+  /** Returns the PEM file of the client certificate. */
+  public Path certificate() {
+    return certificates().resolve("root.crt");
+  }
+
+  /** Returns the PEM file of the client certificate's private key. */
+  public Path key() {
+    return certificates().resolve("root.key");
+  }
+
+  /** Returns the file whose first line is the password. */
+  public Path file(Password password) {
+    return passwords().resolve(password.fileName);
+  }
+
+  /**
+   * Reads a password.
+   *
+   * @throws CliError if the file cannot be read
+   */
+  public String read(Password password) {
+    try {
+      return TextInput.read(file(password)).lines().findFirst().orElse("");
+    } catch (IOException e) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "NO_PASSWORD",
+          "cannot read the password in " + file(password) + ": " + Failures.reason(e),
+          "run this command as the user who ran trimaran up --secure");
+    }
+  }
+}
