@@ -12,6 +12,7 @@ import dev.trimaran.raft.node.Membership;
  * @param version the etcd version whose behavior the API implements
  * @param limits the request and storage limits
  * @param retention how much history to keep
+ * @param auth the settings for authentication
  */
 public record KvApiConfig(
     long clusterId,
@@ -19,4 +20,17 @@ public record KvApiConfig(
     Membership membership,
     String version,
     ApiLimits limits,
-    HistoryRetention retention) {}
+    HistoryRetention retention,
+    AuthConfig auth) {
+
+  /** Creates a configuration with the default settings for authentication. */
+  public KvApiConfig(
+      long clusterId,
+      NodeId self,
+      Membership membership,
+      String version,
+      ApiLimits limits,
+      HistoryRetention retention) {
+    this(clusterId, self, membership, version, limits, retention, AuthConfig.DEFAULT);
+  }
+}
