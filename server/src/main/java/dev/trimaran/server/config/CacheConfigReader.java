@@ -38,9 +38,8 @@ final class CacheConfigReader {
     this.parser = parser;
   }
 
-  ServerConfig.Cache read(Path dataDir, Optional<ServerConfig.Ring> ring) {
+  ServerConfig.Cache read(Path dataDir, Optional<ServerConfig.Ring> ring, Optional<TlsConfig> tls) {
     Optional<String> password = password();
-    Optional<CacheConfig.Tls> tls = tls();
     List<HostPort> listen = parser.addresses(Setting.CACHE_LISTEN);
     if (password.isEmpty()) {
       listen.forEach(address -> checkBind(Setting.CACHE_LISTEN, address, tls));
@@ -53,7 +52,7 @@ final class CacheConfigReader {
             new CacheConfig.Listeners(
                 listen.stream().map(HostPort::resolve).toList(),
                 parser.oneOf(Setting.CACHE_TRANSPORT, Set.of("auto", "epoll", "io_uring", "nio")),
-                tls,
+                ownTls(),
                 (int) parser.number(Setting.CACHE_MAX_CLIENTS, 1, 1_000_000),
                 (int) parser.number(Setting.CACHE_TIMEOUT_SECONDS, 0, MAX_SECONDS)),
             memory(),
@@ -148,32 +147,20 @@ final class CacheConfigReader {
             .formatted(settings.sourceName(Setting.CACHE_PASSWORD_FILE), file, reason));
   }
 
-  private Optional<CacheConfig.Tls> tls() {
-    String certificate = settings.text(Setting.CACHE_TLS_CERT);
-    String key = settings.text(Setting.CACHE_TLS_KEY);
-    String authority = settings.text(Setting.CACHE_TLS_CA);
-    if (certificate.isEmpty() && key.isEmpty() && authority.isEmpty()) {
-      return Optional.empty();
-    }
-    if (certificate.isEmpty() || key.isEmpty()) {
-      throw new ConfigException(
-          "TLS needs both %s and %s"
-              .formatted(
-                  settings.sourceName(Setting.CACHE_TLS_CERT),
-                  settings.sourceName(Setting.CACHE_TLS_KEY)));
-    }
-    return Optional.of(
-        new CacheConfig.Tls(
-            Path.of(certificate),
-            Path.of(key),
-            authority.isEmpty() ? Optional.empty() : Optional.of(Path.of(authority))));
+  /** Returns the files of {@code cache.tls-*}, which {@link SecurityConfigReader} has checked. */
+  private Optional<CacheConfig.Tls> ownTls() {
+    return parser
+        .path(Setting.CACHE_TLS_CERT)
+        .map(certificate ->
+            new CacheConfig.Tls(
+                certificate,
+                parser.path(Setting.CACHE_TLS_KEY).orElseThrow(),
+                parser.path(Setting.CACHE_TLS_CA)));
   }
 
-  private void checkBind(Setting setting, HostPort address, Optional<CacheConfig.Tls> tls) {
-    boolean allowed =
-        parser.oneOf(Setting.SECURITY_INSECURE_BIND, Set.of("true", "false")).equals("true");
-    boolean requiresClientCertificate = tls.isPresent() && tls.get().clientAuthority().isPresent();
-    if (!allowed && !requiresClientCertificate && !address.isLoopback()) {
+  private void checkBind(Setting setting, HostPort address, Optional<TlsConfig> tls) {
+    boolean requiresClientCertificate = tls.filter(TlsConfig::authenticates).isPresent();
+    if (!parser.allowsInsecureBind() && !requiresClientCertificate && !address.isLoopback()) {
       throw new ConfigException(
           "%s is %s, which other machines can reach, but no password is required; set"
                   .formatted(settings.sourceName(setting), address)

@@ -2,6 +2,7 @@ package dev.trimaran.server.config;
 
 import dev.trimaran.raft.kv.api.HistoryRetention;
 import dev.trimaran.raft.node.model.ScrubPolicy;
+import dev.trimaran.server.config.HostPort.Scheme;
 import dev.trimaran.server.config.ServerConfig.Role;
 import java.io.File;
 import java.nio.file.Path;
@@ -66,9 +67,7 @@ public final class ConfigReader {
    * @throws ConfigException if the value is invalid
    */
   public static boolean forcesNewCluster(ResolvedSettings settings) {
-    Set<String> spellings = Set.of("true", "t", "1", "false", "f", "0");
-    String value = new SettingParser(settings).oneOf(Setting.CLUSTER_FORCE_NEW, spellings);
-    return Set.of("true", "t", "1").contains(value);
+    return new SettingParser(settings).isOn(Setting.CLUSTER_FORCE_NEW);
   }
 
   private ServerConfig read() {
@@ -92,8 +91,7 @@ public final class ConfigReader {
             settings.isGiven(Setting.CLUSTER_TOKEN),
             start(),
             parser.addresses(Setting.CLUSTER_JOIN));
-    ServerConfig.Client client = client();
-    checkBinds(peerListen, client);
+    SecurityConfig security = new SecurityConfigReader(settings, parser).read();
     String text = settings.text(Setting.DATA_DIR);
     Path dataDir = Path.of(text.isEmpty() ? name + ".trimaran" : text);
     Optional<ServerConfig.Ring> ring = rings.read(name, isVoter ? members : List.of());
@@ -102,13 +100,15 @@ public final class ConfigReader {
             ring.isPresent() ? rolesInRing(isVoter) : roles(),
             new ServerConfig.Member(name, dataDir, peerListen),
             cluster,
-            client,
+            client(security.clients()),
             raft(),
             store(),
-            new CacheConfigReader(settings, parser).read(dataDir, ring),
-            new EventsConfigReader(settings, parser).read(),
+            new CacheConfigReader(settings, parser).read(dataDir, ring, security.cache()),
+            new EventsConfigReader(settings, parser).read(security.events()),
             log(),
-            new InspectionConfigReader(settings, parser).read());
+            new InspectionConfigReader(settings, parser).read(),
+            security);
+    new BindRules(settings, parser, config).check();
     if (!cluster.join().isEmpty()) {
       checkJoin(config);
     }
@@ -259,14 +259,16 @@ public final class ConfigReader {
     };
   }
 
-  private ServerConfig.Client client() {
-    List<HostPort> listen = parser.addresses(Setting.CLIENT_LISTEN);
+  private ServerConfig.Client client(Optional<TlsConfig> tls) {
+    List<HostPort> given = parser.addresses(Setting.CLIENT_LISTEN);
+    List<HostPort> listen = mergeSchemes(given, tls.isPresent());
     if (listen.isEmpty()) {
       throw new ConfigException(
           "%s is empty".formatted(settings.sourceName(Setting.CLIENT_LISTEN)));
     }
     List<HostPort> advertise = parser.addresses(Setting.CLIENT_ADVERTISE);
-    List<HostPort> metrics = parser.addresses(Setting.METRICS_LISTEN);
+    List<HostPort> metrics =
+        mergeSchemes(parser.addresses(Setting.METRICS_LISTEN), tls.isPresent());
     if (metrics.size() > 1) {
       throw new ConfigException(
           "%s lists several addresses; only one is supported"
@@ -274,7 +276,8 @@ public final class ConfigReader {
     }
     return new ServerConfig.Client(
         listen,
-        advertise.isEmpty() ? listen : advertise,
+        (advertise.isEmpty() ? given : advertise)
+            .stream().map(address -> withAdvertisedScheme(address, listen, tls)).toList(),
         metrics.stream().findFirst(),
         (int) parser.number(Setting.CLIENT_MAX_REQUEST_BYTES, 1, MAX_REQUEST_BYTES),
         (int) parser.number(Setting.CLIENT_MAX_TXN_OPS, 1, Integer.MAX_VALUE),
@@ -283,7 +286,56 @@ public final class ConfigReader {
                 parser.number(Setting.CLIENT_MAX_CONCURRENT_STREAMS, 1, 0xffff_ffffL),
                 Integer.MAX_VALUE),
         progressInterval(),
-        settings.isGiven(Setting.CLIENT_LISTEN));
+        settings.isGiven(Setting.CLIENT_LISTEN),
+        etcdVersion());
+  }
+
+  /** Turns an address that is listed once for clear text and once for TLS into one for both. */
+  private static List<HostPort> mergeSchemes(List<HostPort> addresses, boolean hasTls) {
+    List<HostPort> merged = new ArrayList<>();
+    for (HostPort address : addresses) {
+      int earlier = address.port() == 0 ? -1 : merged.indexOf(address);
+      if (earlier < 0) {
+        merged.add(address);
+      } else if (hasTls && isClear(merged.get(earlier)) != isClear(address)) {
+        merged.set(earlier, address.with(Scheme.BOTH));
+      }
+    }
+    return merged;
+  }
+
+  private static boolean isClear(HostPort address) {
+    return address.scheme() == Scheme.HTTP;
+  }
+
+  /**
+   * Gives an advertised address without a scheme the scheme of the listener with the same port, or
+   * of any listener if the port is translated. While TLS is optional the scheme remains http, since
+   * clients that take their endpoints from the member list may have no CA yet.
+   */
+  private static HostPort withAdvertisedScheme(
+      HostPort address, List<HostPort> listen, Optional<TlsConfig> tls) {
+    if (address.scheme() != Scheme.NONE || tls.isEmpty()) {
+      return address;
+    }
+    List<HostPort> same = listen.stream().filter(each -> each.equals(address)).toList();
+    if (same.isEmpty()) {
+      same = listen.stream().filter(each -> each.port() == address.port()).toList();
+    }
+    boolean isSecure =
+        !tls.get().isOptional()
+            && !(same.isEmpty() ? listen : same).stream().allMatch(ConfigReader::isClear);
+    return address.with(isSecure ? Scheme.HTTPS : Scheme.HTTP);
+  }
+
+  private Optional<String> etcdVersion() {
+    String text = settings.text(Setting.CLIENT_ETCD_VERSION);
+    if (!text.isEmpty() && !text.matches("\\d{1,4}\\.\\d{1,4}\\.\\d{1,4}")) {
+      throw new ConfigException(
+          "%s is '%s'; expected three numbers, such as 3.4.23"
+              .formatted(settings.sourceName(Setting.CLIENT_ETCD_VERSION), text));
+    }
+    return Optional.of(text).filter(version -> !version.isEmpty());
   }
 
   /**
@@ -375,28 +427,5 @@ public final class ConfigReader {
     return new ServerConfig.Log(
         ABOVE_ERROR.contains(level) ? "error" : parser.oneOf(Setting.LOG_LEVEL, LEVELS),
         parser.oneOf(Setting.LOG_FORMAT, Set.of("text", "console", "json")).equals("json"));
-  }
-
-  /**
-   * Checks that the peer, client and metrics ports listen on loopback addresses, because these
-   * ports have no TLS. {@code --insecure-bind} disables the check.
-   */
-  private void checkBinds(HostPort peerListen, ServerConfig.Client client) {
-    String allowed = parser.oneOf(Setting.SECURITY_INSECURE_BIND, Set.of("true", "false"));
-    if (allowed.equals("true")) {
-      return;
-    }
-    checkBind(Setting.PEER_LISTEN, peerListen);
-    client.listen().forEach(address -> checkBind(Setting.CLIENT_LISTEN, address));
-    client.metricsListen().ifPresent(address -> checkBind(Setting.METRICS_LISTEN, address));
-  }
-
-  private void checkBind(Setting setting, HostPort address) {
-    if (!address.isLoopback()) {
-      throw new ConfigException(
-          "%s is %s, which other machines can reach without TLS or authentication; "
-                  .formatted(settings.sourceName(setting), address)
-              + "listen on 127.0.0.1, or pass --insecure-bind if the network is trusted");
-    }
   }
 }

@@ -30,6 +30,16 @@ public record Dialect(
     return defaults.getOrDefault(setting, setting.defaultValue());
   }
 
+  /** Returns this dialect's flag for a setting, or Trimaran's flag if the dialect has none. */
+  String flagOf(Setting setting) {
+    for (Map.Entry<String, FlagKind> flag : flags.entrySet()) {
+      if (flag.getValue() instanceof FlagKind.SettingFlag(Setting sets) && sets == setting) {
+        return flag.getKey();
+      }
+    }
+    return setting.flag();
+  }
+
   private static Dialect trimaran() {
     Map<String, FlagKind> flags = new LinkedHashMap<>();
     flags.put("config", new FlagKind.ConfigFileFlag());

@@ -2,7 +2,6 @@ package dev.trimaran.server.config;
 
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.vault.MasterKeys;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,22 +18,24 @@ final class EventsConfigReader {
     this.parser = parser;
   }
 
-  ServerConfig.Events read() {
+  ServerConfig.Events read(Optional<TlsConfig> tls) {
     HostPort listen = parser.singleAddress(Setting.EVENTS_LISTEN);
-    Optional<ServerConfig.Tls> tls = tls();
+    // A port that also accepts clear text stops no attacker, so it counts as having no TLS.
+    boolean encrypted = tls.filter(each -> !each.isOptional()).isPresent();
     boolean authentication =
         switch (parser.oneOf(Setting.EVENTS_AUTHENTICATION, Set.of("auto", "on", "off"))) {
           case "on" -> true;
           case "off" -> false;
-          default -> tls.isPresent();
+          default -> encrypted;
         };
-    checkBind(listen, tls.isPresent(), authentication);
+    checkBind(
+        listen, encrypted, authentication || tls.filter(TlsConfig::authenticates).isPresent());
     return new ServerConfig.Events(
         listen,
         settings.text(Setting.EVENTS_ADVERTISE).isEmpty()
             ? listen
             : parser.singleAddress(Setting.EVENTS_ADVERTISE),
-        tls,
+        tls.flatMap(TlsConfig::identity),
         authentication,
         limits(),
         masterKeys(),
@@ -81,22 +82,6 @@ final class EventsConfigReader {
     return Optional.of(new ServerConfig.Secret(password));
   }
 
-  private Optional<ServerConfig.Tls> tls() {
-    String certificate = settings.text(Setting.EVENTS_TLS_CERT);
-    String key = settings.text(Setting.EVENTS_TLS_KEY);
-    if (certificate.isEmpty() && key.isEmpty()) {
-      return Optional.empty();
-    }
-    if (certificate.isEmpty() || key.isEmpty()) {
-      throw new ConfigException(
-          "TLS needs both %s and %s"
-              .formatted(
-                  settings.sourceName(Setting.EVENTS_TLS_CERT),
-                  settings.sourceName(Setting.EVENTS_TLS_KEY)));
-    }
-    return Optional.of(new ServerConfig.Tls(Path.of(certificate), Path.of(key)));
-  }
-
   /** Reads the maximum sizes of an event and of an append. Each must fit into one log segment. */
   private EventLimits limits() {
     EventLimits max = EventLimits.DEFAULTS;
@@ -125,12 +110,8 @@ final class EventsConfigReader {
     return (int) bytes;
   }
 
-  private boolean insecureBind() {
-    return parser.oneOf(Setting.SECURITY_INSECURE_BIND, Set.of("true", "false")).equals("true");
-  }
-
   private void checkBind(HostPort address, boolean encrypted, boolean authentication) {
-    if (!insecureBind() && !(encrypted && authentication) && !address.isLoopback()) {
+    if (!parser.allowsInsecureBind() && !(encrypted && authentication) && !address.isLoopback()) {
       throw new ConfigException(
           "%s is %s, which other machines can reach %s; %s"
               .formatted(

@@ -6,27 +6,57 @@ import java.net.UnknownHostException;
 import java.util.Locale;
 
 /**
- * A network address.
+ * A network address, and the scheme with which it was written.
+ *
+ * <p>The scheme is no part of an address's identity: {@link #equals} and {@link #toString} ignore
+ * it. A member therefore keeps its ID and its stored addresses when a cluster switches to TLS.
  *
  * @param host a host name or an IP address, without brackets
  * @param port the TCP port, or 0 for any free port
+ * @param scheme whether the address was written with {@code http://} or {@code https://}
  */
-public record HostPort(String host, int port) {
+public record HostPort(String host, int port, Scheme scheme) {
+
+  /** The scheme of an address, which selects between clear text and TLS. */
+  public enum Scheme {
+    /** No scheme. The address uses TLS if a certificate is configured for it. */
+    NONE,
+    /** Clear text, even if a certificate is configured. */
+    HTTP,
+    /** TLS. */
+    HTTPS,
+    /** A listen address that was given twice, once with each scheme, and accepts both. */
+    BOTH
+  }
+
+  /** Creates an address without a scheme. */
+  public HostPort(String host, int port) {
+    this(host, port, Scheme.NONE);
+  }
 
   /**
    * Parses {@code host:port}, {@code [v6]:port} or {@code :port}, with an optional {@code http://}
-   * prefix.
+   * or {@code https://} prefix.
    */
   public static HostPort parse(String settingName, String text) {
     String rest = text.strip();
-    String lower = rest.toLowerCase(Locale.ROOT);
-    if (lower.startsWith("https://") || lower.startsWith("unix")) {
-      throw new ConfigException(
-          "%s is '%s', but TLS and Unix sockets are not supported; use http://host:port"
-              .formatted(settingName, text));
-    }
-    if (lower.startsWith("http://")) {
-      rest = rest.substring("http://".length());
+    Scheme scheme = Scheme.NONE;
+    int separator = rest.indexOf("://");
+    if (separator >= 0) {
+      scheme =
+          switch (rest.substring(0, separator).toLowerCase(Locale.ROOT)) {
+            case "http" -> Scheme.HTTP;
+            case "https" -> Scheme.HTTPS;
+            case "unix", "unixs" ->
+                throw new ConfigException(
+                    "%s is '%s', but Unix sockets are not supported; use host:port"
+                        .formatted(settingName, text));
+            default ->
+                throw new ConfigException(
+                    "%s is '%s'; expected host:port, http://host:port or https://host:port"
+                        .formatted(settingName, text));
+          };
+      rest = rest.substring(separator + "://".length());
     }
     if (rest.endsWith("/")) {
       rest = rest.substring(0, rest.length() - 1);
@@ -42,7 +72,8 @@ public record HostPort(String host, int port) {
       throw new ConfigException(
           "%s is '%s'; write an IPv6 address in brackets: [::1]:2379".formatted(settingName, text));
     }
-    return new HostPort(host.isEmpty() ? "0.0.0.0" : host, port(settingName, text, rest, colon));
+    return new HostPort(
+        host.isEmpty() ? "0.0.0.0" : host, port(settingName, text, rest, colon), scheme);
   }
 
   private static int port(String settingName, String text, String rest, int colon) {
@@ -58,9 +89,14 @@ public record HostPort(String host, int port) {
         "%s is '%s', whose port is not a number from 0 to 65535".formatted(settingName, text));
   }
 
-  /** Returns this address as a URL in etcd's format. */
+  /** Returns this address with another scheme. */
+  public HostPort with(Scheme other) {
+    return new HostPort(host, port, other);
+  }
+
+  /** Returns this address as a URL in etcd's format. An address without a scheme gets http. */
   public String url() {
-    return "http://" + this;
+    return (scheme == Scheme.HTTPS || scheme == Scheme.BOTH ? "https://" : "http://") + this;
   }
 
   /** Resolves the host name. This method may block during the DNS lookup. */
@@ -87,6 +123,16 @@ public record HostPort(String host, int port) {
     } catch (UnknownHostException e) {
       return false;
     }
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof HostPort that && host.equals(that.host) && port == that.port;
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * host.hashCode() + port;
   }
 
   @Override

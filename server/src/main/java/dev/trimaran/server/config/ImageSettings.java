@@ -186,6 +186,6 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
               .collect(
                   Collectors.joining(", ", "these options are accepted but have no effect: ", "")));
     }
-    return new ResolvedSettings(values, warnings);
+    return new ResolvedSettings(given.dialect(), values, warnings);
   }
 }

@@ -1,6 +1,5 @@
 package dev.trimaran.server.config;
 
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -38,15 +37,15 @@ final class InspectionConfigReader {
                   settings.sourceName(Setting.DASHBOARD_LISTEN)));
     }
     return new ServerConfig.Inspection(
-        dashboard, traceBytes, path(Setting.TRACE_FILE), chaos, path(Setting.CHAOS_CLUSTER));
+        dashboard,
+        traceBytes,
+        parser.path(Setting.TRACE_FILE),
+        chaos,
+        parser.path(Setting.CHAOS_CLUSTER));
   }
 
   private boolean isOn(Setting setting) {
     return parser.oneOf(setting, Set.of("true", "false")).equals("true");
-  }
-
-  private Optional<Path> path(Setting setting) {
-    return Optional.of(settings.text(setting)).filter(text -> !text.isEmpty()).map(Path::of);
   }
 
   private Optional<ServerConfig.Dashboard> dashboard() {

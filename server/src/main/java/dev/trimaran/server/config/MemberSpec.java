@@ -15,7 +15,11 @@ public record MemberSpec(String name, List<HostPort> peers) {
     peers = List.copyOf(peers);
   }
 
+  /**
+   * Returns the URLs from which the member ID is computed. They always start with {@code http://},
+   * so that TLS changes no ID. To show an address to clients, use {@link SecurityConfig#peerUrl}.
+   */
   public List<String> peerUrls() {
-    return peers.stream().map(HostPort::url).sorted().toList();
+    return peers.stream().map(address -> "http://" + address).sorted().toList();
   }
 }

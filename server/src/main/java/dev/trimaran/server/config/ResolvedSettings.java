@@ -13,10 +13,11 @@ import java.util.TreeMap;
  * The unparsed value of every setting. In order of precedence, a value comes from a flag, the
  * environment, the configuration file, or the default.
  *
+ * @param dialect the naming scheme in which messages refer to a setting that has not been set
  * @param values the value of every setting
  * @param warnings one line for each problem that is not an error
  */
-public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings) {
+public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List<String> warnings) {
 
   /**
    * Variables that start with {@code TRIMARAN_} but are not server settings. They are read
@@ -67,7 +68,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
     if (!ignored.isEmpty()) {
       warnings.add("these options are accepted but have no effect: " + String.join(", ", ignored));
     }
-    return new ResolvedSettings(values, warnings);
+    return new ResolvedSettings(dialect, values, warnings);
   }
 
   /**
@@ -133,7 +134,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
   String sourceName(Setting setting) {
     SettingSource origin = value(setting).origin();
     return switch (origin) {
-      case SettingSource.Default _ -> "--" + setting.flag();
+      case SettingSource.Default _ -> "--" + dialect.flagOf(setting);
       case SettingSource.Flag flag -> "--" + flag.name();
       case SettingSource.Environment variable -> variable.variable();
       case SettingSource.File file -> setting.key() + " in " + file.path();

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param events the settings of the event store
  * @param log the logging settings
  * @param inspection the settings for the dashboard, tracing and fault injection
+ * @param security the settings for TLS and for the key-value store's authentication
  */
 public record ServerConfig(
     Set<Role> roles,
@@ -39,7 +40,8 @@ public record ServerConfig(
     Cache cache,
     Events events,
     Log log,
-    Inspection inspection) {
+    Inspection inspection,
+    SecurityConfig security) {
 
   public ServerConfig {
     roles = Set.copyOf(roles);
@@ -196,6 +198,7 @@ public record ServerConfig(
    * @param maxConcurrentStreams the maximum number of concurrent calls on one connection
    * @param progressInterval the interval between progress notifications for an idle watch
    * @param isListenGiven whether the user has set {@code listen}
+   * @param etcdVersion the version to report instead of the built-in one, such as 3.4.23
    */
   public record Client(
       List<HostPort> listen,
@@ -205,7 +208,8 @@ public record ServerConfig(
       int maxTxnOps,
       int maxConcurrentStreams,
       Duration progressInterval,
-      boolean isListenGiven) {
+      boolean isListenGiven,
+      Optional<String> etcdVersion) {
 
     public Client {
       listen = List.copyOf(listen);

@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** Parses settings of the common types. Each error names the setting and its invalid value. */
@@ -34,11 +35,45 @@ final class SettingParser {
   }
 
   List<HostPort> addresses(Setting setting) {
+    return list(setting).stream()
+        .map(part -> HostPort.parse(settings.sourceName(setting), part))
+        .toList();
+  }
+
+  /** Parses a list whose entries may have the form {@code name=host:port}, and drops the names. */
+  List<HostPort> addressesWithoutNames(Setting setting) {
+    return list(setting).stream()
+        .map(part -> part.substring(part.indexOf('=') + 1))
+        .map(part -> HostPort.parse(settings.sourceName(setting), part))
+        .toList();
+  }
+
+  /** Returns the nonempty entries of a comma-separated list. */
+  List<String> list(Setting setting) {
     return Arrays.stream(settings.text(setting).split(","))
         .map(String::strip)
         .filter(part -> !part.isEmpty())
-        .map(part -> HostPort.parse(settings.sourceName(setting), part))
         .toList();
+  }
+
+  Optional<Path> path(Setting setting) {
+    return Optional.of(settings.text(setting)).filter(text -> !text.isEmpty()).map(Path::of);
+  }
+
+  /** Parses a switch. Like etcd, this accepts Go's spellings. */
+  boolean isOn(Setting setting) {
+    return Set.of("true", "t", "1")
+        .contains(oneOf(setting, Set.of("true", "t", "1", "false", "f", "0")));
+  }
+
+  /** Returns whether {@code --insecure-bind} is set. */
+  boolean allowsInsecureBind() {
+    return oneOf(Setting.SECURITY_INSECURE_BIND, Set.of("true", "false")).equals("true");
+  }
+
+  /** Parses a positive number of seconds, or a duration such as {@code 5m}. */
+  Duration seconds(Setting setting, long max) {
+    return Duration.ofSeconds(number(setting, 1, max, true));
   }
 
   /**
@@ -46,9 +81,13 @@ final class SettingParser {
    * flag ends in {@code -ms} or {@code -seconds}, a duration such as {@code 2s} is also accepted.
    */
   long number(Setting setting, long min, long max) {
+    return number(setting, min, max, setting.flag().endsWith("-seconds"));
+  }
+
+  private long number(Setting setting, long min, long max, boolean isSeconds) {
     String text = settings.text(setting);
     boolean isMillis = setting.flag().endsWith("-ms");
-    boolean isTime = isMillis || setting.flag().endsWith("-seconds");
+    boolean isTime = isMillis || isSeconds;
     try {
       long number =
           isTime

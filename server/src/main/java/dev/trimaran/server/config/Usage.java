@@ -101,7 +101,8 @@ public final class Usage {
     return switch (setting.key().substring(0, setting.key().indexOf('.'))) {
       case "server", "member", "security" -> "Node";
       case "peer", "cluster", "raft" -> "Cluster membership and Raft";
-      case "client", "store" -> "Key-value store";
+      case "tls" -> "TLS for clients";
+      case "client", "store", "auth" -> "Key-value store";
       case "cache" -> setting.compareTo(Setting.CACHE_VNODES) < 0 ? "Cache" : "Cache cluster";
       case "events" -> "Event store";
       default -> "Monitoring and fault injection";

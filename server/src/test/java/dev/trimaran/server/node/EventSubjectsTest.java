@@ -225,7 +225,8 @@ class EventSubjectsTest {
                 Optional.empty(),
                 false),
             with.log(),
-            with.inspection());
+            with.inspection(),
+            with.security());
     try (RaftHost host = RaftHost.open(without)) {
       assertThatThrownBy(() -> EventServer.start(host, without, List.of()))
           .isInstanceOf(IOException.class)

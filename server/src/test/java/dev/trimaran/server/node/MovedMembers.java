@@ -56,7 +56,8 @@ public final class MovedMembers {
             config.cache(),
             config.events(),
             config.log(),
-            config.inspection()),
+            config.inspection(),
+            config.security()),
         Instruments.NONE);
   }
 
