@@ -164,6 +164,7 @@ class CacheClusterTest {
     assertThat(awaitMetric(2, "trimaran_cache_ring_nodes 3"))
         .containsPattern("etcd_network_peer_sent_bytes_total\\{To=\"\\w+\"} [1-9]")
         .containsPattern("etcd_network_peer_received_bytes_total\\{From=\"\\w+\"} [1-9]")
+        .contains("etcd_network_peer_round_trip_time_seconds_bucket{To=")
         .contains("trimaran_cache_ring_nodes 3", "trimaran_cache_ring_takeovers_total ");
     stop(1);
     assertHolds(3, "old");

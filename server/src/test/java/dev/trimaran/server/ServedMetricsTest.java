@@ -43,7 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** One node of all roles serves what dashboards and alerts ask for, with the right numbers. */
 class ServedMetricsTest {
 
-  /** The series in etcd's mixin, but those on peers and those that the manual names as absent. */
+  /** The series in etcd's mixin, except those about peers. */
   private static final String OF_ETCD =
       """
       etcd_server_has_leader etcd_server_leader_changes_seen_total etcd_server_quota_backend_bytes
@@ -51,6 +51,7 @@ class ServedMetricsTest {
       etcd_mvcc_db_total_size_in_bytes etcd_mvcc_db_total_size_in_use_in_bytes
       etcd_network_client_grpc_received_bytes_total etcd_network_client_grpc_sent_bytes_total
       grpc_server_started_total grpc_server_handled_total
+      etcd_disk_backend_commit_duration_seconds_bucket
       """;
 
   /** The same for the dashboard and the alerts of redis_exporter. */

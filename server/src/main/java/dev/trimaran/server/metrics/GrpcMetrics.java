@@ -6,7 +6,9 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -17,10 +19,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/**
- * Counts the calls to a gRPC server, using the same metric names as gRPC servers written in Go. All
- * calls to one method share a tracer, so counting a call costs one map lookup and no allocation.
- */
+/** Counts the calls to a gRPC server, using the same metric names as gRPC servers written in Go. */
 public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
   /**
@@ -31,7 +30,22 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
   private static final String[] METHOD_LABELS = {"grpc_method", "grpc_service", "grpc_type"};
 
+  private static final long[] BOUNDS_MICROS = {
+    5_000,
+    10_000,
+    25_000,
+    50_000,
+    100_000,
+    250_000,
+    500_000,
+    1_000_000,
+    2_500_000,
+    5_000_000,
+    10_000_000
+  };
+
   private final Map<String, Method> methods = new HashMap<>();
+
   private final LongAdder receivedBytes = new LongAdder();
   private final LongAdder sentBytes = new LongAdder();
 
@@ -54,16 +68,14 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
       return UNKNOWN;
     }
     method.started.increment();
-    return method;
+    return new Call(method, System.nanoTime());
   }
 
-  /**
-   * The counters of one method. This object has no per-call state, because all calls to the method
-   * share it.
-   */
-  private final class Method extends ServerStreamTracer {
+  /** The metrics of one method. */
+  private final class Method {
 
     private final String[] labels;
+    private final DurationHistogram durations = new DurationHistogram(BOUNDS_MICROS);
     private final LongAdder started = new LongAdder();
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
@@ -78,15 +90,26 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
           };
       Arrays.setAll(handled, _ -> new LongAdder());
     }
+  }
+
+  private final class Call extends ServerStreamTracer {
+
+    private final Method method;
+    private final long startNanos;
+
+    Call(Method method, long startNanos) {
+      this.method = method;
+      this.startNanos = startNanos;
+    }
 
     @Override
     public void inboundMessage(int number) {
-      received.increment();
+      method.received.increment();
     }
 
     @Override
     public void outboundMessage(int number) {
-      sent.increment();
+      method.sent.increment();
     }
 
     @Override
@@ -101,7 +124,8 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
     @Override
     public void streamClosed(Status status) {
-      handled[status.getCode().value()].increment();
+      method.handled[status.getCode().value()].increment();
+      method.durations.add(System.nanoTime() - startNanos);
     }
   }
 
@@ -115,8 +139,9 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
     };
   }
 
-  /** Registers the counters. */
+  /** Registers the metrics. */
   public void register(PrometheusRegistry registry) {
+    registry.register((MultiCollector) this::handlingTimes);
     counter(registry, "grpc_server_started", "Calls started.", method -> method.started.sum());
     counter(
         registry,
@@ -143,6 +168,22 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
         .register(registry);
     bytes(registry, "received", "Bytes of messages received from clients.", receivedBytes);
     bytes(registry, "sent", "Bytes of messages sent to clients.", sentBytes);
+  }
+
+  private MetricSnapshots handlingTimes() {
+    Samples samples = new Samples("grpc_server_");
+    for (Method method : methods.values()) {
+      if (method.started.sum() > 0) {
+        String[] labels = new String[2 * METHOD_LABELS.length];
+        Arrays.setAll(labels, i -> (i % 2 == 0 ? METHOD_LABELS : method.labels)[i / 2]);
+        samples.histogram(
+            "handling_seconds",
+            "Time from the start of a call to its end, in seconds.",
+            method.durations.buckets(),
+            labels);
+      }
+    }
+    return samples.all();
   }
 
   private void counter(

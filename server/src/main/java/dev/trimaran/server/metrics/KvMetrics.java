@@ -8,12 +8,9 @@ import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.model.NodeMetrics;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.prometheus.metrics.model.registry.Collector;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -45,7 +42,7 @@ public final class KvMetrics {
   private void register() {
     registerServerMetrics();
     registerStoreMetrics();
-    registry.register((Collector) this::syncHistogram);
+    registry.register((MultiCollector) this::syncHistogram);
     registerOperationMetrics();
     label(
         "etcd_server_version",
@@ -218,23 +215,14 @@ public final class KvMetrics {
   }
 
   /** Exports the histogram of fsync durations, using the same buckets as the Raft node. */
-  private MetricSnapshot syncHistogram() {
+  private MetricSnapshots syncHistogram() {
     NodeMetrics metrics = sources.node().metrics();
-    ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();
-    long[] counts = metrics.syncCounts();
-    long[] bounds = metrics.syncMicrosBounds();
-    for (int i = 0; i < counts.length; i++) {
-      double bound = i < bounds.length ? bounds[i] / 1e6 : Double.POSITIVE_INFINITY;
-      buckets.bucket(bound, counts[i]);
-    }
-    return HistogramSnapshot.builder()
-        .name("etcd_disk_wal_fsync_duration_seconds")
-        .help("Time to write and fsync a batch of log entries, in seconds.")
-        .dataPoint(
-            HistogramDataPointSnapshot.builder()
-                .classicHistogramBuckets(buckets.build())
-                .sum(metrics.syncTotalNanos() / 1e9)
-                .build())
-        .build();
+    Samples samples = new Samples("etcd_disk_");
+    samples.histogram(
+        "wal_fsync_duration_seconds",
+        "Time to write and fsync a batch of log entries, in seconds.",
+        new Samples.Buckets(
+            metrics.syncMicrosBounds(), metrics.syncCounts(), metrics.syncTotalNanos()));
+    return samples.all();
   }
 }

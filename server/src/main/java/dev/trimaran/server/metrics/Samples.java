@@ -1,9 +1,12 @@
 package dev.trimaran.server.metrics;
 
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.HashMap;
@@ -15,6 +18,7 @@ final class Samples {
   private final String prefix;
   private final Map<String, GaugeSnapshot.Builder> gauges = new HashMap<>();
   private final Map<String, CounterSnapshot.Builder> counters = new HashMap<>();
+  private final Map<String, HistogramSnapshot.Builder> histograms = new HashMap<>();
 
   /**
    * Creates an empty set of samples.
@@ -39,10 +43,32 @@ final class Samples {
             CounterDataPointSnapshot.builder().labels(Labels.of(labels)).value(value).build());
   }
 
+  /** Adds a histogram of durations, which is exported in seconds. */
+  void histogram(String name, String help, Buckets buckets, String... labels) {
+    ClassicHistogramBuckets.Builder classic = ClassicHistogramBuckets.builder();
+    long[] bounds = buckets.boundsMicros();
+    for (int i = 0; i < buckets.counts().length; i++) {
+      classic.bucket(
+          i < bounds.length ? bounds[i] / 1e6 : Double.POSITIVE_INFINITY, buckets.counts()[i]);
+    }
+    histograms
+        .computeIfAbsent(name, _ -> HistogramSnapshot.builder().name(prefix + name).help(help))
+        .dataPoint(
+            HistogramDataPointSnapshot.builder()
+                .labels(Labels.of(labels))
+                .classicHistogramBuckets(classic.build())
+                .sum(buckets.sumNanos() / 1e9)
+                .build());
+  }
+
+  /** The contents of a histogram. The last count is for the durations above all bounds. */
+  record Buckets(long[] boundsMicros, long[] counts, long sumNanos) {}
+
   MetricSnapshots all() {
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     gauges.values().forEach(gauge -> all.metricSnapshot(gauge.build()));
     counters.values().forEach(counter -> all.metricSnapshot(counter.build()));
+    histograms.values().forEach(histogram -> all.metricSnapshot(histogram.build()));
     return all.build();
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.server.node;
 
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.api.ApiLimits;
+import dev.trimaran.raft.kv.api.EtcdVersion;
 import dev.trimaran.raft.kv.api.KvApi;
 import dev.trimaran.raft.kv.api.KvApiConfig;
 import dev.trimaran.raft.kv.machine.KvLimits;
@@ -15,9 +16,11 @@ import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;
 import dev.trimaran.server.http.HttpRoute;
 import dev.trimaran.server.http.HttpRoutes;
+import dev.trimaran.server.metrics.CommitMetrics;
 import dev.trimaran.server.metrics.Exposition;
 import dev.trimaran.server.metrics.GrpcMetrics;
 import dev.trimaran.server.metrics.KvMetrics;
+import dev.trimaran.server.metrics.RoundTripMetrics;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -37,10 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class KvServer implements AutoCloseable {
 
   /** The etcd version that this server is compatible with. */
-  public static final String ETCD_VERSION = "3.4.23";
-
-  private static final String VERSIONS =
-      "{\"etcdserver\":\"" + ETCD_VERSION + "\",\"etcdcluster\":\"3.4.0\"}";
+  public static final String ETCD_VERSION = "3.6.14";
 
   /**
    * Keys and values may use at most the heap size divided by this number. The log entries since the
@@ -58,6 +58,7 @@ public final class KvServer implements AutoCloseable {
 
   private final RaftNode node;
   private final KvApi api;
+  private final RoundTripMetrics roundTrips;
   private final Health health;
   private final HealthStatusManager grpcHealth = new HealthStatusManager();
   private final JsonGateway gateway;
@@ -74,11 +75,14 @@ public final class KvServer implements AutoCloseable {
     this.config = config;
     this.topology = host.topology();
     long quotaBytes = quotaBytes(config);
+    ApiLimits limits = apiLimits(config, quotaBytes);
     KvMachine machine =
         new KvMachine(
             new KvLimits(
                 quotaBytes, KvLimits.DEFAULT.maxLeases(), KvLimits.DEFAULT.compactedPerBatch()));
-    this.node = host.groups().start(nodeConfig(config, host), machine);
+    var commits = new CommitMetrics(machine, host.world().clock());
+    this.node = host.groups().start(nodeConfig(config, host, limits), commits);
+    this.roundTrips = new RoundTripMetrics(node, host.world().clock());
     this.api =
         new KvApi(
             node,
@@ -90,7 +94,7 @@ public final class KvServer implements AutoCloseable {
                 topology.self(),
                 host.members(),
                 ETCD_VERSION,
-                apiLimits(config),
+                limits,
                 config.store().retention()));
     this.health = new Health(node, machine.reader(), checks);
     KvMetrics metrics =
@@ -104,18 +108,21 @@ public final class KvServer implements AutoCloseable {
         new Exposition(registry -> {
           metrics.register(registry);
           calls.register(registry);
+          commits.register(registry);
+          roundTrips.register(registry);
           registry.register(host.peers());
           others.forEach(other -> other.accept(registry));
         });
-    this.gateway = new JsonGateway(services, calls, apiLimits(config).maxMessageBytes());
+    this.gateway = new JsonGateway(services, calls, limits.maxMessageBytes());
     Map<String, HttpRoute> routes = new HashMap<>(health.routes());
-    routes.put("/version", _ -> CompletableFuture.completedFuture(HttpReply.json(200, VERSIONS)));
+    String versions = new EtcdVersion(ETCD_VERSION).json();
+    routes.put("/version", _ -> CompletableFuture.completedFuture(HttpReply.json(200, versions)));
     routes.put("/metrics", _ -> CompletableFuture.completedFuture(exposition.scrape()));
     try {
       this.ports =
           Ports.open(
               ClientLoops.start(),
-              portOptions(config, calls),
+              portOptions(config, limits, calls),
               services,
               new HttpRoutes(routes, HttpGuard.OPEN, gateway));
     } catch (IOException e) {
@@ -123,6 +130,7 @@ public final class KvServer implements AutoCloseable {
       node.close();
       throw e;
     }
+    roundTrips.start();
   }
 
   /**
@@ -145,14 +153,15 @@ public final class KvServer implements AutoCloseable {
     return Math.min(quota, heapShare);
   }
 
-  private static Ports.PortOptions portOptions(ServerConfig config, GrpcMetrics calls) {
+  private static Ports.PortOptions portOptions(
+      ServerConfig config, ApiLimits limits, GrpcMetrics calls) {
     return new Ports.PortOptions(
         "--listen-client",
         config.client().listen(),
         config.client().metricsListen(),
         Optional.empty(),
         false,
-        apiLimits(config).maxMessageBytes(),
+        limits.maxMessageBytes(),
         config.client().maxConcurrentStreams(),
         Optional.of(calls));
   }
@@ -186,7 +195,7 @@ public final class KvServer implements AutoCloseable {
     return new KvServer(config, host, others, checks);
   }
 
-  private static RaftNodeConfig nodeConfig(ServerConfig config, RaftHost host) {
+  private static RaftNodeConfig nodeConfig(ServerConfig config, RaftHost host, ApiLimits api) {
     NodeLimits node = NodeLimits.DEFAULT;
     return host.nodeConfig()
         .withLimits(
@@ -197,15 +206,15 @@ public final class KvServer implements AutoCloseable {
                 node.inboxCapacity(),
                 node.maxApplyLag(),
                 node.maxAskBytes(),
-                apiLimits(config).requestTimeout(),
+                api.requestTimeout(),
                 node.closeTimeout()));
   }
 
-  private static ApiLimits apiLimits(ServerConfig config) {
+  private static ApiLimits apiLimits(ServerConfig config, long quotaBytes) {
     return new ApiLimits(
         config.client().maxRequestBytes(),
         config.client().maxTxnOps(),
-        config.store().quotaBytes(),
+        quotaBytes,
         config.raft().election(),
         config.client().progressInterval());
   }
@@ -259,6 +268,7 @@ public final class KvServer implements AutoCloseable {
    */
   @Override
   public void close() {
+    roundTrips.close();
     health.drain();
     grpcHealth.enterTerminalState();
     gateway.drain();

@@ -77,7 +77,7 @@ class KvServerTest {
       publish(node);
       assertThat(get(node, "/health").body()).isEqualTo("{\"health\":\"true\"}");
       assertThat(get(node, "/version").body())
-          .isEqualTo("{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}");
+          .isEqualTo("{\"etcdserver\":\"3.6.14\",\"etcdcluster\":\"3.6.0\",\"storage\":\"3.6.0\"}");
       assertThat(get(node, "/livez").statusCode()).isEqualTo(200);
       assertThat(get(node, "/readyz?verbose").body()).contains("[+]linearizable_read ok");
       assertThat(get(node, "/metrics").body())
@@ -86,7 +86,7 @@ class KvServerTest {
           .contains("etcd_server_is_leader 1.0")
           .contains("etcd_server_leader_changes_seen_total")
           .contains("etcd_disk_wal_fsync_duration_seconds_bucket")
-          .contains("etcd_server_version{server_version=\"3.4.23\"} 1");
+          .contains("etcd_server_version{server_version=\"3.6.14\"} 1");
     }
   }
 
@@ -101,6 +101,25 @@ class KvServerTest {
       long third = Runtime.getRuntime().maxMemory() / 3;
       assertThat(get(store.node(), "/metrics").body())
           .contains("etcd_server_quota_backend_bytes " + (double) third + "\n");
+    }
+  }
+
+  @Test
+  void aCallIsCountedInTheHistogramsOfEtcdsAlerts() throws Exception {
+    try (RunningStore store = RunningStore.start(config())) {
+      publish(store.node());
+      URI put =
+          URI.create("http://127.0.0.1:" + store.node().clientPorts().getFirst() + "/v3/kv/put");
+      try (HttpClient client =
+          HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        var body = HttpRequest.BodyPublishers.ofString("{\"key\":\"YQ==\"}");
+        client.send(
+            HttpRequest.newBuilder(put).POST(body).build(), HttpResponse.BodyHandlers.discarding());
+      }
+      assertThat(get(store.node(), "/metrics").body())
+          .containsPattern("etcd_disk_backend_commit_duration_seconds_count [1-9]")
+          .contains(
+              "grpc_server_handling_seconds_count{grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}");
     }
   }
 

@@ -57,12 +57,13 @@ public final class KvApi implements AutoCloseable {
     PhysicalCompaction physicalCompaction = new PhysicalCompaction(services);
     Quota quota = new Quota(services);
     LeaderGuard guard = new LeaderGuard(leader);
-    KvService kv = new KvService(services, quota, physicalCompaction);
+    ReplyMemory replies = new ReplyMemory(ApiLimits.maxPendingReplyBytes());
+    KvService kv = new KvService(services, quota, physicalCompaction, new RangeStreams(replies));
     LeaseService leaseService = new LeaseService(services, leases, quota, leader, randomness);
     LocalClient store = new LocalClient(kv, leaseService);
     BlockingCall.Starter calls = new BlockingCall.Starter(hub, leader);
     LearnerGuard learner = new LearnerGuard(members);
-    ReplyMemory replies = new ReplyMemory(ApiLimits.maxPendingReplyBytes());
+
     definitions =
         Stream.of(
                 kv,

@@ -9,6 +9,7 @@ import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.PutResponse;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
+import dev.trimaran.raft.client.etcd.RangeStreamResponse;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.kv.machine.KvCommand;
@@ -29,10 +30,16 @@ final class KvService extends KVGrpc.KVImplBase {
 
   private final ServiceContext services;
   private final Quota quota;
+  private final RangeStreams streams;
   private final PhysicalCompaction physicalCompaction;
 
-  KvService(ServiceContext services, Quota quota, PhysicalCompaction physicalCompaction) {
+  KvService(
+      ServiceContext services,
+      Quota quota,
+      PhysicalCompaction physicalCompaction,
+      RangeStreams streams) {
     this.services = services;
+    this.streams = streams;
     this.quota = quota;
     this.physicalCompaction = physicalCompaction;
   }
@@ -44,6 +51,11 @@ final class KvService extends KVGrpc.KVImplBase {
     }
     Runnable read = () -> reply(observer, () -> readRange(request));
     read(request.getSerializable(), isLong(request), read, observer);
+  }
+
+  @Override
+  public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
+    range(request, streams.open(observer));
   }
 
   private RangeResponse readRange(RangeRequest request) {

@@ -6,6 +6,9 @@ import dev.trimaran.raft.client.etcd.AlarmRequest;
 import dev.trimaran.raft.client.etcd.AlarmResponse;
 import dev.trimaran.raft.client.etcd.DefragmentRequest;
 import dev.trimaran.raft.client.etcd.DefragmentResponse;
+import dev.trimaran.raft.client.etcd.DowngradeInfo;
+import dev.trimaran.raft.client.etcd.DowngradeRequest;
+import dev.trimaran.raft.client.etcd.DowngradeResponse;
 import dev.trimaran.raft.client.etcd.HashKVRequest;
 import dev.trimaran.raft.client.etcd.HashKVResponse;
 import dev.trimaran.raft.client.etcd.HashRequest;
@@ -22,6 +25,7 @@ import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.raft.kv.model.KvError;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Function;
 
@@ -31,13 +35,13 @@ import java.util.function.Function;
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   private final ServiceContext services;
-  private final String version;
+  private final EtcdVersion version;
   private final SnapshotDownloads snapshots;
 
   MaintenanceService(ServiceContext services, String version) {
     this.services = services;
-    this.version = version;
-    this.snapshots = new SnapshotDownloads(services, SnapshotDownloads.STALL_TIMEOUT);
+    this.version = new EtcdVersion(version);
+    this.snapshots = new SnapshotDownloads(services, this.version, SnapshotDownloads.STALL_TIMEOUT);
   }
 
   @Override
@@ -48,7 +52,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     StatusResponse.Builder response =
         StatusResponse.newBuilder()
             .setHeader(services.headers().at(services.reader().revision()))
-            .setVersion(version)
+            .setVersion(version.server())
+            .setStorageVersion(version.cluster())
+            .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
+            .setDbSizeQuota(services.limits().quotaBytes())
             .setDbSize(size)
             .setDbSizeInUse(size)
             .setLeader(leader == null ? 0 : leader.value())
@@ -82,6 +89,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 .setHeader(services.headers().at(hash.revision()))
                 .setHash(hash.hash())
                 .setCompactRevision(hash.compactRevision())
+                .setHashRevision(
+                    request.getRevision() > 0 ? request.getRevision() : hash.revision())
                 .build());
   }
 
@@ -165,5 +174,16 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
     snapshots.start(observer);
+  }
+
+  @Override
+  public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> observer) {
+    observer.onError(
+        Status.FAILED_PRECONDITION
+            .withDescription(
+                "trimaran: there is no online downgrade; to return to an earlier release, restore"
+                    + " the copies from before the upgrade, and to move to etcd, restore a snapshot"
+                    + " with etcdutl")
+            .asRuntimeException());
   }
 }

@@ -55,7 +55,12 @@ final class ReplyMemory implements ServerInterceptor {
     };
   }
 
-  private boolean tryReserve(long bytes) {
+  /** Returns bytes that {@link #tryReserve} has granted. */
+  void release(long bytes) {
+    reservedBytes.addAndGet(-bytes);
+  }
+
+  boolean tryReserve(long bytes) {
     long total = reservedBytes.addAndGet(bytes);
     if (total <= maxBytes || total == bytes) {
       return true;

@@ -36,10 +36,12 @@ final class SnapshotDownloads {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDownloads.class);
 
   private final ServiceContext services;
+  private final EtcdVersion version;
   private final Duration stallTimeout;
   private final Semaphore slots = new Semaphore(MAX_DOWNLOADS);
 
-  SnapshotDownloads(ServiceContext services, Duration stallTimeout) {
+  SnapshotDownloads(ServiceContext services, EtcdVersion version, Duration stallTimeout) {
+    this.version = version;
     this.services = services;
     this.stallTimeout = stallTimeout;
   }
@@ -144,6 +146,7 @@ final class SnapshotDownloads {
               .setHeader(header)
               .setRemainingBytes(remainingBytes)
               .setBlob(blob)
+              .setVersion(version.cluster())
               .build());
     }
 

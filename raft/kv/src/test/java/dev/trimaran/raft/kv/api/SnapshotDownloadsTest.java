@@ -64,6 +64,7 @@ class SnapshotDownloadsTest {
             new Proposer(fixture.node, limits),
             limits,
             fixture.api.members()),
+        new EtcdVersion("3.6.14"),
         stallTimeout);
   }
 
