@@ -10,6 +10,7 @@
  * <pre>
  *   api ──► machine ─┬─► txn ───► mvcc
  *                    ├─► watch ─► mvcc
+ *                    ├─► auth ──► lease
  *                    └─► lease
  * </pre>
  *

@@ -8,6 +8,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.mvcc.KeyValue;
+import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.backup.EtcdSchema.Revision;
 import dev.trimaran.raft.kv.bolt.BoltReader;
 import dev.trimaran.raft.kv.bolt.MalformedFileException;
@@ -140,7 +141,7 @@ public final class EtcdSnapshotReader {
     long raised = revision + revisionBump;
     store.finishRestore(raised, revisionBump > 0 ? raised : compacted);
     return new LoadedSnapshot(
-        new KvMachine(limits, store, leases),
+        new KvMachine(limits, store, leases, AuthState.UNUSED),
         revision,
         hasChecksum,
         authenticationEnabled,

@@ -87,6 +87,12 @@ public final class LeaseTable {
     return entry == null ? List.of() : List.copyOf(entry.keys);
   }
 
+  /** Returns the lease's first key that is not less than {@code from}, or null if there is none. */
+  public synchronized byte @Nullable [] ceilingKey(long id, byte[] from) {
+    Entry entry = entries.get(id);
+    return entry == null ? null : entry.keys.ceiling(from);
+  }
+
   /** Adds a lease, or updates the TTLs of an existing lease. */
   public void set(Lease lease) {
     boolean added;

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.kv.machine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import dev.trimaran.base.Checks;
@@ -12,6 +14,12 @@ import dev.trimaran.raft.client.etcd.LeaseRevokeRequest;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.kv.auth.AuthChange;
+import dev.trimaran.raft.kv.auth.AuthCodec;
+import dev.trimaran.raft.kv.auth.AuthState;
+import dev.trimaran.raft.kv.auth.Caller;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -19,6 +27,10 @@ import java.nio.ByteBuffer;
 /**
  * Encodes commands for the Raft log. The first byte of a command identifies its kind. These byte
  * values are part of the on-disk format and must never change.
+ *
+ * <p>While Auth is on, a command that a client can cause needs the prefix {@link #asUser} or {@link
+ * #asSystem}, and is rejected without one. Lease expiry, lease checkpoints, publishing a member and
+ * raising the revision need no prefix, because no client can cause them.
  */
 public final class KvCommand {
 
@@ -33,6 +45,13 @@ public final class KvCommand {
   static final byte ALARM = 9;
   static final byte PUBLISH_MEMBER = 10;
   static final byte RAISE_REVISION = 11;
+  static final byte AUTH_CHANGE = 12;
+
+  /** A prefix: the login revision (8 bytes), the user's name with a 4-byte length, a command. */
+  static final byte AS_USER = 13;
+
+  /** A prefix of one byte before a command that the node itself has issued. */
+  static final byte AS_SYSTEM = 14;
 
   /**
    * The default amount for {@link #raiseRevision}. A cluster that makes 1,000 changes per second
@@ -94,7 +113,7 @@ public final class KvCommand {
 
   /**
    * Encodes a command that raises the store's revision by {@code amount} and compacts the store at
-   * the new revision. Keys and leases do not change.
+   * the new revision. Keys and leases do not change, but all tokens become invalid.
    *
    * <p>A store that has lost its latest changes needs this command. Otherwise it would issue
    * revisions that clients have already seen, so fencing tokens would repeat and resumed watches
@@ -109,6 +128,74 @@ public final class KvCommand {
     Checks.argument(
         amount > 0 && amount <= MAX_REVISION_BUMP, "amount must be in 1..MAX_REVISION_BUMP");
     return ByteBuffer.allocate(9).put(RAISE_REVISION).putLong(amount).array();
+  }
+
+  /**
+   * Encodes a change of the users or roles. The command's result has no response.
+   *
+   * <p>Releases before 0.3.0 stop at this command. Propose it only if {@link
+   * dev.trimaran.raft.kv.auth.AuthUpgrade#pending} is empty.
+   */
+  public static byte[] auth(AuthChange change) {
+    var bytes = new ByteArrayOutputStream();
+    bytes.write(AUTH_CHANGE);
+    try {
+      AuthCodec.writeChange(new DataOutputStream(bytes), change);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to an in-memory buffer failed", e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /**
+   * Returns a command that runs with the permissions that the caller has when it is applied. The
+   * result is that of the inner command. An anonymous caller leaves the command unchanged.
+   *
+   * <p>Releases before 0.3.0 stop at the prefix, so every caller must be anonymous until Auth has
+   * been enabled.
+   */
+  public static byte[] asUser(Caller caller, byte[] command) {
+    if (caller.isAnonymous()) {
+      return command;
+    }
+    checkUnprefixed(command);
+    byte[] user = caller.user().getBytes(UTF_8);
+    return ByteBuffer.allocate(1 + Long.BYTES + Integer.BYTES + user.length + command.length)
+        .put(AS_USER)
+        .putLong(caller.loginRevision())
+        .putInt(user.length)
+        .put(user)
+        .put(command)
+        .array();
+  }
+
+  /** Reads the caller that follows {@link #AS_USER}, and advances to the inner command. */
+  static Caller readCaller(ByteBuffer in) {
+    long loginRevision = in.getLong();
+    byte[] user = new byte[in.getInt()];
+    in.get(user);
+    return new Caller(new String(user, UTF_8), loginRevision);
+  }
+
+  /**
+   * Returns a command that runs without a permission check, for an automatic compaction or alarm.
+   *
+   * <p>The command stays unchanged while Auth is off, so that older releases can read it. If Auth
+   * is enabled before such a command is applied, the command is rejected and must be proposed
+   * again.
+   *
+   * @param auth the proposing node's current auth state
+   */
+  public static byte[] asSystem(AuthState auth, byte[] command) {
+    checkUnprefixed(command);
+    return auth.isEnabled()
+        ? ByteBuffer.allocate(1 + command.length).put(AS_SYSTEM).put(command).array()
+        : command;
+  }
+
+  private static void checkUnprefixed(byte[] command) {
+    Checks.argument(
+        command[0] != AS_USER && command[0] != AS_SYSTEM, "a command can have only one caller");
   }
 
   private static byte[] encode(byte kind, MessageLite request) {

@@ -20,6 +20,12 @@ import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.PutResponse;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
+import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.auth.AuthChange;
+import dev.trimaran.raft.kv.auth.AuthCodec;
+import dev.trimaran.raft.kv.auth.AuthState;
+import dev.trimaran.raft.kv.auth.AuthTransitions;
+import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.lease.LeaseTable;
 import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.kv.model.KvError;
@@ -28,10 +34,14 @@ import dev.trimaran.raft.kv.txn.Outcome;
 import dev.trimaran.raft.kv.txn.Writes;
 import dev.trimaran.raft.kv.watch.WatchHub;
 import dev.trimaran.raft.node.StateMachine;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The key-value state machine. A single thread applies commands to it in log order. */
 public final class KvMachine implements StateMachine {
@@ -42,6 +52,7 @@ public final class KvMachine implements StateMachine {
   private final MvccStore store;
   private final LeaseTable leases;
   private final MembersAndAlarms membersAndAlarms = new MembersAndAlarms();
+  private final PublishedAuth auth;
   private final Writes writes;
   private final WatchHub watches;
   private final Captures captures;
@@ -51,18 +62,19 @@ public final class KvMachine implements StateMachine {
   private boolean revisionRaised;
 
   public KvMachine(KvLimits limits) {
-    this(limits, new MvccStore(), new LeaseTable());
+    this(limits, new MvccStore(), new LeaseTable(), AuthState.UNUSED);
   }
 
-  /** Creates a state machine that takes over the keys and leases loaded from a backup. */
-  public KvMachine(KvLimits limits, MvccStore store, LeaseTable leases) {
+  /** Creates a state machine that takes over the keys, leases and users loaded from a backup. */
+  public KvMachine(KvLimits limits, MvccStore store, LeaseTable leases, AuthState authState) {
     this.limits = limits;
     this.store = store;
     this.leases = leases;
+    this.auth = new PublishedAuth(authState);
     this.writes = new Writes(store, leases);
     this.watches = new WatchHub(store);
-    this.captures = new Captures(store, leases);
-    this.reader = new KvReader(store, leases, membersAndAlarms, captures, limits);
+    this.captures = new Captures(store, leases, auth);
+    this.reader = new KvReader(store, leases, membersAndAlarms, auth, captures, limits);
     watches.onRestored();
   }
 
@@ -85,28 +97,47 @@ public final class KvMachine implements StateMachine {
 
   @Override
   public KvResult apply(long index, long term, byte[] command) {
-    byte kind = command[0];
+    ByteBuffer in = ByteBuffer.wrap(command);
+    byte kind = in.get();
+    Access access;
+    if (kind == KvCommand.AS_USER) {
+      access = reader.access(KvCommand.readCaller(in));
+      kind = in.get();
+    } else if (kind == KvCommand.AS_SYSTEM) {
+      access = Access.UNRESTRICTED;
+      kind = in.get();
+    } else {
+      access = reader.access(Caller.ANONYMOUS);
+    }
     try {
-      return applyKind(kind, term, command);
+      return applyKind(kind, term, in, access);
     } catch (IOException e) {
       throw new InvariantViolation("command " + index + " of kind " + kind + " is corrupt: " + e);
     }
   }
 
-  private KvResult applyKind(byte kind, long term, byte[] command) throws IOException {
-    CodedInputStream in = CodedInputStream.newInstance(command, 1, command.length - 1);
+  /**
+   * Applies a command. Each command that a client can cause checks {@code access} first, so that an
+   * unauthorized client learns nothing from other errors.
+   */
+  private KvResult applyKind(byte kind, long term, ByteBuffer body, Access access)
+      throws IOException {
+    var in = CodedInputStream.newInstance(body.array(), body.position(), body.remaining());
     return switch (kind) {
-      case KvCommand.PUT -> put(PutRequest.parseFrom(in));
-      case KvCommand.DELETE_RANGE ->
-          result(kind, writes.deleteRange(DeleteRangeRequest.parseFrom(in)));
-      case KvCommand.TXN -> txn(TxnRequest.parseFrom(in));
-      case KvCommand.COMPACT -> compact(CompactionRequest.parseFrom(in).getRevision());
-      case KvCommand.RAISE_REVISION -> raiseRevision(ByteBuffer.wrap(command).getLong(1));
-      case KvCommand.LEASE_GRANT -> grant(LeaseGrantRequest.parseFrom(in));
-      case KvCommand.LEASE_REVOKE -> revoke(kind, LeaseRevokeRequest.parseFrom(in).getID());
-      case KvCommand.LEASE_EXPIRE -> expire(term, ByteBuffer.wrap(command, 1, 16));
+      case KvCommand.PUT -> put(PutRequest.parseFrom(in), access);
+      case KvCommand.DELETE_RANGE -> deleteRange(DeleteRangeRequest.parseFrom(in), access);
+      case KvCommand.TXN -> txn(TxnRequest.parseFrom(in), access);
+      case KvCommand.COMPACT -> compact(CompactionRequest.parseFrom(in).getRevision(), access);
+      case KvCommand.RAISE_REVISION -> raiseRevision(body.getLong());
+      case KvCommand.LEASE_GRANT -> grant(LeaseGrantRequest.parseFrom(in), access);
+      case KvCommand.LEASE_REVOKE -> revoke(kind, LeaseRevokeRequest.parseFrom(in).getID(), access);
+      case KvCommand.LEASE_EXPIRE -> expire(term, body);
       case KvCommand.LEASE_CHECKPOINT -> checkpoint(LeaseCheckpointRequest.parseFrom(in));
-      case KvCommand.ALARM -> alarm(AlarmRequest.parseFrom(in));
+      case KvCommand.ALARM -> alarm(AlarmRequest.parseFrom(in), access);
+      case KvCommand.AUTH_CHANGE -> {
+        var bytes = new ByteArrayInputStream(body.array(), body.position(), body.remaining());
+        yield changeAuth(AuthCodec.readChange(new DataInputStream(bytes)), access);
+      }
       case KvCommand.PUBLISH_MEMBER -> {
         membersAndAlarms.publish(Member.parseFrom(in));
         yield ok(kind, AlarmResponse.getDefaultInstance());
@@ -119,15 +150,31 @@ public final class KvMachine implements StateMachine {
     };
   }
 
-  // ---- writes that are subject to the quota
+  // ---- keys
 
-  private KvResult put(PutRequest request) {
+  private KvResult put(PutRequest request, Access access) {
+    KvError denied = access.checkPut(request);
+    if (denied != null) {
+      return rejected(KvCommand.PUT, denied);
+    }
     return reader.hasNoSpaceAlarm()
         ? rejected(KvCommand.PUT, KvError.NO_SPACE)
         : checkQuota(KvCommand.PUT, writes.put(request));
   }
 
-  private KvResult txn(TxnRequest request) {
+  private KvResult deleteRange(DeleteRangeRequest request, Access access) {
+    KvError denied = access.checkDeleteRange(request);
+    if (denied != null) {
+      return rejected(KvCommand.DELETE_RANGE, denied);
+    }
+    return result(KvCommand.DELETE_RANGE, writes.deleteRange(request));
+  }
+
+  private KvResult txn(TxnRequest request, Access access) {
+    KvError denied = access.checkTxn(request);
+    if (denied != null) {
+      return rejected(KvCommand.TXN, denied);
+    }
     return reader.hasNoSpaceAlarm() && Writes.containsPut(request)
         ? rejected(KvCommand.TXN, KvError.NO_SPACE)
         : checkQuota(KvCommand.TXN, writes.txn(request));
@@ -144,7 +191,11 @@ public final class KvMachine implements StateMachine {
         : result(kind, outcome);
   }
 
-  private KvResult compact(long revision) {
+  private KvResult compact(long revision, Access access) {
+    KvError denied = access.checkRoot();
+    if (denied != null) {
+      return rejected(KvCommand.COMPACT, denied);
+    }
     KvError error = reader.compactError(revision, store.writerRevision());
     if (error != null) {
       return rejected(KvCommand.COMPACT, error);
@@ -154,6 +205,10 @@ public final class KvMachine implements StateMachine {
   }
 
   private KvResult raiseRevision(long amount) {
+    // The lost changes may include auth changes, so their auth revisions will be used again. A
+    // token
+    // from the lost history could then pass as the login of a different user of the same name.
+    publishAuth(auth.get().withoutTokenKey());
     store.raiseRevision(amount);
     revisionRaised = true;
     return ok(KvCommand.RAISE_REVISION, CompactionResponse.getDefaultInstance());
@@ -161,8 +216,12 @@ public final class KvMachine implements StateMachine {
 
   // ---- leases
 
-  private KvResult grant(LeaseGrantRequest request) {
+  private KvResult grant(LeaseGrantRequest request, Access access) {
     byte kind = KvCommand.LEASE_GRANT;
+    KvError denied = access.checkUser();
+    if (denied != null) {
+      return rejected(kind, denied);
+    }
     if (reader.hasNoSpaceAlarm()) {
       return rejected(kind, KvError.NO_SPACE);
     }
@@ -172,7 +231,7 @@ public final class KvMachine implements StateMachine {
     if (leases.size() >= limits.maxLeases()) {
       return rejected(kind, KvError.TOO_MANY_REQUESTS);
     }
-    captures.changeLeases(
+    captures.changeUnversioned(
         () -> leases.set(new LeaseTable.Lease(request.getID(), request.getTTL(), 0)));
     store.counters().add(Counter.LEASES_GRANTED, 1);
     var response = LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(request.getTTL());
@@ -185,15 +244,19 @@ public final class KvMachine implements StateMachine {
     boolean stale = proposedIn != term;
     return stale
         ? ok(KvCommand.LEASE_EXPIRE, LeaseRevokeResponse.getDefaultInstance())
-        : revoke(KvCommand.LEASE_EXPIRE, id);
+        : revoke(KvCommand.LEASE_EXPIRE, id, Access.UNRESTRICTED);
   }
 
-  private KvResult revoke(byte kind, long id) {
+  private KvResult revoke(byte kind, long id, Access access) {
+    KvError denied = access.checkLeaseWrite(id);
+    if (denied != null) {
+      return rejected(kind, denied);
+    }
     if (!leases.contains(id)) {
       return rejected(kind, KvError.LEASE_NOT_FOUND);
     }
     List<byte[]> keys = leases.keys(id);
-    captures.changeLeases(() -> {
+    captures.changeUnversioned(() -> {
       leases.remove(id);
       writes.deleteKeys(keys);
     });
@@ -212,10 +275,33 @@ public final class KvMachine implements StateMachine {
     return ok(KvCommand.LEASE_CHECKPOINT, LeaseCheckpointResponse.getDefaultInstance());
   }
 
-  private KvResult alarm(AlarmRequest request) {
+  private KvResult alarm(AlarmRequest request, Access access) {
+    KvError denied = access.checkAlarm(request);
+    if (denied != null) {
+      return rejected(KvCommand.ALARM, denied);
+    }
     AlarmResponse.Builder response = AlarmResponse.newBuilder();
     membersAndAlarms.alarm(request).forEach(response::addAlarms);
     return ok(KvCommand.ALARM, response.build());
+  }
+
+  // ---- users and roles, which can be changed even while an alarm is raised
+
+  private KvResult changeAuth(AuthChange change, Access access) {
+    KvError denied = access.checkChange(change);
+    if (denied != null) {
+      return rejected(KvCommand.AUTH_CHANGE, denied);
+    }
+    AuthTransitions.Result next = AuthTransitions.apply(auth.get(), change);
+    publishAuth(next.state());
+    return new KvResult(KvCommand.AUTH_CHANGE, store.writerRevision(), null, next.error());
+  }
+
+  private void publishAuth(AuthState next) {
+    if (!next.equals(auth.get())) {
+      captures.changeUnversioned(() -> auth.set(next));
+      auth.notifyListeners();
+    }
   }
 
   // ---- results
@@ -246,7 +332,7 @@ public final class KvMachine implements StateMachine {
     return new KvResult(kind, revision, response(kind, body), null);
   }
 
-  private static MessageLite response(byte kind, byte[] body) {
+  private static @Nullable MessageLite response(byte kind, byte[] body) {
     try {
       return switch (kind) {
         case KvCommand.PUT -> PutResponse.parseFrom(body);
@@ -257,6 +343,7 @@ public final class KvMachine implements StateMachine {
         case KvCommand.LEASE_REVOKE, KvCommand.LEASE_EXPIRE -> LeaseRevokeResponse.parseFrom(body);
         case KvCommand.LEASE_CHECKPOINT -> LeaseCheckpointResponse.parseFrom(body);
         case KvCommand.ALARM, KvCommand.PUBLISH_MEMBER -> AlarmResponse.parseFrom(body);
+        case KvCommand.AUTH_CHANGE -> null;
         default -> throw new InvariantViolation("cannot decode a result of unknown kind " + kind);
       };
     } catch (IOException e) {
@@ -292,12 +379,15 @@ public final class KvMachine implements StateMachine {
 
   @Override
   public Snapshot snapshot() {
-    return new KvSnapshot(store, leases, membersAndAlarms);
+    return new KvSnapshot(store, leases, membersAndAlarms, auth.get());
   }
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
-    store.runExclusively(() -> KvSnapshot.restore(snapshot, store, leases, membersAndAlarms));
+    DataInputStream in = new DataInputStream(new BufferedInputStream(snapshot, 1 << 16));
+    // The auth state comes first, so that no watch receives new keys under its old permissions.
+    publishAuth(KvSnapshot.readAuth(in));
+    store.runExclusively(() -> KvSnapshot.restore(in, store, leases, membersAndAlarms));
     watches.onRestored();
   }
 }

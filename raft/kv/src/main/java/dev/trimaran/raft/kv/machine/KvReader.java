@@ -5,6 +5,9 @@ import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.auth.AuthState;
+import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.lease.LeaseTable;
 import dev.trimaran.raft.kv.model.KvCounters;
 import dev.trimaran.raft.kv.model.KvError;
@@ -14,6 +17,9 @@ import dev.trimaran.raft.kv.txn.Ranges;
 import dev.trimaran.raft.kv.txn.Writes;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +38,7 @@ public final class KvReader {
   private final MvccStore store;
   private final LeaseTable leases;
   private final MembersAndAlarms membersAndAlarms;
+  private final PublishedAuth auth;
   private final Captures captures;
   private final KvLimits limits;
 
@@ -39,8 +46,10 @@ public final class KvReader {
       MvccStore store,
       LeaseTable leases,
       MembersAndAlarms membersAndAlarms,
+      PublishedAuth auth,
       Captures captures,
       KvLimits limits) {
+    this.auth = auth;
     this.captures = captures;
     this.store = store;
     this.leases = leases;
@@ -82,7 +91,10 @@ public final class KvReader {
     return store.isCompacted();
   }
 
-  /** Reads a range. The response in the result is a {@code RangeResponse}. */
+  /**
+   * Reads a range without a permission check. The response in the result is a {@code
+   * RangeResponse}.
+   */
   public KvResult range(RangeRequest request) {
     return store.read(now -> {
       KvError error = Ranges.revisionError(store, request, now);
@@ -92,7 +104,10 @@ public final class KvReader {
     });
   }
 
-  /** Executes a read-only transaction. The response in the result is a {@code TxnResponse}. */
+  /**
+   * Executes a read-only transaction without a permission check. The response in the result is a
+   * {@code TxnResponse}.
+   */
   public KvResult readTxn(TxnRequest request) {
     return store.read(now -> {
       var outcome = Writes.readTxn(store, request, now);
@@ -178,11 +193,63 @@ public final class KvReader {
   }
 
   /**
-   * Captures all keys, their history and the leases at one moment. This method visits every
-   * version, while commands continue to be applied.
+   * Captures all keys, their history, the leases and the users at one moment. This method visits
+   * every version, while commands continue to be applied.
    */
   public StoreCapture capture() {
     return captures.take();
+  }
+
+  // ---- users and permissions
+
+  /** Returns the current users and roles. They are never older than the keys read before. */
+  public AuthState auth() {
+    return auth.get();
+  }
+
+  /** Returns the caller's current permissions. Everything is permitted while Auth is off. */
+  public Access access(Caller caller) {
+    return Access.of(auth.get(), caller, leases);
+  }
+
+  /**
+   * Adds a listener for changes of the auth state, including those that a snapshot brings. The
+   * listener runs on the thread that applies commands, before any later write becomes visible to
+   * reads or watches. It must not block or throw.
+   */
+  public void onAuthChange(Consumer<AuthState> listener) {
+    auth.addListener(listener);
+  }
+
+  /** Reads a range if the caller may read it. */
+  public KvResult range(Caller caller, RangeRequest request) {
+    return readAs(
+        caller,
+        access -> access.checkRead(request.getKey(), request.getRangeEnd()),
+        () -> range(request));
+  }
+
+  /** Executes a read-only transaction if the caller may read all of its ranges. */
+  public KvResult readTxn(Caller caller, TxnRequest request) {
+    return readAs(caller, access -> access.checkTxn(request), () -> readTxn(request));
+  }
+
+  /**
+   * Checks before the read, so that a denied request costs no scan. Checks again if the auth state
+   * changed meanwhile, because the read may then have seen a value written after a revocation.
+   */
+  private KvResult readAs(
+      Caller caller, Function<Access, @Nullable KvError> check, Supplier<KvResult> read) {
+    AuthState before = auth.get();
+    KvError denied = check.apply(Access.of(before, caller, leases));
+    if (denied == null) {
+      KvResult result = read.get();
+      denied = before.equals(auth.get()) ? null : check.apply(access(caller));
+      if (denied == null) {
+        return result;
+      }
+    }
+    return new KvResult((byte) 0, store.revision(), null, denied);
   }
 
   // ---- leases, members, alarms

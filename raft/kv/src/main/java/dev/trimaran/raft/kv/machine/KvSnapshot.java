@@ -2,18 +2,18 @@ package dev.trimaran.raft.kv.machine;
 
 import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.Member;
+import dev.trimaran.raft.kv.auth.AuthCodec;
+import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.lease.LeaseTable;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.mvcc.Pins;
 import dev.trimaran.raft.kv.mvcc.Version;
 import dev.trimaran.raft.node.StateMachine;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -21,14 +21,18 @@ import java.util.List;
 
 /**
  * A snapshot of the store at one revision, produced as a stream of chunks. The stream starts with a
- * header (format, revisions, leases, members, alarms). The keys follow, each with its versions from
- * oldest to newest, and an end marker comes last. Changes after the snapshot's revision are left
- * out. While the snapshot is open, it holds a {@link Pins.Pin}, which prevents compaction from
- * freeing the versions that the snapshot needs.
+ * header (format, auth state, revisions, leases, members, alarms). The keys follow, each with its
+ * versions from oldest to newest, and an end marker comes last. Changes after the snapshot's
+ * revision are left out. While the snapshot is open, it holds a {@link Pins.Pin}, which prevents
+ * compaction from freeing the versions that the snapshot needs.
  */
 final class KvSnapshot implements StateMachine.Snapshot {
 
   private static final int FORMAT = 1;
+
+  /** Adds the auth state. Written only once Auth has been used, since 0.2.0 cannot read it. */
+  private static final int FORMAT_WITH_AUTH = 2;
+
   private static final int CHUNK_BYTES = 256 << 10;
   private static final int END = -1;
 
@@ -40,21 +44,29 @@ final class KvSnapshot implements StateMachine.Snapshot {
   private final DataOutputStream out = new DataOutputStream(bytes);
   private boolean ended;
 
-  KvSnapshot(MvccStore store, LeaseTable leases, MembersAndAlarms membersAndAlarms) {
+  KvSnapshot(
+      MvccStore store, LeaseTable leases, MembersAndAlarms membersAndAlarms, AuthState auth) {
     this.revision = store.writerRevision();
     this.compacted = store.compactedRevision();
     this.pin = store.pin(Math.max(compacted, 0));
     this.keys = store.newest();
     try {
+      writeAuth(auth);
       writeHeader(leases, membersAndAlarms);
     } catch (IOException e) {
       throw new UncheckedIOException("writing to an in-memory buffer failed", e);
     }
   }
 
+  private void writeAuth(AuthState auth) throws IOException {
+    out.writeInt(auth.isUsed() ? FORMAT_WITH_AUTH : FORMAT);
+    if (auth.isUsed()) {
+      AuthCodec.writeState(out, auth);
+    }
+  }
+
   private void writeHeader(LeaseTable leases, MembersAndAlarms membersAndAlarms)
       throws IOException {
-    out.writeInt(FORMAT);
     out.writeLong(revision);
     out.writeLong(compacted);
     List<LeaseTable.Lease> all = leases.all();
@@ -128,15 +140,24 @@ final class KvSnapshot implements StateMachine.Snapshot {
 
   // ---- restoring
 
-  static void restore(
-      InputStream from, MvccStore store, LeaseTable leases, MembersAndAlarms membersAndAlarms)
-      throws IOException {
-    DataInputStream in = new DataInputStream(new BufferedInputStream(from, 1 << 16));
+  /** Reads the format and the auth state. {@link #restore} reads the rest of the stream. */
+  static AuthState readAuth(DataInputStream in) throws IOException {
     int format = in.readInt();
-    if (format != FORMAT) {
-      throw new IOException(
-          "the snapshot has format " + format + ", but this release reads only format " + FORMAT);
-    }
+    return switch (format) {
+      case FORMAT -> AuthState.UNUSED;
+      case FORMAT_WITH_AUTH -> AuthCodec.readState(in);
+      default ->
+          throw new IOException(
+              "the snapshot has format "
+                  + format
+                  + ", but this release reads only formats up to "
+                  + FORMAT_WITH_AUTH);
+    };
+  }
+
+  static void restore(
+      DataInputStream in, MvccStore store, LeaseTable leases, MembersAndAlarms membersAndAlarms)
+      throws IOException {
     long revision = in.readLong();
     long compacted = in.readLong();
     store.clear();

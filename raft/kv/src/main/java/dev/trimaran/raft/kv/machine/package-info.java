@@ -2,8 +2,8 @@
  * The replicated state machine of the key-value store.
  *
  * <p>{@code KvMachine} applies each committed log entry to the state, which consists of key
- * versions, leases, members and alarms. It returns a {@code KvResult} for the client that proposed
- * the entry. Other threads read the state through {@code KvReader}.
+ * versions, leases, users, roles, members and alarms. It returns a {@code KvResult} for the client
+ * that proposed the entry. Other threads read the state through {@code KvReader}.
  *
  * <pre>
  *   log entry ──► KvMachine ──updates──► state ◄──reads── KvReader

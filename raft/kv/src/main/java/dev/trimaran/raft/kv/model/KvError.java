@@ -41,18 +41,54 @@ public enum KvError {
   USER_EMPTY(Code.INVALID_ARGUMENT, "etcdserver: user name is empty"),
   USER_NOT_FOUND(Code.FAILED_PRECONDITION, "etcdserver: user name not found"),
   ROLE_EMPTY(Code.INVALID_ARGUMENT, "etcdserver: role name is empty"),
-  ROLE_NOT_FOUND(Code.FAILED_PRECONDITION, "etcdserver: role name not found");
+  ROLE_NOT_FOUND(Code.FAILED_PRECONDITION, "etcdserver: role name not found"),
+  ROOT_ROLE_NOT_EXIST(Code.FAILED_PRECONDITION, "etcdserver: root user does not have root role"),
+  USER_ALREADY_EXISTS(Code.FAILED_PRECONDITION, "etcdserver: user name already exists"),
+  ROLE_ALREADY_EXISTS(Code.FAILED_PRECONDITION, "etcdserver: role name already exists"),
+  AUTH_FAILED(
+      Code.INVALID_ARGUMENT, "etcdserver: authentication failed, invalid user ID or password"),
+  PERMISSION_NOT_GIVEN(Code.INVALID_ARGUMENT, "etcdserver: permission not given"),
+  PERMISSION_DENIED(Code.PERMISSION_DENIED, "etcdserver: permission denied"),
+  ROLE_NOT_GRANTED(Code.FAILED_PRECONDITION, "etcdserver: role is not granted to the user"),
+  PERMISSION_NOT_GRANTED(
+      Code.FAILED_PRECONDITION, "etcdserver: permission is not granted to the role"),
+  INVALID_AUTH_TOKEN(Code.UNAUTHENTICATED, "etcdserver: invalid auth token"),
+  INVALID_AUTH_MANAGEMENT(Code.INVALID_ARGUMENT, "etcdserver: invalid auth management"),
+
+  // etcd does not have the following limits. AuthLimitsTest compares the numbers with AuthLimits.
+  AUTH_NAME_TOO_LONG(
+      Code.INVALID_ARGUMENT,
+      "trimaran: the name of a user or role is limited to 1024 bytes; choose a shorter name"),
+  TOO_MANY_USERS(
+      Code.FAILED_PRECONDITION,
+      "trimaran: the store has the maximum of 10000 users; delete a user first"),
+  TOO_MANY_ROLES(
+      Code.FAILED_PRECONDITION,
+      "trimaran: the store has the maximum of 10000 roles; delete a role first"),
+  TOO_MANY_USER_ROLES(
+      Code.FAILED_PRECONDITION,
+      "trimaran: the user has the maximum of 256 roles; revoke a role first"),
+  TOO_MANY_PERMISSIONS(
+      Code.FAILED_PRECONDITION,
+      "trimaran: the role has the maximum of 10000 permissions; revoke some, or grant a prefix"
+          + " instead of single keys"),
+  PERMISSIONS_TOO_LARGE(
+      Code.FAILED_PRECONDITION,
+      "trimaran: the permissions of all roles are limited to 32 MiB; revoke some, or grant a"
+          + " prefix instead of single keys");
 
   /** The gRPC status codes that the API uses, with their numeric values. */
   public enum Code {
     CANCELLED(1),
     INVALID_ARGUMENT(3),
     NOT_FOUND(5),
+    PERMISSION_DENIED(7),
     RESOURCE_EXHAUSTED(8),
     FAILED_PRECONDITION(9),
     OUT_OF_RANGE(11),
     UNAVAILABLE(14),
-    DATA_LOSS(15);
+    DATA_LOSS(15),
+    UNAUTHENTICATED(16);
 
     private final int number;
 
