@@ -2,7 +2,9 @@ package dev.trimaran.server.config;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +14,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the configuration file, or null
  * @param values the settings given by flags
+ * @param translated the values of the flags that still have to be translated, by flag name
  * @param ignored the names of the flags that were given but have no effect, including the leading
  *     dashes
  */
-record CommandLine(@Nullable String file, Map<Setting, Value> values, List<String> ignored) {
+record CommandLine(
+    @Nullable String file,
+    Map<Setting, Value> values,
+    Map<String, Value> translated,
+    List<String> ignored) {
 
   /** The spellings of "false" that Go programs such as etcd accept. */
   private static final Set<String> FALSE_SPELLINGS =
@@ -30,6 +37,7 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
     private final Dialect dialect;
     private final List<String> arguments;
     private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
+    private final Map<String, Value> translated = new HashMap<>();
     private final List<String> ignored = new ArrayList<>();
     private @Nullable String file;
     private int at;
@@ -48,7 +56,7 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
         }
         flag(argument.substring(argument.startsWith("--") ? 2 : 1));
       }
-      return new CommandLine(file, values, ignored);
+      return new CommandLine(file, values, translated, ignored);
     }
 
     private void flag(String text) {
@@ -78,6 +86,8 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
       switch (kind) {
         case FlagKind.SettingFlag sets ->
             values.put(sets.setting(), new Value(value, new SettingSource.Flag(name)));
+        case FlagKind.Translated _ ->
+            translated.put(name, new Value(value, new SettingSource.Flag(name)));
         case FlagKind.ConfigFileFlag _ -> file = value;
         case FlagKind.Ignored _ -> ignored.add("--" + name);
         case FlagKind.Unsupported unsupported -> reject("--" + name, unsupported, value);
@@ -91,8 +101,9 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
             && unsupported.acceptedValue().equals("false")
             && FALSE_SPELLINGS.contains(value);
     if (!off && !value.equals(unsupported.acceptedValue())) {
+      String given = name.toLowerCase(Locale.ROOT).endsWith("password") ? "(hidden)" : value;
       throw new ConfigException(
-          "%s is not supported (given: '%s'); remove it".formatted(name, value));
+          "%s is not supported (given: '%s'); remove it".formatted(name, given));
     }
   }
 }

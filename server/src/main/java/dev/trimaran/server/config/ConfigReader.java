@@ -106,7 +106,7 @@ public final class ConfigReader {
             new CacheConfigReader(settings, parser).read(dataDir, ring, security.cache()),
             new EventsConfigReader(settings, parser).read(security.events()),
             log(),
-            new InspectionConfigReader(settings, parser).read(),
+            new InspectionConfigReader(settings, parser).read(security.clients()),
             security);
     new BindRules(settings, parser, config).check();
     if (!cluster.join().isEmpty()) {

@@ -80,15 +80,49 @@ public record Dialect(
     addSettingFlag(flags, "listen-metrics-urls", Setting.METRICS_LISTEN);
     addSettingFlag(flags, "log-level", Setting.LOG_LEVEL);
     addSettingFlag(flags, "log-format", Setting.LOG_FORMAT);
+    addSecurityFlags(flags);
+    EtcdOptions.addTo(flags);
     EtcdFlags.addTo(flags);
     Map<Setting, String> defaults = new EnumMap<>(Setting.class);
     defaults.put(Setting.CLUSTER_TOKEN, "etcd-cluster");
+    // In etcd, only the scheme of a URL turns TLS on, and its default URLs use http.
+    defaults.put(Setting.CLIENT_LISTEN, "http://" + Setting.CLIENT_LISTEN.defaultValue());
+    defaults.put(Setting.PEER_LISTEN, "http://" + Setting.PEER_LISTEN.defaultValue());
+    defaults.put(Setting.AUTH_CERTIFICATE_USERS, "false");
     defaults.put(Setting.SECURITY_INSECURE_BIND, "true");
     return new Dialect(
         "trimaran etcd",
         "ETCD_",
         Collections.unmodifiableMap(flags),
         Collections.unmodifiableMap(defaults));
+  }
+
+  private static void addSecurityFlags(Map<String, FlagKind> flags) {
+    addSettingFlag(flags, "cert-file", Setting.TLS_CERT);
+    addSettingFlag(flags, "key-file", Setting.TLS_KEY);
+    addSettingFlag(flags, "trusted-ca-file", Setting.TLS_CA);
+    addSettingFlag(flags, "client-crl-file", Setting.TLS_CRL);
+    addSettingFlag(flags, "client-cert-file", Setting.TLS_CLIENT_CERT);
+    addSettingFlag(flags, "client-key-file", Setting.TLS_CLIENT_KEY);
+    addSettingFlag(flags, "auto-tls", Setting.TLS_AUTO);
+    addSettingFlag(flags, "self-signed-cert-validity", Setting.TLS_SELF_SIGNED_YEARS);
+    addSettingFlag(flags, "cipher-suites", Setting.TLS_CIPHER_SUITES);
+    addSettingFlag(flags, "tls-min-version", Setting.TLS_MIN_VERSION);
+    addSettingFlag(flags, "tls-max-version", Setting.TLS_MAX_VERSION);
+    addSettingFlag(flags, "peer-cert-file", Setting.PEER_TLS_CERT);
+    addSettingFlag(flags, "peer-key-file", Setting.PEER_TLS_KEY);
+    addSettingFlag(flags, "peer-trusted-ca-file", Setting.PEER_TLS_CA);
+    addSettingFlag(flags, "peer-crl-file", Setting.PEER_TLS_CRL);
+    addSettingFlag(flags, "peer-client-cert-file", Setting.PEER_TLS_CLIENT_CERT);
+    addSettingFlag(flags, "peer-client-key-file", Setting.PEER_TLS_CLIENT_KEY);
+    addSettingFlag(flags, "peer-auto-tls", Setting.PEER_TLS_AUTO);
+    addSettingFlag(flags, "auth-token-ttl", Setting.AUTH_TOKEN_TTL);
+    addSettingFlag(flags, "bcrypt-cost", Setting.AUTH_BCRYPT_COST);
+    // The remaining flags are specific to Trimaran.
+    addSettingFlag(flags, "tls-mode", Setting.TLS_MODE);
+    addSettingFlag(flags, "peer-tls-mode", Setting.PEER_TLS_MODE);
+    addSettingFlag(flags, "auth-root-password-file", Setting.AUTH_ROOT_PASSWORD_FILE);
+    addSettingFlag(flags, "etcd-version", Setting.CLIENT_ETCD_VERSION);
   }
 
   private static void addSettingFlag(Map<String, FlagKind> flags, String name, Setting setting) {

@@ -11,23 +11,23 @@ final class EtcdFlags {
    */
   private static final String SWITCHES_WITHOUT_EFFECT =
       """
-      debug enable-distributed-tracing enable-grpc-gateway enable-log-rotation enable-pprof enable-v2
-      experimental-compact-hash-check-enabled experimental-enable-distributed-tracing
+      debug enable-distributed-tracing enable-grpc-gateway enable-log-rotation enable-pprof
+      enable-v2 experimental-compact-hash-check-enabled experimental-enable-distributed-tracing
       experimental-enable-lease-checkpoint experimental-enable-lease-checkpoint-persist
       experimental-initial-corrupt-check experimental-memory-mlock
-      experimental-stop-grpc-service-on-defrag experimental-txn-mode-write-with-shared-buffer
-      initial-election-tick-advance memory-mlock pre-vote socket-reuse-address socket-reuse-port
+      experimental-peer-skip-client-san-verification experimental-stop-grpc-service-on-defrag
+      experimental-txn-mode-write-with-shared-buffer initial-election-tick-advance memory-mlock
+      peer-skip-client-san-verification pre-vote socket-reuse-address socket-reuse-port
       strict-reconfig-check unsafe-no-fsync
       """;
 
   private static final String VALUES_WITHOUT_EFFECT =
       """
-      auth-token-ttl backend-batch-interval backend-batch-limit backend-bbolt-freelist-type
-      bcrypt-cost bootstrap-defrag-threshold-megabytes compact-hash-check-time
-      compaction-batch-limit compaction-sleep-interval corrupt-check-time cors
-      discovery-dial-timeout discovery-fallback discovery-keepalive-time
-      discovery-keepalive-timeout discovery-request-timeout distributed-tracing-address
-      distributed-tracing-instance-id distributed-tracing-sampling-rate
+      backend-batch-interval backend-batch-limit backend-bbolt-freelist-type
+      bootstrap-defrag-threshold-megabytes compact-hash-check-time compaction-batch-limit
+      compaction-sleep-interval corrupt-check-time cors discovery-dial-timeout discovery-fallback
+      discovery-keepalive-time discovery-keepalive-timeout discovery-request-timeout
+      distributed-tracing-address distributed-tracing-instance-id distributed-tracing-sampling-rate
       distributed-tracing-service-name downgrade-check-time experimental-backend-bbolt-freelist-type
       experimental-bootstrap-defrag-threshold-megabytes experimental-compact-hash-check-time
       experimental-compaction-batch-limit experimental-compaction-sleep-interval
@@ -40,8 +40,8 @@ final class EtcdFlags {
       log-output log-outputs log-package-levels log-rotation-config-json logger max-learners
       max-snapshots max-wals metrics proxy-dial-timeout proxy-failure-wait proxy-read-timeout
       proxy-refresh-interval proxy-write-timeout raft-read-timeout raft-write-timeout
-      self-signed-cert-validity snapshot-catchup-entries tls-max-version tls-min-version
-      v2-deprecation wal-dir warning-apply-duration warning-unary-request-duration
+      snapshot-catchup-entries v2-deprecation wal-dir warning-apply-duration
+      warning-unary-request-duration
       """;
 
   /**
@@ -50,19 +50,14 @@ final class EtcdFlags {
    */
   private static final String UNSUPPORTED_SWITCHES =
       """
-      auto-tls client-cert-auth discovery-insecure-skip-tls-verify
-      experimental-peer-skip-client-san-verification peer-auto-tls
-      peer-client-cert-auth peer-skip-client-san-verification
+      discovery-insecure-skip-tls-verify
       """;
 
   private static final String UNSUPPORTED_VALUES =
       """
-      cert-file cipher-suites client-cert-allowed-hostname client-cert-file client-crl-file
-      client-key-file config-file discovery discovery-cacert discovery-cert discovery-endpoints
-      discovery-key discovery-password discovery-proxy discovery-srv discovery-srv-name
-      discovery-token discovery-user experimental-enable-v2v3 key-file listen-client-http-urls
-      peer-cert-allowed-cn peer-cert-allowed-hostname peer-cert-file peer-client-cert-file
-      peer-client-key-file peer-crl-file peer-key-file peer-trusted-ca-file trusted-ca-file
+      config-file discovery discovery-cacert discovery-cert discovery-endpoints discovery-key
+      discovery-password discovery-proxy discovery-srv discovery-srv-name discovery-token
+      discovery-user experimental-enable-v2v3
       """;
 
   private EtcdFlags() {}
@@ -72,7 +67,6 @@ final class EtcdFlags {
     add(flags, VALUES_WITHOUT_EFFECT, new FlagKind.Ignored(false));
     add(flags, UNSUPPORTED_SWITCHES, new FlagKind.Unsupported(true, "false"));
     add(flags, UNSUPPORTED_VALUES, new FlagKind.Unsupported(false, ""));
-    flags.put("auth-token", new FlagKind.Unsupported(false, "simple"));
     flags.put("discovery-insecure-transport", new FlagKind.Unsupported(true, "true"));
     flags.put("proxy", new FlagKind.Unsupported(false, "off"));
   }

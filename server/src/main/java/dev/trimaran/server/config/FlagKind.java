@@ -6,6 +6,13 @@ sealed interface FlagKind {
   /** A flag that sets the value of a setting. */
   record SettingFlag(Setting setting) implements FlagKind {}
 
+  /**
+   * A flag of etcd that {@link EtcdOptions} translates into settings.
+   *
+   * @param topic a setting under whose heading the help lists the flag
+   */
+  record Translated(Setting topic, boolean isSwitch, String description) implements FlagKind {}
+
   /** The flag that names the configuration file. */
   record ConfigFileFlag() implements FlagKind {}
 
@@ -14,7 +21,7 @@ sealed interface FlagKind {
 
   /**
    * A flag for an unsupported feature. The flag is accepted only with the one value that describes
-   * Trimaran's behavior, such as {@code --auto-tls=false}.
+   * Trimaran's behavior, such as {@code --proxy=off}.
    *
    * @param acceptedValue the only value that is accepted
    */
@@ -23,6 +30,7 @@ sealed interface FlagKind {
   default boolean takesNoValue() {
     return switch (this) {
       case SettingFlag sets -> sets.setting().isSwitch();
+      case Translated translated -> translated.isSwitch();
       case ConfigFileFlag _ -> false;
       case Ignored ignored -> ignored.isSwitch();
       case Unsupported unsupported -> unsupported.isSwitch();

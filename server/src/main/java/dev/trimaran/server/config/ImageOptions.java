@@ -113,6 +113,10 @@ final class ImageOptions {
     settings.put(setting, new Value(text, new SettingSource.Default()));
   }
 
+  void set(Setting setting, Value value) {
+    settings.put(setting, value);
+  }
+
   /**
    * Throws an exception if any of the named options is set. Used for unsupported options that would
    * be unsafe to ignore. The error message omits the value, which may be a secret.

@@ -25,6 +25,7 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
       Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_(TCP|UDP).*)=.*|.*_PORT=(tcp|udp)://.*");
 
   private static final String NO_AUTHENTICATION = "ALLOW_NONE_AUTHENTICATION";
+  private static final String ROOT_PASSWORD = "ETCD_ROOT_PASSWORD";
 
   private enum Product {
     ETCD("ETCD_", NO_AUTHENTICATION, "--[a-z-]+-urls"),
@@ -133,29 +134,28 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
 
   /**
    * Reads the settings of a container that replaces etcd. By default, the server listens only on
-   * loopback. If {@code ALLOW_NONE_AUTHENTICATION} is enabled, it listens on every interface, as
-   * Bitnami's etcd image does.
+   * loopback. If {@code ALLOW_NONE_AUTHENTICATION} is enabled or a root password is set, it listens
+   * on every interface, as Bitnami's etcd image does.
    */
   private static ImageSettings etcd(List<String> flags, Map<String, String> environment) {
     var options = new ImageOptions();
-    for (String name :
-        List.of("ETCD_ROOT_PASSWORD", "ETCD_ROOT_PASSWORD_FILE", NO_AUTHENTICATION)) {
-      String text = environment.get(name);
+    for (String name : List.of(ROOT_PASSWORD, ROOT_PASSWORD + "_FILE", NO_AUTHENTICATION)) {
+      String text = environment.remove(name);
       if (text != null) {
         options.put(name, new Value(text, new SettingSource.Environment(name)));
       }
     }
-    options.reject(
-        "the key-value store has no authentication",
-        "ETCD_ROOT_PASSWORD",
-        "ETCD_ROOT_PASSWORD_FILE");
-    boolean bitnami = options.isOn(false, NO_AUTHENTICATION);
+    options.copy(Setting.AUTH_ROOT_PASSWORD, ROOT_PASSWORD);
+    options.copy(Setting.AUTH_ROOT_PASSWORD_FILE, ROOT_PASSWORD + "_FILE");
+    boolean bitnami =
+        options.isOn(false, NO_AUTHENTICATION)
+            || options.take(ROOT_PASSWORD, ROOT_PASSWORD + "_FILE").isPresent();
     options.set(Setting.DATA_DIR, bitnami ? "/bitnami/etcd/data" : "/data");
     if (bitnami) {
-      options.set(Setting.CLIENT_LISTEN, "0.0.0.0:2379");
+      options.set(Setting.CLIENT_LISTEN, "http://0.0.0.0:2379");
       options.set(Setting.CLIENT_ADVERTISE, "127.0.0.1:2379");
       if (environment.containsKey("ETCD_INITIAL_CLUSTER")) {
-        options.set(Setting.PEER_LISTEN, "0.0.0.0:2380");
+        options.set(Setting.PEER_LISTEN, "http://0.0.0.0:2380");
       }
     }
     var given = ResolvedSettings.of(Dialect.ETCD, flags, environment);

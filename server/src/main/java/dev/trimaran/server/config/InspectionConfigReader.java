@@ -19,7 +19,7 @@ final class InspectionConfigReader {
     this.parser = parser;
   }
 
-  ServerConfig.Inspection read() {
+  ServerConfig.Inspection read(Optional<TlsConfig> tls) {
     long traceBytes = parser.bytes(Setting.TRACE_BYTES);
     if (traceBytes != 0 && (traceBytes < MIN_TRACE_BYTES || traceBytes > MAX_TRACE_BYTES)) {
       throw new ConfigException(
@@ -27,7 +27,7 @@ final class InspectionConfigReader {
               .formatted(
                   settings.sourceName(Setting.TRACE_BYTES), settings.text(Setting.TRACE_BYTES)));
     }
-    Optional<ServerConfig.Dashboard> dashboard = dashboard();
+    Optional<ServerConfig.Dashboard> dashboard = dashboard(tls);
     boolean chaos = isOn(Setting.CHAOS);
     if (chaos && dashboard.isEmpty()) {
       throw new ConfigException(
@@ -48,7 +48,7 @@ final class InspectionConfigReader {
     return parser.oneOf(setting, Set.of("true", "false")).equals("true");
   }
 
-  private Optional<ServerConfig.Dashboard> dashboard() {
+  private Optional<ServerConfig.Dashboard> dashboard(Optional<TlsConfig> tls) {
     if (settings.text(Setting.DASHBOARD_LISTEN).isEmpty()) {
       return Optional.empty();
     }
@@ -61,13 +61,16 @@ final class InspectionConfigReader {
           "the dashboard's password is empty; put it in the first line of the file named by "
               + settings.sourceName(Setting.DASHBOARD_PASSWORD_FILE));
     }
-    if (password.isEmpty() && !listen.isLoopback()) {
+    boolean requiresCertificate =
+        tls.filter(each -> each.isEnforcedOn(listen) && each.authenticates()).isPresent();
+    if (password.isEmpty() && !requiresCertificate && !listen.isLoopback()) {
       throw new ConfigException(
-          "%s is %s, which other machines can reach; listen on 127.0.0.1, or set %s"
+          "%s is %s, which other machines can reach; listen on 127.0.0.1, or set %s,%s"
               .formatted(
                   settings.sourceName(Setting.DASHBOARD_LISTEN),
                   listen,
-                  settings.sourceName(Setting.DASHBOARD_PASSWORD_FILE)));
+                  settings.sourceName(Setting.DASHBOARD_PASSWORD_FILE),
+                  " or require client certificates with --tls-ca"));
     }
     return Optional.of(
         new ServerConfig.Dashboard(listen, nodes(), password.map(ServerConfig.Secret::new)));

@@ -1,10 +1,22 @@
 package dev.trimaran.server.config;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
 
 /**
  * Translates KurrentDB's environment variables and flags into Trimaran settings. The older names
@@ -14,6 +26,8 @@ final class KurrentImage {
 
   static final String PREFIX = "KURRENTDB_";
   static final String OLD_PREFIX = "EVENTSTORE_";
+
+  private static final Pattern CERTIFICATE_FILE = Pattern.compile(".*\\.(crt|cert|cer|pem)");
 
   private final ImageOptions options = new ImageOptions();
 
@@ -40,7 +54,84 @@ final class KurrentImage {
     options.set(Setting.DATA_DIR, directory + "/trimaran");
     image.configureSecurity();
     image.configureAddresses(environment.getOrDefault("HOSTNAME", "127.0.0.1"));
+    // A cluster that an earlier release started with TRIMARAN_INSECURE_BIND has clear-text peers.
+    // It
+    // stays that way until the operator begins the switch, or a rolling upgrade would split it.
+    boolean hasClearPeers =
+        "true".equalsIgnoreCase(environment.get("TRIMARAN_INSECURE_BIND"))
+            && !environment.containsKey("TRIMARAN_PEER_TLS_MODE");
+    if (!hasClearPeers
+        && !options.isOn(false, "INSECURE")
+        && !options.text("1", "CLUSTER_SIZE").equals("1")) {
+      image.configurePeerTls(environment);
+    }
     return options;
+  }
+
+  /**
+   * Secures the traffic between nodes as KurrentDB does: with the node's certificate, the trusted
+   * root, and a common name that is reserved for nodes. The same root often signs the certificates
+   * of users, so the name defaults to the common name of this node's own certificate.
+   */
+  private void configurePeerTls(Map<String, String> environment) {
+    if (environment.containsKey("TRIMARAN_PEER_TLS_CERT")) {
+      return;
+    }
+    options.copy(Setting.PEER_TLS_CERT, "CERTIFICATE_FILE");
+    options.copy(Setting.PEER_TLS_KEY, "CERTIFICATE_PRIVATE_KEY_FILE");
+    if (!environment.containsKey("TRIMARAN_PEER_TLS_CA")) {
+      Value roots =
+          options
+              .take("TRUSTED_ROOT_CERTIFICATES_PATH")
+              .orElseThrow(() ->
+                  new ConfigException(
+                      "the nodes of a secure cluster must verify each other; set"
+                          + " KURRENTDB_TRUSTED_ROOT_CERTIFICATES_PATH to the directory with the"
+                          + " certificate of their CA"));
+      options.set(Setting.PEER_TLS_CA, new Value(onlyCertificateIn(roots), roots.origin()));
+    }
+    if (!environment.containsKey("TRIMARAN_PEER_TLS_NAMES")) {
+      Value name =
+          options.take("CERTIFICATE_RESERVED_NODE_COMMON_NAME").orElseGet(this::ownCommonName);
+      options.set(Setting.PEER_TLS_NAMES, new Value("CN:" + name.text(), name.origin()));
+    }
+  }
+
+  private static String onlyCertificateIn(Value directory) {
+    try (Stream<Path> files = Files.list(Path.of(directory.text()))) {
+      List<String> certificates =
+          files.map(Path::toString).filter(CERTIFICATE_FILE.asMatchPredicate()).toList();
+      if (certificates.size() == 1) {
+        return certificates.getFirst();
+      }
+      throw new ConfigException(
+          ("%s is %s, which contains %s certificate files instead of one; set TRIMARAN_PEER_TLS_CA"
+                  + " to the file with the CAs that sign the certificates of nodes")
+              .formatted(directory.sourceName(), directory.text(), certificates.size()));
+    } catch (IOException e) {
+      throw new ConfigException(
+          "%s is %s, which is not a readable directory"
+              .formatted(directory.sourceName(), directory.text()));
+    }
+  }
+
+  private Value ownCommonName() {
+    Value file = options.take("CERTIFICATE_FILE").orElseThrow();
+    String reason = "the certificate has no common name";
+    try (InputStream in = Files.newInputStream(Path.of(file.text()))) {
+      var own = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+      for (Rdn part : new LdapName(own.getSubjectX500Principal().getName()).getRdns()) {
+        if (part.getType().equals("CN")) {
+          return new Value(part.getValue().toString(), file.origin());
+        }
+      }
+    } catch (IOException | CertificateException | InvalidNameException e) {
+      reason = e.toString();
+    }
+    throw new ConfigException(
+        ("%s is %s, from which the common name of nodes cannot be read: %s; correct the file, or"
+                + " set TRIMARAN_PEER_TLS_NAMES")
+            .formatted(file.sourceName(), file.text(), reason));
   }
 
   private void configureSecurity() {

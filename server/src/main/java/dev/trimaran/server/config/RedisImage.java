@@ -1,8 +1,10 @@
 package dev.trimaran.server.config;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Translates the configuration of a Redis container into Trimaran settings. This covers the flags
@@ -19,7 +21,7 @@ final class RedisImage {
    */
   static final String TYPICAL_FLAGS =
       "--(append|save|max(memory|clients)|requirepass|protected-mode|port|bind|dir|databases"
-          + "|loglevel|timeout|notify-keyspace|replicaof|slaveof|masterauth|cluster-enabled)";
+          + "|loglevel|timeout|notify-keyspace|replicaof|slaveof|masterauth|tls-port|cluster-enabled)";
 
   private static final Pattern WORD = Pattern.compile("([\"'])(.*?)\\1|\\S+");
 
@@ -97,11 +99,14 @@ final class RedisImage {
     String port = options.text("6379", "port", "PORT_NUMBER");
     if (options.isOn(false, "TLS_ENABLED")) {
       port = options.text("6379", "TLS_PORT_NUMBER");
-      require(Setting.CACHE_TLS_CERT, "TLS_CERT_FILE");
-      require(Setting.CACHE_TLS_KEY, "TLS_KEY_FILE");
-      if (options.isOn(true, "TLS_AUTH_CLIENTS")) {
-        require(Setting.CACHE_TLS_CA, "TLS_CA_FILE");
+      configureTls();
+    } else if (!options.text("0", "tls-port").equals("0")) {
+      if (!port.equals("0")) {
+        throw new ConfigException(
+            "the cache cannot serve clear text on one port and TLS on another; add --port 0");
       }
+      port = options.text("0", "tls-port");
+      configureTls();
     }
     boolean remote = options.isOn(true, "ALLOW_REMOTE_CONNECTIONS");
     String host = options.text(remote ? "0.0.0.0" : "127.0.0.1", "bind");
@@ -119,11 +124,41 @@ final class RedisImage {
     }
   }
 
-  private void require(Setting setting, String name) {
-    if (options.take(name).isEmpty()) {
-      throw new ConfigException("REDIS_TLS_ENABLED needs " + PREFIX + name);
+  private void configureTls() {
+    if (options.text("yes", "TLS_AUTH_CLIENTS").equalsIgnoreCase("optional")) {
+      // Only the general settings can make a client certificate optional.
+      require(Setting.TLS_CERT, "TLS_CERT_FILE");
+      require(Setting.TLS_KEY, "TLS_KEY_FILE");
+      require(Setting.TLS_CA, "TLS_CA_FILE", "tls-ca-cert-file");
+      options.copy(Setting.TLS_CLIENT_AUTH, "TLS_AUTH_CLIENTS");
+    } else {
+      require(Setting.CACHE_TLS_CERT, "TLS_CERT_FILE");
+      require(Setting.CACHE_TLS_KEY, "TLS_KEY_FILE");
+      if (options.isOn(true, "TLS_AUTH_CLIENTS")) {
+        require(Setting.CACHE_TLS_CA, "TLS_CA_FILE", "tls-ca-cert-file");
+      } else {
+        options.take("tls-ca-cert-file"); // Redis uses it for replication, which has its own CA.
+      }
     }
-    options.copy(setting, name);
+    options
+        .take("tls-protocols")
+        .ifPresent(protocols -> {
+          List<String> versions = Stream.of(protocols.text().split("\\s+")).sorted().toList();
+          options.set(Setting.TLS_MIN_VERSION, new Value(versions.getFirst(), protocols.origin()));
+          options.set(Setting.TLS_MAX_VERSION, new Value(versions.getLast(), protocols.origin()));
+        });
+  }
+
+  /** Copies an option that TLS needs. Its first name is the variable, and its last the flag. */
+  private void require(Setting setting, String... names) {
+    if (options.take(names).isEmpty()) {
+      throw new ConfigException(
+          options.isOn(false, "TLS_ENABLED")
+              ? "REDIS_TLS_ENABLED needs " + PREFIX + names[0]
+              : "--tls-port needs --"
+                  + names[names.length - 1].toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+    options.copy(setting, names);
   }
 
   private void configureStorage() {

@@ -3,6 +3,7 @@ package dev.trimaran.server.config;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,8 +64,13 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
     }
     List<String> warnings = new ArrayList<>();
     List<String> ignored = new ArrayList<>(line.ignored());
-    values.putAll(variables(dialect, environment, warnings, ignored));
+    Map<String, Value> translated = new HashMap<>();
+    values.putAll(variables(dialect, environment, translated, warnings, ignored));
     values.putAll(line.values());
+    translated.putAll(line.translated());
+    if (dialect == Dialect.ETCD) {
+      new EtcdOptions(translated, values, warnings).apply();
+    }
     if (!ignored.isEmpty()) {
       warnings.add("these options are accepted but have no effect: " + String.join(", ", ignored));
     }
@@ -79,12 +85,13 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
   private static Map<Setting, Value> variables(
       Dialect dialect,
       Map<String, String> environment,
+      Map<String, Value> translated,
       List<String> warnings,
       List<String> ignored) {
-    Map<String, FlagKind> known = new TreeMap<>();
-    dialect
-        .flags()
-        .forEach((flag, kind) -> known.put(Setting.variable(dialect.variablePrefix(), flag), kind));
+    Map<String, String> known = new TreeMap<>();
+    for (String flag : dialect.flags().keySet()) {
+      known.put(Setting.variable(dialect.variablePrefix(), flag), flag);
+    }
     Map<Setting, Value> values = new EnumMap<>(Setting.class);
     environment.forEach((variable, text) -> {
       if (!variable.startsWith(dialect.variablePrefix())
@@ -96,16 +103,18 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
         // empty variables.
         return;
       }
-      FlagKind kind = known.get(variable);
-      if (kind == null) {
+      String flag = known.get(variable);
+      if (flag == null) {
         warnings.add(
             "ignoring unknown environment variable %s; did you mean %s?"
                 .formatted(variable, NearestWord.find(variable, known.keySet())));
         return;
       }
-      switch (kind) {
+      switch (Objects.requireNonNull(dialect.flags().get(flag))) {
         case FlagKind.SettingFlag sets ->
             values.put(sets.setting(), new Value(text, new SettingSource.Environment(variable)));
+        case FlagKind.Translated _ ->
+            translated.put(flag, new Value(text, new SettingSource.Environment(variable)));
         case FlagKind.ConfigFileFlag _ -> {}
         case FlagKind.Ignored _ -> ignored.add(variable);
         case FlagKind.Unsupported unsupported -> CommandLine.reject(variable, unsupported, text);
@@ -135,8 +144,7 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
     SettingSource origin = value(setting).origin();
     return switch (origin) {
       case SettingSource.Default _ -> "--" + dialect.flagOf(setting);
-      case SettingSource.Flag flag -> "--" + flag.name();
-      case SettingSource.Environment variable -> variable.variable();
+      case SettingSource.Flag _, SettingSource.Environment _ -> value(setting).sourceName();
       case SettingSource.File file -> setting.key() + " in " + file.path();
     };
   }

@@ -45,9 +45,13 @@ public record SecurityConfig(
    * @param tokenTtl the time after which an unused token expires
    * @param bcryptCost the cost with which new passwords are hashed
    * @param rootPassword the password with which to create the root user and enable authentication
+   * @param certificateUsers whether the common name of a client certificate identifies a user
    */
   public record Auth(
-      Duration tokenTtl, int bcryptCost, Optional<ServerConfig.Secret> rootPassword) {}
+      Duration tokenTtl,
+      int bcryptCost,
+      Optional<ServerConfig.Secret> rootPassword,
+      boolean certificateUsers) {}
 
   /**
    * Returns the URL under which etcd's member list shows a peer address. The member list stores no

@@ -69,6 +69,12 @@ final class SecurityConfigReader {
     Optional<TlsConfig> events =
         ownSet(Setting.EVENTS_TLS_CERT, Setting.EVENTS_TLS_KEY, Optional.empty())
             .or(() -> inherited(clients, Setting.EVENTS_LISTEN));
+    if (clients.isPresent() && !isAnyAddressEncrypted()) {
+      warnings.add(
+          name(parser.isOn(Setting.TLS_AUTO) ? Setting.TLS_AUTO : Setting.TLS_CERT)
+              + " has no effect, because every listen address uses http:// or has a certificate of"
+              + " its own; write https:// to enable TLS on an address");
+    }
     return new SecurityConfig(
         clients,
         cache,
@@ -78,6 +84,25 @@ final class SecurityConfigReader {
         (int) parser.number(Setting.TLS_SELF_SIGNED_YEARS, 1, MAX_SELF_SIGNED_YEARS),
         auth(),
         warnings);
+  }
+
+  /** Returns whether a port that this node opens uses the {@code tls.*} settings. */
+  private boolean isAnyAddressEncrypted() {
+    String roles = settings.text(Setting.ROLES).toLowerCase(Locale.ROOT);
+    List<Setting> ports =
+        new ArrayList<>(List.of(Setting.METRICS_LISTEN, Setting.DASHBOARD_LISTEN));
+    if (roles.contains("kv") || settings.isGiven(Setting.CLIENT_LISTEN)) {
+      ports.add(Setting.CLIENT_LISTEN);
+    }
+    if (roles.contains("cache") && !settings.isGiven(Setting.CACHE_TLS_CERT)) {
+      ports.add(Setting.CACHE_LISTEN);
+    }
+    if (roles.contains("events") && !settings.isGiven(Setting.EVENTS_TLS_CERT)) {
+      ports.add(Setting.EVENTS_LISTEN);
+    }
+    return ports.stream()
+        .flatMap(setting -> parser.addresses(setting).stream())
+        .anyMatch(address -> address.scheme() != Scheme.HTTP);
   }
 
   private Optional<TlsConfig> clients() {
@@ -339,7 +364,8 @@ final class SecurityConfigReader {
     return new SecurityConfig.Auth(
         parser.seconds(Setting.AUTH_TOKEN_TTL, MAX_TOKEN_TTL_SECONDS),
         (int) parser.number(Setting.AUTH_BCRYPT_COST, MIN_BCRYPT_COST, MAX_BCRYPT_COST),
-        rootPassword());
+        rootPassword(),
+        parser.isOn(Setting.AUTH_CERTIFICATE_USERS));
   }
 
   private Optional<ServerConfig.Secret> rootPassword() {

@@ -23,6 +23,7 @@ public enum Setting {
   CLIENT_ETCD_VERSION("client.etcd-version", "etcd-version", ""),
   AUTH_ROOT_PASSWORD("auth.root-password", "auth-root-password", ""),
   AUTH_ROOT_PASSWORD_FILE("auth.root-password-file", "auth-root-password-file", ""),
+  AUTH_CERTIFICATE_USERS("auth.certificate-users", "auth-certificate-users", "true"),
   AUTH_TOKEN_TTL("auth.token-ttl", "auth-token-ttl", "300"),
   AUTH_BCRYPT_COST("auth.bcrypt-cost", "bcrypt-cost", "10"),
   PEER_LISTEN("peer.listen", "listen-peer", "127.0.0.1:2380"),
@@ -170,6 +171,7 @@ public enum Setting {
   boolean isSwitch() {
     return this == SECURITY_INSECURE_BIND
         || this == CHAOS
+        || this == AUTH_CERTIFICATE_USERS
         || this == TLS_AUTO
         || this == PEER_TLS_AUTO
         || this == CLUSTER_FORCE_NEW

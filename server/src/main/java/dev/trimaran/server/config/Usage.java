@@ -31,7 +31,8 @@ public final class Usage {
       """
       Runs one node of the key-value store in the foreground, with etcd's flags and
       defaults. Other flags of etcd 3.4 to 3.6 are ignored with a warning if they only
-      tune etcd, and are rejected if they enable an unsupported feature such as TLS.
+      tune etcd, and are rejected if they enable an unsupported feature such as
+      discovery.
 
       Example:
         trimaran etcd --data-dir data --listen-client-urls http://127.0.0.1:2379
@@ -55,6 +56,10 @@ public final class Usage {
                 sections
                     .computeIfAbsent(heading(setting), _ -> new StringBuilder())
                     .append(entry(flag, describe(dialect, setting)));
+            case FlagKind.Translated translated ->
+                sections
+                    .computeIfAbsent(heading(translated.topic()), _ -> new StringBuilder())
+                    .append(entry(flag, translated.description()));
             case FlagKind.ConfigFileFlag _ ->
                 general.append(
                     entry(
@@ -84,7 +89,9 @@ public final class Usage {
           entry(
               "health-check",
               "Sends an HTTP request to the given URL instead of starting a node. Exits with code 0"
-                  + " if the request succeeds, and with code 1 otherwise."));
+                  + " if the request succeeds, and with code 1 otherwise. For an https URL, add"
+                  + " --tls-ca FILE or --tls-skip-verify, and --tls-cert FILE and --tls-key FILE if"
+                  + " the node requires a client certificate."));
     }
     StringBuilder text = new StringBuilder();
     text.append("Usage: ").append(dialect.command()).append(" [--flag value]...\n\n");
@@ -98,10 +105,13 @@ public final class Usage {
   }
 
   private static String heading(Setting setting) {
+    if (setting.key().startsWith("peer.tls-")) {
+      return "TLS between nodes";
+    }
     return switch (setting.key().substring(0, setting.key().indexOf('.'))) {
       case "server", "member", "security" -> "Node";
       case "peer", "cluster", "raft" -> "Cluster membership and Raft";
-      case "tls" -> "TLS for clients";
+      case "tls" -> "TLS";
       case "client", "store", "auth" -> "Key-value store";
       case "cache" -> setting.compareTo(Setting.CACHE_VNODES) < 0 ? "Cache" : "Cache cluster";
       case "events" -> "Event store";

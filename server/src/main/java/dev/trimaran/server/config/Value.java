@@ -6,4 +6,14 @@ package dev.trimaran.server.config;
  * @param text the value as it was given
  * @param origin the source with the highest precedence that provided a value
  */
-public record Value(String text, SettingSource origin) {}
+public record Value(String text, SettingSource origin) {
+
+  /** Returns the flag or variable that provided the value, for use in messages. */
+  String sourceName() {
+    return switch (origin) {
+      case SettingSource.Flag flag -> "--" + flag.name();
+      case SettingSource.Environment variable -> variable.variable();
+      case SettingSource.File _, SettingSource.Default _ -> origin.toString();
+    };
+  }
+}

@@ -192,14 +192,15 @@ class ConfigTest {
 
   @Test
   void etcdsUnservedFlagsAreRefusedByName() {
-    assertThatThrownBy(() -> readEtcd("--cert-file", "x"))
-        .hasMessage("--cert-file is not supported (given: 'x'); remove it");
-    assertThatThrownBy(() -> readEtcd("--auto-tls")).hasMessageContaining("--auto-tls is not");
-    assertThatThrownBy(() -> readEtcd("--listen-client-urls", "https://127.0.0.1:1"))
-        .hasMessageContaining("TLS and Unix sockets are not supported");
+    assertThatThrownBy(() -> readEtcd("--discovery-srv", "x"))
+        .hasMessage("--discovery-srv is not supported (given: 'x'); remove it");
+    assertThatThrownBy(() -> readEtcd("--discovery-password", "x"))
+        .hasMessage("--discovery-password is not supported (given: '(hidden)'); remove it");
+    assertThatThrownBy(() -> readEtcd("--listen-client-urls", "unix://etcd:1"))
+        .hasMessageContaining("Unix sockets are not supported");
     assertThatThrownBy(
-            () -> ResolvedSettings.of(Dialect.ETCD, List.of(), Map.of("ETCD_CERT_FILE", "x")))
-        .hasMessageContaining("ETCD_CERT_FILE is not supported");
+            () -> ResolvedSettings.of(Dialect.ETCD, List.of(), Map.of("ETCD_DISCOVERY_SRV", "x")))
+        .hasMessageContaining("ETCD_DISCOVERY_SRV is not supported");
     assertThatThrownBy(() -> readEtcd("--listen-client", "x"))
         .hasMessageContaining("did you mean --listen-client-urls?");
     assertThatThrownBy(() ->
@@ -322,6 +323,7 @@ class ConfigTest {
     assertThat(read(tls).events().authentication()).isTrue();
     assertThatThrownBy(() -> read(tls[0], tls[1], tls[2], "--events-authentication=off"))
         .hasMessageContaining("without a password");
-    assertThat(read("--events-listen=0.0.0.0:2113", "--insecure-bind").events().tls()).isEmpty();
+    assertThat(read("--events-listen=0.0.0.0:2113", "--insecure-bind").security().events())
+        .isEmpty();
   }
 }

@@ -260,9 +260,8 @@ class EtcdFlagsTest {
         List.of(
             "--proxy=on",
             "--discovery=http://127.0.0.1:1",
-            "--auth-token=jwt",
             "--experimental-enable-v2v3=/v2",
-            "--experimental-peer-skip-client-san-verification")) {
+            "--discovery-insecure-skip-tls-verify")) {
       assertThatThrownBy(() -> resolve(flag))
           .hasMessageContaining(flag.split("=")[0] + " is not supported");
     }

@@ -43,9 +43,12 @@ class ImageSettingsTest {
           ''|TRIMARAN_ROLES=events;REDIS_PASSWORD=p|DATA_DIR|/data
           /usr/local/bin/etcd --name a|''|NAME|a
           ''|ETCD_DATA_DIR=/etcd-data|DATA_DIR|/etcd-data
-          ''|ETCD_NAME=a|CLIENT_LISTEN|127.0.0.1:2379
-          ''|ALLOW_NONE_AUTHENTICATION=yes|CLIENT_LISTEN|0.0.0.0:2379
-          ''|ALLOW_NONE_AUTHENTICATION=no|CLIENT_LISTEN|127.0.0.1:2379
+          ''|ETCD_NAME=a|CLIENT_LISTEN|http://127.0.0.1:2379
+          ''|ALLOW_NONE_AUTHENTICATION=yes|CLIENT_LISTEN|http://0.0.0.0:2379
+          ''|ALLOW_NONE_AUTHENTICATION=no|CLIENT_LISTEN|http://127.0.0.1:2379
+          ''|ETCD_ROOT_PASSWORD=p|CLIENT_LISTEN|http://0.0.0.0:2379
+          ''|ETCD_ROOT_PASSWORD=p|AUTH_ROOT_PASSWORD|p
+          --tls-port 1 --port 0 --tls-cert-file c --tls-key-file k --tls-ca-cert-file a|''|CACHE_TLS_CA|a
           ''|REDIS_PASSWORD=p;REDIS_PORT_NUMBER=7000|CACHE_LISTEN|0.0.0.0:7000
           ''|REDIS_PASSWORD=p|SECURITY_INSECURE_BIND|false
           ''|ALLOW_EMPTY_PASSWORD=yes|CACHE_APPEND_ONLY|true
@@ -82,7 +85,9 @@ class ImageSettingsTest {
           """
           sh|''|command must be etcd
           ''|ETCD_NAME=a;REDIS_PASSWORD=hush|variables for [ETCD, REDIS]
-          ''|ETCD_ROOT_PASSWORD=hush|has no authentication
+          ''|ETCD_ROOT_PASSWORD=hush;ETCD_ROOT_PASSWORD_FILE=f|set only one of them
+          --tls-port 1|REDIS_PASSWORD=hush|add --port 0
+          --tls-port 1 --port 0|REDIS_PASSWORD=hush|--tls-port needs --tls-cert-file
           redis-server|''|no password is required
           ''|ALLOW_EMPTY_PASSWORD=no|no password is required
           ''|ALLOW_EMPTY_PASSWORD=perhaps|expected yes or no
@@ -133,7 +138,8 @@ class ImageSettingsTest {
             "KURRENTDB_DEFAULT_ADMIN_PASSWORD=hush;KURRENTDB_MEM_DB=true");
     ServerConfig config = ConfigReader.read(image.settings());
     assertThat(config.roles()).containsExactly(Role.EVENTS);
-    assertThat(config.events().tls()).contains(new ServerConfig.Tls(Path.of("c"), Path.of("k")));
+    assertThat(config.security().events().orElseThrow().identity())
+        .contains(new ServerConfig.Tls(Path.of("c"), Path.of("k")));
     assertThat(config.events().authentication()).isTrue();
     assertThat(image.settings().text(Setting.EVENTS_ADMIN_PASSWORD)).isEqualTo("hush");
     assertThat(image.settings().describe()).doesNotContain("hush");
