@@ -12,6 +12,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAKey;
 import java.util.ArrayList;
@@ -136,6 +137,57 @@ public final class PemFile {
       throw new IOException(
           "cannot use %s as trusted certificates: %s".formatted(file, e.getMessage()), e);
     }
+  }
+
+  /**
+   * Reads the certificate revocation lists in a PEM or DER file, which must contain at least one.
+   */
+  public static List<X509CRL> revocationLists(Path file) throws IOException {
+    byte[] content = bytes(file);
+    List<X509CRL> lists = new ArrayList<>();
+    try {
+      CertificateFactory factory = CertificateFactory.getInstance("X.509");
+      if (isDer(content)) {
+        for (InputStream in = new ByteArrayInputStream(content); in.available() > 0; ) {
+          lists.add((X509CRL) factory.generateCRL(in));
+        }
+        return lists;
+      }
+      for (Block block : blocks(file)) {
+        if (block.label().equals("X509 CRL")) {
+          lists.add((X509CRL) factory.generateCRL(new ByteArrayInputStream(block.decoded())));
+        }
+      }
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      throw new IOException(
+          "%s is damaged or is not a CRL (%s); copy the whole file again"
+              .formatted(file, e.getMessage()),
+          e);
+    }
+    if (lists.isEmpty()) {
+      throw new IOException(
+          file + " has no CRL in PEM or DER format: the line -----BEGIN X509 CRL----- is missing");
+    }
+    return lists;
+  }
+
+  /** Returns the content of a certificate, key or CRL file without parsing it. */
+  public static byte[] bytes(Path file) throws IOException {
+    try (InputStream in = TextInput.stream(file)) {
+      byte[] content = in.readNBytes(TextInput.MAX_BYTES + 1);
+      if (content.length > TextInput.MAX_BYTES) {
+        throw new IOException(
+            file
+                + " is larger than "
+                + (TextInput.MAX_BYTES >> 20)
+                + " MiB; is it the right file?");
+      }
+      return content;
+    }
+  }
+
+  private static boolean isDer(byte[] content) {
+    return content.length > 0 && content[0] == DER_SEQUENCE_TAG;
   }
 
   private static List<Block> blocks(Path file) throws IOException {
