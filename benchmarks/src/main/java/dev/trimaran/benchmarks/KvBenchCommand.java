@@ -98,6 +98,11 @@ final class KvBenchCommand implements Callable<Integer> {
   String target = "leader";
 
   @Option(
+      names = "--tls",
+      description = "Use mutual TLS between clients and nodes, and between the nodes.")
+  boolean tls;
+
+  @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
       defaultValue = "table",
@@ -113,7 +118,7 @@ final class KvBenchCommand implements Callable<Integer> {
           default ->
               throw new IllegalArgumentException("--target must be leader or all, not " + target);
         };
-    var plan = new KvPlan(rounds, seconds, warmUp, clients, nodes, keys, value, targetNodes);
+    var plan = new KvPlan(rounds, seconds, warmUp, clients, nodes, keys, value, targetNodes, tls);
     List<KvProgram> found = rivals.rivals();
     PrintWriter err = spec.commandLine().getErr();
     PrintWriter out = spec.commandLine().getOut();
@@ -151,7 +156,7 @@ final class KvBenchCommand implements Callable<Integer> {
             + plan.valueBytes()
             + "-byte values, "
             + plan.keys()
-            + " keys,",
+            + (plan.tls() ? " keys, mutual TLS," : " keys,"),
         "requests to "
             + (plan.target() == KvPlan.Target.LEADER ? "the leader" : "all endpoints")
             + ", "

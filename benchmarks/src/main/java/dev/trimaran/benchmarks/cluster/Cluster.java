@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.cluster;
 
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.benchmarks.cluster.KvProgram.Member;
 import dev.trimaran.benchmarks.process.ServerProcess;
 import dev.trimaran.benchmarks.process.TempDirectory;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A running key-value cluster on free loopback ports. */
 public final class Cluster implements AutoCloseable {
@@ -20,19 +22,27 @@ public final class Cluster implements AutoCloseable {
   private final KvProgram program;
   private final TempDirectory scratch;
   private final List<Member> members;
+  private final @Nullable ClusterTls tls;
   private final List<ServerProcess> processes = new ArrayList<>();
 
-  private Cluster(KvProgram program, TempDirectory scratch, List<Member> members) {
+  private Cluster(
+      KvProgram program, TempDirectory scratch, List<Member> members, @Nullable ClusterTls tls) {
+    this.tls = tls;
     this.program = program;
     this.scratch = scratch;
     this.members = members;
   }
 
   /** Starts the nodes and waits until each one responds and knows the leader. */
-  public static Cluster start(KvProgram program, int nodes)
+  public static Cluster start(KvProgram program, int nodes, boolean useTls)
       throws IOException, InterruptedException {
     TempDirectory scratch = TempDirectory.create("trimaran-bench-" + program.name() + "-");
-    Cluster cluster = new Cluster(program, scratch, members(nodes));
+    Cluster cluster =
+        new Cluster(
+            program,
+            scratch,
+            members(nodes, useTls ? "https" : "http"),
+            useTls ? ClusterTls.create(scratch.directory()) : null);
     try {
       for (int i = 0; i < nodes; i++) {
         cluster.processes.add(cluster.launch(i));
@@ -48,25 +58,28 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  private static List<Member> members(int nodes) throws IOException {
+  private static List<Member> members(int nodes, String scheme) throws IOException {
     List<Integer> ports = FreePorts.pick(2 * nodes);
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
-      members.add(new Member("n" + (i + 1), ports.get(2 * i), ports.get(2 * i + 1)));
+      members.add(new Member("n" + (i + 1), scheme, ports.get(2 * i), ports.get(2 * i + 1)));
     }
     return members;
   }
 
   private ServerProcess launch(int node) throws IOException {
     Member self = members.get(node);
-    return ServerProcess.start(
-        program.commandLine(self, members, scratch.directory().resolve(self.name())),
-        scratch.directory().resolve(self.name() + ".log"));
+    List<String> line =
+        program.commandLine(self, members, scratch.directory().resolve(self.name()));
+    if (tls != null) {
+      line.addAll(tls.flags());
+    }
+    return ServerProcess.start(line, scratch.directory().resolve(self.name() + ".log"));
   }
 
   private void awaitServing(int node) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-    try (StatusClient status = new StatusClient(endpoint(node))) {
+    try (StatusClient status = new StatusClient(endpoint(node), clientTls())) {
       while (status.leader() == 0) {
         if (!processes.get(node).isAlive() || System.nanoTime() > deadline) {
           throw new IOException(program.name() + " did not start" + output(node));
@@ -87,6 +100,11 @@ public final class Cluster implements AutoCloseable {
     return members.get(node).endpoint();
   }
 
+  /** Returns the TLS configuration for clients, or null if the cluster uses clear text. */
+  public @Nullable Tls clientTls() {
+    return tls == null ? null : tls.client();
+  }
+
   public List<String> endpoints() {
     return members.stream().map(Member::endpoint).toList();
   }
@@ -94,7 +112,7 @@ public final class Cluster implements AutoCloseable {
   /** Returns the index of the leader. */
   public int leader() throws IOException {
     for (int i = 0; i < members.size(); i++) {
-      try (StatusClient status = new StatusClient(endpoint(i))) {
+      try (StatusClient status = new StatusClient(endpoint(i), clientTls())) {
         if (status.isLeader()) {
           return i;
         }
@@ -131,7 +149,7 @@ public final class Cluster implements AutoCloseable {
     processes.get(node).stop();
     long from = System.nanoTime();
     processes.set(node, launch(node));
-    try (StatusClient status = new StatusClient(endpoint(node))) {
+    try (StatusClient status = new StatusClient(endpoint(node), clientTls())) {
       while (!status.servesReads()) {
         if (!processes.get(node).isAlive() || System.nanoTime() - from > START_TIMEOUT.toNanos()) {
           throw new IOException(program.name() + " did not restart" + output(node));

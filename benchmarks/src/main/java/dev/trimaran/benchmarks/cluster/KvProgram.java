@@ -80,18 +80,18 @@ public record KvProgram(String name, String version, List<String> command) {
   }
 
   /** One node's name and addresses. */
-  record Member(String name, int clientPort, int peerPort) {
+  record Member(String name, String scheme, int clientPort, int peerPort) {
 
     String endpoint() {
       return "127.0.0.1:" + clientPort;
     }
 
     String clientUrl() {
-      return "http://127.0.0.1:" + clientPort;
+      return scheme + "://127.0.0.1:" + clientPort;
     }
 
     String peerUrl() {
-      return "http://127.0.0.1:" + peerPort;
+      return scheme + "://127.0.0.1:" + peerPort;
     }
   }
 }

@@ -1,15 +1,20 @@
 package dev.trimaran.benchmarks.cluster;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.StatusRequest;
 import dev.trimaran.raft.client.etcd.StatusResponse;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Queries the status of one node. */
 final class StatusClient implements AutoCloseable {
@@ -18,8 +23,15 @@ final class StatusClient implements AutoCloseable {
 
   private final ManagedChannel channel;
 
-  StatusClient(String endpoint) {
-    channel = NettyChannelBuilder.forTarget(endpoint).usePlaintext().directExecutor().build();
+  StatusClient(String endpoint, @Nullable Tls tls) {
+    ChannelCredentials credentials =
+        tls == null
+            ? InsecureChannelCredentials.create()
+            : TlsChannelCredentials.newBuilder()
+                .keyManager(tls.keyManager())
+                .trustManager(tls.trustManager())
+                .build();
+    channel = NettyChannelBuilder.forTarget(endpoint, credentials).directExecutor().build();
   }
 
   /** Returns the leader's ID, or 0 if the node does not respond or knows no leader. */

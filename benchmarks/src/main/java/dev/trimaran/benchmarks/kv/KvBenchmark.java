@@ -55,7 +55,7 @@ public final class KvBenchmark {
   private void runTurn(LoadGenerator generator, KvProgram program, int round)
       throws IOException, InterruptedException {
     progress.accept("round " + round + ": starting " + program.name());
-    try (Cluster cluster = Cluster.start(program, plan.nodes())) {
+    try (Cluster cluster = Cluster.start(program, plan.nodes(), plan.tls())) {
       try {
         Workload fill = Puts.inOrder(keys, plan.valueBytes());
         LoadResult filled =
@@ -113,7 +113,7 @@ public final class KvBenchmark {
           case LEADER -> List.of(cluster.endpoint(cluster.leader()));
           case ALL -> cluster.endpoints();
         };
-    return new LoadShape(endpoints, KvPlan.connections(clients), clients);
+    return new LoadShape(endpoints, KvPlan.connections(clients), clients, cluster.clientTls());
   }
 
   /** Measures CPU use during the measurement window. */

@@ -14,6 +14,7 @@ import java.util.List;
  * @param keys the number of distinct keys
  * @param valueBytes the size of each value
  * @param target the nodes that receive the requests
+ * @param tls whether clients and peers use mutual TLS
  */
 public record KvPlan(
     int rounds,
@@ -23,7 +24,8 @@ public record KvPlan(
     int nodes,
     long keys,
     int valueBytes,
-    Target target) {
+    Target target,
+    boolean tls) {
 
   /** The nodes that receive the requests. */
   public enum Target {

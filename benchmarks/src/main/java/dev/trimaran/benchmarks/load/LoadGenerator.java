@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.load;
 
+import dev.trimaran.base.tls.Tls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -13,11 +14,13 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs workloads on a single Netty event loop. The load is closed-loop: each client sends its next
@@ -84,8 +87,9 @@ public final class LoadGenerator implements AutoCloseable {
       var address =
           new InetSocketAddress(
               endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
+      var connection = new Http2Connection(run, workload, clients, endpoint);
       ChannelFuture connected =
-          bootstrap(run, workload, clients, endpoint).connect(address).await();
+          bootstrap(connection, address, shape.tls()).connect(address).await();
       if (!connected.isSuccess()) {
         throw new IllegalStateException("cannot connect to " + endpoint, connected.cause());
       }
@@ -93,7 +97,7 @@ public final class LoadGenerator implements AutoCloseable {
   }
 
   private Bootstrap bootstrap(
-      LoadRun run, Workload workload, Http2Connection.Clients clients, String endpoint) {
+      Http2Connection connection, InetSocketAddress address, @Nullable Tls tls) {
     return new Bootstrap()
         .group(group)
         .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
@@ -102,7 +106,14 @@ public final class LoadGenerator implements AutoCloseable {
             new ChannelInitializer<SocketChannel>() {
               @Override
               protected void initChannel(SocketChannel channel) {
-                channel.pipeline().addLast(new Http2Connection(run, workload, clients, endpoint));
+                if (tls != null) {
+                  channel
+                      .pipeline()
+                      .addLast(
+                          new SslHandler(
+                              tls.clientEngine(address.getHostString(), address.getPort(), "h2")));
+                }
+                channel.pipeline().addLast(connection);
               }
             });
   }

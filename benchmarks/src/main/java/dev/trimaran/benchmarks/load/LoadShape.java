@@ -1,6 +1,8 @@
 package dev.trimaran.benchmarks.load;
 
+import dev.trimaran.base.tls.Tls;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The distribution of clients over connections and endpoints.
@@ -10,8 +12,9 @@ import java.util.List;
  * @param connections the number of TCP connections
  * @param clients the number of calls in flight. They are divided evenly among the connections, and
  *     each connection needs at least one
+ * @param tls the TLS configuration of the connections, or null for clear text
  */
-public record LoadShape(List<String> endpoints, int connections, int clients) {
+public record LoadShape(List<String> endpoints, int connections, int clients, @Nullable Tls tls) {
 
   public LoadShape {
     endpoints = List.copyOf(endpoints);
@@ -23,6 +26,11 @@ public record LoadShape(List<String> endpoints, int connections, int clients) {
               + connections
               + " connections");
     }
+  }
+
+  /** Creates a shape with clear-text connections. */
+  public LoadShape(List<String> endpoints, int connections, int clients) {
+    this(endpoints, connections, clients, null);
   }
 
   /** Returns the number of calls in flight on the given connection. */

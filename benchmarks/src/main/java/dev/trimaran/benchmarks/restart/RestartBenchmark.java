@@ -24,7 +24,7 @@ public final class RestartBenchmark {
   /** Runs the benchmark for one system. */
   public static RestartResult run(KvProgram program, int nodes, long keys, int valueBytes)
       throws IOException, InterruptedException {
-    try (Cluster cluster = Cluster.start(program, nodes);
+    try (Cluster cluster = Cluster.start(program, nodes, false);
         LoadGenerator generator = new LoadGenerator()) {
       int leader = cluster.leader();
       int node = (leader + 1) % nodes;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class KvReportTest {
 
   private static final KvPlan PLAN =
-      new KvPlan(3, 1, 0, List.of(1), 3, 10, 256, KvPlan.Target.LEADER);
+      new KvPlan(3, 1, 0, List.of(1), 3, 10, 256, KvPlan.Target.LEADER, false);
 
   private static KvReport report() {
     List<KvCell> cells = new ArrayList<>();
