@@ -2,6 +2,7 @@ package dev.trimaran.server;
 
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.server.config.Dialect;
+import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.node.CacheServer;
@@ -153,17 +154,19 @@ final class Lifecycle {
         name,
         config.client().advertisedUrls(),
         node.clusterId());
-    LOG.info("enabled capabilities for version 3.4");
+    String version = config.client().etcdVersion().orElse(KvServer.ETCD_VERSION);
+    LOG.info("enabled capabilities for version {}", version.substring(0, version.lastIndexOf('.')));
     LOG.info("ready to serve client requests");
-    config
-        .client()
-        .listen()
-        .forEach(address -> {
-          if (dialect == Dialect.ETCD) {
-            LOG.warn(
-                "serving insecure client requests on {}, this is strongly discouraged!", address);
-          }
-        });
+    if (dialect == Dialect.ETCD) {
+      for (HostPort address : config.client().listen()) {
+        if (config.security().clients().filter(tls -> tls.isEnforcedOn(address)).isPresent()) {
+          LOG.info("serving client requests on {}", address);
+        } else {
+          LOG.warn(
+              "serving insecure client requests on {}, this is strongly discouraged!", address);
+        }
+      }
+    }
     out.printf(
         "ready: %s (member %s of cluster %s) serves clients on %s, peers on %s%n",
         name,

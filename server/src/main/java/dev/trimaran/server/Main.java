@@ -15,8 +15,10 @@ import dev.trimaran.server.logging.Logging;
 import dev.trimaran.server.node.EtcdDirectory;
 import dev.trimaran.server.node.KvServer;
 import dev.trimaran.server.node.StartupProbes;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
@@ -24,6 +26,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * The entry point of {@code trimaran server} and {@code trimaran etcd}, which run one node in this
@@ -155,14 +159,34 @@ public final class Main {
       startLogging(config);
       return recover.get().run(config, out, err) ? 0 : EXIT_FAILURE;
     }
-    // Open the probe endpoints first, even before logging starts, so that /livez responds as early
-    // as possible.
+    return serve(config, dialect, resolution.warnings(), forceNewCluster, out) ? 0 : EXIT_FAILURE;
+  }
+
+  /** Starts the server, and returns whether it is running. */
+  private static boolean serve(
+      ServerConfig config,
+      Dialect dialect,
+      List<String> warnings,
+      boolean forceNewCluster,
+      PrintStream out) {
+    ServerTls tls;
+    try {
+      tls = ServerTls.of(config);
+    } catch (IOException e) {
+      startLogging(config);
+      LoggerFactory.getLogger("trimaran")
+          .error("{} cannot start: {}", config.member().name(), e.getMessage());
+      return false;
+    }
+    // Open the probe endpoints before logging starts, so that /livez responds as early as possible.
     try (var _ = StartupProbes.open(config)) {
       startLogging(config);
-      boolean started =
-          RecoverMode.beforeStart(config, forceNewCluster)
-              && Lifecycle.start(config, dialect, resolution.warnings(), out);
-      return started ? 0 : EXIT_FAILURE;
+      // A node may wait a long time to be added to its cluster, and its certificate may be
+      // corrected in the meantime.
+      tls.startReloading();
+      List<String> all = Stream.concat(warnings.stream(), tls.warnings().stream()).toList();
+      return RecoverMode.beforeStart(config, forceNewCluster)
+          && Lifecycle.start(config, dialect, all, out);
     }
   }
 

@@ -10,6 +10,7 @@ import dev.trimaran.server.node.KvServer;
 import dev.trimaran.server.node.MemberPort;
 import dev.trimaran.server.node.RaftHost;
 import dev.trimaran.server.node.Scrubs;
+import dev.trimaran.server.tls.ServerTls;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ final class RunningRoles implements AutoCloseable {
 
   private void startAll(ServerConfig config) throws IOException {
     List<Consumer<PrometheusRegistry>> metrics = new ArrayList<>();
+    metrics.add(ServerTls.of(config)::register);
     Map<String, Supplier<String>> checks = Map.of();
     // Open the Raft host first. It detects a data directory that belongs to another node, and this
     // must happen before the cache creates files there.

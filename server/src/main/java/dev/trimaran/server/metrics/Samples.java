@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The samples of one scrape. Labels are passed as alternating names and values. */
-final class Samples {
+public final class Samples {
 
   private final String prefix;
   private final Map<String, GaugeSnapshot.Builder> gauges = new HashMap<>();
@@ -25,18 +25,18 @@ final class Samples {
    *
    * @param prefix the prefix of all metric names
    */
-  Samples(String prefix) {
+  public Samples(String prefix) {
     this.prefix = prefix;
   }
 
-  void gauge(String name, String help, double value, String... labels) {
+  public void gauge(String name, String help, double value, String... labels) {
     gauges
         .computeIfAbsent(name, _ -> GaugeSnapshot.builder().name(prefix + name).help(help))
         .dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of(labels)).value(value).build());
   }
 
   /** Adds a counter sample. The exported name gets the suffix {@code _total}. */
-  void counter(String name, String help, double value, String... labels) {
+  public void counter(String name, String help, double value, String... labels) {
     counters
         .computeIfAbsent(name, _ -> CounterSnapshot.builder().name(prefix + name).help(help))
         .dataPoint(
@@ -44,7 +44,7 @@ final class Samples {
   }
 
   /** Adds a histogram of durations, which is exported in seconds. */
-  void histogram(String name, String help, Buckets buckets, String... labels) {
+  public void histogram(String name, String help, Buckets buckets, String... labels) {
     ClassicHistogramBuckets.Builder classic = ClassicHistogramBuckets.builder();
     long[] bounds = buckets.boundsMicros();
     for (int i = 0; i < buckets.counts().length; i++) {
@@ -64,7 +64,7 @@ final class Samples {
   /** The contents of a histogram. The last count is for the durations above all bounds. */
   record Buckets(long[] boundsMicros, long[] counts, long sumNanos) {}
 
-  MetricSnapshots all() {
+  public MetricSnapshots all() {
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     gauges.values().forEach(gauge -> all.metricSnapshot(gauge.build()));
     counters.values().forEach(counter -> all.metricSnapshot(counter.build()));

@@ -2,6 +2,7 @@ package dev.trimaran.server.node;
 
 import dev.trimaran.events.client.archive.PrivateFiles;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,9 +24,10 @@ public final class DataDirectory {
 
   /**
    * The names of files and directories that do not count as data. {@code FileDisk} or the file
-   * system creates them.
+   * system creates them, or the node creates them for its self-signed certificates.
    */
-  private static final Set<String> NON_DATA_FILES = Set.of(".lock", ".trash", "lost+found");
+  private static final Set<String> NON_DATA_FILES =
+      Set.of(".lock", ".trash", "lost+found", ServerTls.DIRECTORY);
 
   private DataDirectory() {}
 
