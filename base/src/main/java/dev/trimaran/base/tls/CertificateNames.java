@@ -71,9 +71,20 @@ public final class CertificateNames {
 
   /** Returns whether the common name or a subject alternative name matches the given name. */
   static boolean has(X509Certificate certificate, String name) {
+    if (name.startsWith("CN:")) {
+      return commonName(certificate).equals(Optional.of(name.substring("CN:".length())));
+    }
+    if (name.startsWith("DNS:")) {
+      return hasAlternativeName(certificate, name.substring("DNS:".length()));
+    }
     return commonName(certificate).equals(Optional.of(name))
         || alternativeNames(certificate, URI_NAME).contains(name)
-        || (!hosts(certificate).isEmpty() && matchesHost(certificate, name));
+        || hasAlternativeName(certificate, name);
+  }
+
+  private static boolean hasAlternativeName(X509Certificate certificate, String host) {
+    return (address(host).isPresent() || !alternativeNames(certificate, DNS_NAME).isEmpty())
+        && matchesHost(certificate, host);
   }
 
   /** Returns a short, quoted form of a name that is safe to log. */

@@ -102,7 +102,7 @@ final class HandshakeFailures {
               Kind.REJECTED,
               "it is signed by an unknown CA, was revoked, or its name is not allowed (alert "
                   + alert
-                  + "); the other side's log names the cause");
+                  + ", in etcd's words \"remote error: tls: bad certificate\"); the other side's log names the cause");
       case "certificate_required" ->
           new TlsProblem(
               Kind.NO_CERTIFICATE,

@@ -4,7 +4,6 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.TlsProblem.Kind;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -13,12 +12,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -57,41 +51,17 @@ public final class Tls {
           "the other side sent clear text, but this side uses TLS; enable TLS on both sides or on"
               + " neither");
 
-  /** The minimum interval between two warnings about the same kind of failed handshake. */
-  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
-
   private static final int ALERT_RECORD = 21;
   private static final int HANDSHAKE_RECORD = 22;
 
-  private final Sources sources;
-  private final TlsMode mode;
-  private final InstantSource clock;
-  private final Optional<String> serverName;
-  private final Optional<Duration> autoReload;
-  private final OwnKeys keys = new OwnKeys(this::generation);
+  private final SharedState state;
   private final SSLContext context;
-  private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
-  private final Map<Kind, Instant> lastWarnings = new ConcurrentHashMap<>();
-  private final AtomicReference<Instant> lastComparison;
-  private final AtomicLong reloads = new AtomicLong();
-  private final AtomicLong failedReloads = new AtomicLong();
-  private final AtomicLong failedHandshakes = new AtomicLong();
-  private final AtomicLong closedConnections = new AtomicLong();
-  private final Object reloadLock = new Object();
-  private volatile Generation current;
-  private volatile Optional<String> reloadFailure = Optional.empty();
+  private final TlsMode mode;
 
-  private Tls(Builder builder) throws IOException {
-    sources = builder.sources();
-    mode = builder.mode;
-    clock = builder.clock;
-    serverName = builder.serverName;
-    autoReload = builder.autoReload;
-    lastComparison = new AtomicReference<>(clock.instant());
-    Protocols protocols = Protocols.of(builder.min, builder.max, builder.cipherSuites);
-    current = Generation.load(sources, keys, verifier(Verifier.Resumption.ALLOWED));
-    protocols.checkSupportedBy(current.context());
-    context = new ReloadingContext(() -> generation().context(), protocols);
+  private Tls(SharedState state, SSLContext context, TlsMode mode) {
+    this.state = state;
+    this.context = context;
+    this.mode = mode;
   }
 
   /** Returns a builder. Without options, it yields a client that trusts the JVM's default CAs. */
@@ -109,24 +79,29 @@ public final class Tls {
     return mode;
   }
 
+  /** Returns a view with another mode, which shares the files, connections and counters. */
+  public Tls withMode(TlsMode newMode) {
+    return new Tls(state, context, newMode);
+  }
+
   /** Returns whether the other side's certificate is verified. */
   public boolean verifies() {
-    return sources.verifies();
+    return state.sources.verifies();
   }
 
   /** Returns the certificate that a listener presents, followed by its issuers. May be empty. */
   public List<X509Certificate> certificates() {
-    return current.server().map(PemFile.Identity::chain).orElse(List.of());
+    return state.current().server().map(PemFile.Identity::chain).orElse(List.of());
   }
 
   /** Returns the certificates in the CA file, or an empty list if there is no CA file. */
   public List<X509Certificate> authorities() {
-    return current.configuredAuthorities();
+    return state.current().configuredAuthorities();
   }
 
   /** Returns when the first of this side's certificates expires, if it has any. */
   public Optional<Instant> expiry() {
-    Generation generation = current;
+    Generation generation = state.current();
     return Stream.concat(generation.server().stream(), generation.client().stream())
         .flatMap(identity -> identity.chain().stream())
         .map(certificate -> certificate.getNotAfter().toInstant())
@@ -143,7 +118,7 @@ public final class Tls {
 
   /** Returns a key manager for a client library that builds its own context, such as gRPC. */
   public X509ExtendedKeyManager keyManager() {
-    return keys;
+    return state.keys;
   }
 
   /**
@@ -151,7 +126,7 @@ public final class Tls {
    * name, and prevents the resumption of sessions.
    */
   public X509ExtendedTrustManager trustManager() {
-    return verifier(Verifier.Resumption.PREVENTED);
+    return state.verifier(Verifier.Resumption.PREVENTED);
   }
 
   /**
@@ -180,7 +155,7 @@ public final class Tls {
    * @param applicationProtocols the ALPN names in order of preference
    */
   public SSLEngine clientEngine(String host, int port, String... applicationProtocols) {
-    SSLEngine engine = context.createSSLEngine(serverName.orElse(host), port);
+    SSLEngine engine = context.createSSLEngine(state.serverName.orElse(host), port);
     engine.setUseClientMode(true);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setApplicationProtocols(applicationProtocols);
@@ -211,10 +186,7 @@ public final class Tls {
     if (chain.isEmpty()) {
       return () -> {};
     }
-    Connection connection = new Connection(chain, dialled ? Side.SERVER : Side.CLIENT, close);
-    connections.add(connection); // First, so that a concurrent reload cannot miss the connection.
-    connection.closeIfUntrusted();
-    return connection;
+    return state.register(chain, dialled ? Side.SERVER : Side.CLIENT, close);
   }
 
   /**
@@ -238,30 +210,7 @@ public final class Tls {
    * sessions, and closes the registered connections whose certificate is now untrusted or expired.
    */
   public Reload reload() {
-    synchronized (reloadLock) {
-      try {
-        if (sources.fingerprint().equals(current.fingerprint())) {
-          reloadFailure = Optional.empty();
-          return new Reload.Unchanged();
-        }
-        Generation next = Generation.load(sources, keys, verifier(Verifier.Resumption.ALLOWED));
-        next.checkCanReplace(current, clock.instant());
-        current = next;
-        reloadFailure = Optional.empty();
-        reloads.incrementAndGet();
-      } catch (IOException e) {
-        String reason = String.valueOf(e.getMessage());
-        boolean repeated = reloadFailure.equals(Optional.of(reason));
-        reloadFailure = Optional.of(reason);
-        failedReloads.addAndGet(repeated ? 0 : 1);
-        return new Reload.Failed(reason, repeated);
-      }
-    }
-    int closed = 0;
-    for (Connection connection : connections) {
-      closed += connection.closeIfUntrusted() ? 1 : 0;
-    }
-    return new Reload.Reloaded(closed);
+    return state.reload();
   }
 
   /**
@@ -270,26 +219,7 @@ public final class Tls {
    * connections even when no new connection arrives.
    */
   public void reloadIfDue() {
-    if (autoReload.isEmpty()) {
-      return;
-    }
-    Instant last = lastComparison.get();
-    Instant now = clock.instant();
-    if (!hasPassed(autoReload.get(), last, now) || !lastComparison.compareAndSet(last, now)) {
-      return;
-    }
-    Reload result = reload();
-    if (result instanceof Reload.Reloaded) {
-      System.getLogger(Tls.class.getName()).log(Level.INFO, "reloaded the TLS files");
-    } else if (result instanceof Reload.Failed(String reason, boolean repeated) && !repeated) {
-      System.getLogger(Tls.class.getName())
-          .log(Level.WARNING, "cannot reload the TLS files and keeps the previous ones: " + reason);
-    }
-  }
-
-  /** A clock that was set back also ends an interval. */
-  private static boolean hasPassed(Duration interval, Instant since, Instant now) {
-    return Duration.between(since, now).abs().compareTo(interval) >= 0;
+    state.reloadIfDue();
   }
 
   /**
@@ -297,13 +227,14 @@ public final class Tls {
    * missing the usage serverAuth or not valid for one of the hosts, and an outdated CRL.
    */
   public List<TlsProblem> checkAsServer(Collection<String> hosts) {
-    return withCrlWarnings(current.checkOwn(Side.SERVER, hosts, false, clock.instant()).stream());
+    return withCrlWarnings(
+        state.current().checkOwn(Side.SERVER, hosts, false, state.clock.instant()).stream());
   }
 
   /** Returns the problems of a dialler. See {@link #checkAsServer}; the usage is clientAuth. */
   public List<TlsProblem> checkAsClient() {
     return withCrlWarnings(
-        current.checkOwn(Side.CLIENT, List.of(), false, clock.instant()).stream());
+        state.current().checkOwn(Side.CLIENT, List.of(), false, state.clock.instant()).stream());
   }
 
   /**
@@ -311,18 +242,18 @@ public final class Tls {
    * it. Its own certificates must therefore also pass its own CAs and allowed names.
    */
   public List<TlsProblem> checkAsPeer(Collection<String> hosts) {
-    Instant now = clock.instant();
+    Instant now = state.clock.instant();
     return withCrlWarnings(
         Stream.concat(
-            current.checkOwn(Side.SERVER, hosts, true, now).stream(),
-            current.checkOwn(Side.CLIENT, List.of(), true, now).stream()));
+            state.current().checkOwn(Side.SERVER, hosts, true, now).stream(),
+            state.current().checkOwn(Side.CLIENT, List.of(), true, now).stream()));
   }
 
   private List<TlsProblem> withCrlWarnings(Stream<TlsProblem> problems) {
-    Trust trust = current.trust();
+    Trust trust = state.current().trust();
     Stream<TlsProblem> warnings =
         trust.revocations().stream()
-            .flatMap(lists -> lists.warnings(trust.authorities(), clock.instant()).stream());
+            .flatMap(lists -> lists.warnings(trust.authorities(), state.clock.instant()).stream());
     return Stream.concat(problems, warnings).distinct().toList();
   }
 
@@ -344,7 +275,7 @@ public final class Tls {
 
   private TlsProblem explain(Throwable failure, Side side) {
     return HandshakeFailures.explain(
-        failure, current, side, keys.requestedIssuers(), clock.instant());
+        failure, state.current(), side, state.keys.requestedIssuers(), state.clock.instant());
   }
 
   /**
@@ -352,51 +283,37 @@ public final class Tls {
    * seconds for each kind of problem, so that a client cannot flood the log.
    */
   public boolean recordFailure(TlsProblem problem) {
-    failedHandshakes.incrementAndGet();
-    Instant now = clock.instant();
-    Instant last = lastWarnings.putIfAbsent(problem.kind(), now);
-    return last == null
-        || (hasPassed(WARNING_INTERVAL, last, now)
-            && lastWarnings.replace(problem.kind(), last, now));
+    return state.recordFailure(problem);
   }
 
   /** Returns the number of reloads that replaced the content. */
   public long reloads() {
-    return reloads.get();
+    return state.reloads.get();
   }
 
   /** Returns the number of failed reloads. Consecutive failures for one reason count once. */
   public long failedReloads() {
-    return failedReloads.get();
+    return state.failedReloads.get();
   }
 
   /** Returns why the files on disk are not in use, if the most recent reload failed. */
   public Optional<String> reloadFailure() {
-    return reloadFailure;
+    return state.reloadFailure();
   }
 
   /** Returns the number of calls of {@link #recordFailure}. */
   public long failedHandshakes() {
-    return failedHandshakes.get();
+    return state.failedHandshakes.get();
   }
 
   /** Returns the number of registered connections that were closed as untrusted. */
   public long closedConnections() {
-    return closedConnections.get();
-  }
-
-  private Generation generation() {
-    reloadIfDue();
-    return current;
-  }
-
-  private Verifier verifier(Verifier.Resumption resumption) {
-    return new Verifier(this::generation, clock, serverName, resumption);
+    return state.closedConnections.get();
   }
 
   @Override
   public String toString() {
-    return "Tls[" + mode + ", " + sources + "]";
+    return "Tls[" + mode + ", " + state.sources + "]";
   }
 
   /** The registration of an open connection. */
@@ -405,43 +322,6 @@ public final class Tls {
     /** Forgets the connection, without closing it. May be called more than once. */
     @Override
     void close();
-  }
-
-  private final class Connection implements Registration {
-
-    private final List<X509Certificate> chain;
-    private final Side side;
-    private final Consumer<TlsProblem> onUntrusted;
-
-    Connection(List<X509Certificate> chain, Side side, Consumer<TlsProblem> onUntrusted) {
-      this.chain = chain;
-      this.side = side;
-      this.onUntrusted = onUntrusted;
-    }
-
-    boolean closeIfUntrusted() {
-      try {
-        current.verify(chain, side, clock.instant());
-        return false;
-      } catch (Rejection rejection) {
-        if (!connections.remove(this)) {
-          return false;
-        }
-        closedConnections.incrementAndGet();
-        try {
-          onUntrusted.accept(rejection.problem());
-        } catch (RuntimeException e) { // The remaining connections must still be checked.
-          System.getLogger(Tls.class.getName())
-              .log(Level.WARNING, "cannot close an untrusted connection", e);
-        }
-        return true;
-      }
-    }
-
-    @Override
-    public void close() {
-      connections.remove(this);
-    }
   }
 
   /** Collects the files and options of a {@link Tls}. */
@@ -495,7 +375,9 @@ public final class Tls {
 
     /**
      * Requires the other side's certificate to have one of these names as its common name or as a
-     * subject alternative name. An empty collection, the default, allows every name.
+     * subject alternative name. The prefix {@code CN:} restricts a name to the common name, and
+     * {@code DNS:} to the hosts for which the certificate is valid. An empty collection, the
+     * default, allows every name.
      */
     public Builder allowedNames(Collection<String> names) {
       allowedNames = List.copyOf(names);
@@ -573,11 +455,13 @@ public final class Tls {
             "a CA file, a CRL and allowed names have no effect when certificates are not verified;"
                 + " remove them, or enable verification");
       }
-      return new Tls(this);
-    }
-
-    private Sources sources() {
-      return new Sources(identity, dialling, authorities, revocations, allowedNames, verifies);
+      Protocols protocols = Protocols.of(min, max, cipherSuites);
+      Sources sources =
+          new Sources(identity, dialling, authorities, revocations, allowedNames, verifies);
+      SharedState state = new SharedState(sources, clock, serverName, autoReload);
+      protocols.checkSupportedBy(state.current().context());
+      return new Tls(
+          state, new ReloadingContext(() -> state.generation().context(), protocols), mode);
     }
   }
 }

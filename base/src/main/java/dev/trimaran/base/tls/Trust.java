@@ -62,7 +62,8 @@ record Trust(
     List<X509Certificate> path = path(chain, name, now);
     checkRevocation(path, name);
     checkUsage(path, side, name);
-    checkAllowedName(leaf, name);
+    // The opening words are etcd's, for which operators and their alerts search.
+    checkAllowedName(leaf, side.noun + " certificate authentication failed: " + name);
   }
 
   void checkAllowedName(X509Certificate leaf, String name) throws Rejection {
