@@ -4,6 +4,7 @@
 #   docker compose up --wait
 #
 # Nothing here has TLS or a password, so ports are published on the host's loopback address only.
+# docs/operations/containers.md lists the variables that enable TLS and authentication.
 name: trimaran
 
 x-node: &node

@@ -7,7 +7,8 @@
 #   kubectl apply -f kubernetes.yaml
 #
 # The key-value store and the event store have neither TLS nor authentication here. The
-# NetworkPolicy at the end admits only pods of the same namespace.
+# NetworkPolicy at the end admits only pods of the same namespace. To enable both, see
+# "TLS and authentication" in docs/operations/containers.md.
 apiVersion: v1
 kind: Service
 metadata:

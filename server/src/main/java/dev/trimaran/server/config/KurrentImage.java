@@ -1,22 +1,19 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.file.PemFile;
+import dev.trimaran.base.tls.CertificateNames;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 
 /**
  * Translates KurrentDB's environment variables and flags into Trimaran settings. The older names
@@ -118,15 +115,14 @@ final class KurrentImage {
   private Value ownCommonName() {
     Value file = options.take("CERTIFICATE_FILE").orElseThrow();
     String reason = "the certificate has no common name";
-    try (InputStream in = Files.newInputStream(Path.of(file.text()))) {
-      var own = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
-      for (Rdn part : new LdapName(own.getSubjectX500Principal().getName()).getRdns()) {
-        if (part.getType().equals("CN")) {
-          return new Value(part.getValue().toString(), file.origin());
-        }
+    try {
+      X509Certificate own = PemFile.certificates(Path.of(file.text())).getFirst();
+      Optional<String> name = CertificateNames.commonName(own);
+      if (name.isPresent()) {
+        return new Value(name.get(), file.origin());
       }
-    } catch (IOException | CertificateException | InvalidNameException e) {
-      reason = e.toString();
+    } catch (IOException e) {
+      reason = String.valueOf(e.getMessage());
     }
     throw new ConfigException(
         ("%s is %s, from which the common name of nodes cannot be read: %s; correct the file, or"

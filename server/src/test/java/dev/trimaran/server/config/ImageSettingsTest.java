@@ -3,12 +3,17 @@ package dev.trimaran.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.pki.CertificateAuthority;
+import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.server.config.ServerConfig.Role;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -128,6 +133,26 @@ class ImageSettingsTest {
         config("--insecure --gossip-seed 10.0.0.1:2113,10.0.0.3:2113", node + "10.0.0.2");
     assertThat(first.cluster().members()).hasSize(3).isEqualTo(second.cluster().members());
     assertThat(second.member().peerListen()).isEqualTo(new HostPort("10.0.0.2", 1112));
+  }
+
+  @Test
+  void aSecureClusterOfKurrentDbUsesItsCertificatesBetweenNodes(@TempDir Path directory)
+      throws IOException {
+    var ca = CertificateAuthority.create("root");
+    Path roots = Files.createDirectory(directory.resolve("ca"));
+    Path root = ca.credential().write(roots, "ca").certificate();
+    var own = ca.issue(CertificateRequest.node("eventstoredb-node")).write(directory, "node");
+    String variables =
+        "KURRENTDB_CLUSTER_SIZE=2;KURRENTDB_GOSSIP_SEED=b:2113;HOSTNAME=a"
+            + (";KURRENTDB_CERTIFICATE_FILE=" + own.certificate())
+            + (";KURRENTDB_CERTIFICATE_PRIVATE_KEY_FILE=" + own.key());
+    assertThatThrownBy(() -> config("", variables)).hasMessageContaining("TRUSTED_ROOT");
+    String secure = variables + ";KURRENTDB_TRUSTED_ROOT_CERTIFICATES_PATH=" + roots;
+    TlsConfig peers = config("", secure).security().peers().orElseThrow();
+    assertThat(peers.authorities()).contains(root);
+    assertThat(peers.names()).containsExactly("CN:eventstoredb-node");
+    // This is how release 0.2.0 ran such a cluster, and its peers cannot speak TLS.
+    assertThat(config("", secure + ";TRIMARAN_INSECURE_BIND=true").security().peers()).isEmpty();
   }
 
   @Test
