@@ -162,7 +162,9 @@ class TlsOptionsTest {
   @Test
   void eachSideIsToldWhatTheOtherSpeaks() throws IOException {
     assertThat(speak(encrypted(), "127.0.0.1")).isEqualTo(3);
-    assertThat(said()).contains("if it uses TLS", "--tls-ca").doesNotContain("Pipeline");
+    assertThat(said())
+        .contains("uses TLS, but the connection was made in clear text", "--tls-ca")
+        .doesNotContain("Pipeline");
     assertThat(speak(InsecureServerCredentials.create(), "127.0.0.1", "--tls")).isEqualTo(3);
     assertThat(said()).contains("does not use TLS").doesNotContain("Pipeline");
   }

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.backup;
 
 import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.cli.connection.ConnectionOptions;
+import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
@@ -93,7 +93,7 @@ final class BackupRun {
 
   private Optional<Store> copyStore(ClusterBackupWriter writer)
       throws IOException, InterruptedException {
-    ConnectionOptions connection = sources.store().orElse(null);
+    StoreConnection connection = sources.store().orElse(null);
     if (connection == null) {
       return Optional.empty();
     }

@@ -1,12 +1,11 @@
 package dev.trimaran.cli.backup;
 
 import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.connection.EventLogin;
+import dev.trimaran.cli.connection.ClusterOptions;
+import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.stream.EventOptions;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +15,7 @@ import picocli.CommandLine.Option;
 /** The options that select the systems to back up, and say how to connect to each of them. */
 final class Sources {
 
-  @Mixin private final ConnectionOptions store = new ConnectionOptions();
-  @Mixin private final EventLogin eventsLogin = new EventLogin();
+  @Mixin private final ClusterOptions store = new ClusterOptions();
 
   @Option(names = "--no-store", description = "Do not back up the key-value store.")
   boolean noStore;
@@ -33,20 +31,6 @@ final class Sources {
               + " if set, otherwise the cluster in --dir, otherwise 127.0.0.1:2113).")
   @Nullable List<String> eventsEndpoints;
 
-  @Option(
-      names = "--tls",
-      description =
-          "Connect to the event store with TLS, trusting the JVM's default certificate authorities.")
-  boolean eventsTls;
-
-  @Option(
-      names = "--tls-ca",
-      paramLabel = "FILE",
-      description =
-          "Connect to the event store with TLS, trusting only the certificates in this PEM file"
-              + " (default: $TRIMARAN_EVENTS_TLS_CA).")
-  @Nullable Path eventsAuthority;
-
   @Option(names = "--cache", description = "Back up the cache too.")
   boolean cache;
 
@@ -58,43 +42,21 @@ final class Sources {
               + " otherwise the cluster in --dir, otherwise 127.0.0.1:6379). Implies --cache.")
   @Nullable String cacheEndpoint;
 
-  @Option(
-      names = "--cache-user",
-      paramLabel = "NAME",
-      description =
-          "Cache user to authenticate as (default: the default user). The password is read from"
-              + " $TRIMARAN_CACHE_PASSWORD.")
-  @Nullable String cacheUser;
-
-  @Option(
-      names = "--cache-tls",
-      description =
-          "Connect to the cache with TLS, trusting the JVM's default certificate authorities.")
-  boolean cacheTls;
-
-  @Option(
-      names = "--cache-tls-ca",
-      paramLabel = "FILE",
-      description =
-          "Connect to the cache with TLS, trusting only the certificates in this PEM file.")
-  @Nullable Path cacheAuthority;
-
-  Optional<ConnectionOptions> store() {
+  Optional<StoreConnection> store() {
     return noStore ? Optional.empty() : Optional.of(store);
   }
 
   /** Returns the event store's options, unless it is excluded or the local cluster has none. */
   Optional<EventOptions> events() {
-    var options = EventOptions.of(eventsEndpoints, store.directory(), eventsLogin, store.timeout());
-    options.useTls(eventsTls, eventsAuthority);
+    var options =
+        EventOptions.of(eventsEndpoints, store.directory(), store.events(), store.timeout());
     boolean isAbsent =
         !options.hasExplicitEndpoints() && store.isLocal() && store.eventsEndpoints().isEmpty();
     return noEvents || isAbsent ? Optional.empty() : Optional.of(options);
   }
 
   Optional<CacheOptions> cache() {
-    var options = CacheOptions.of(cacheEndpoint, store.directory(), cacheUser, store.timeout());
-    options.useTls(cacheTls, cacheAuthority);
+    var options = CacheOptions.of(cacheEndpoint, store.directory(), store.cache(), store.timeout());
     return cache || cacheEndpoint != null ? Optional.of(options) : Optional.empty();
   }
 
@@ -111,10 +73,8 @@ final class Sources {
     if (noEvents && eventsEndpoints != null) {
       throw usage("--no-events contradicts --events-endpoints", "remove one of the two options");
     }
-    if (cache().isEmpty() && (cacheUser != null || cacheTls || cacheAuthority != null)) {
-      throw usage("an option for the cache is given without --cache", "add --cache");
-    }
-    Optional<Boolean> storeIsGiven = store().map(ConnectionOptions::hasExplicitEndpoints);
+    store.select(store().isPresent(), events().isPresent(), cache().isPresent());
+    Optional<Boolean> storeIsGiven = store().map(StoreConnection::hasExplicitEndpoints);
     Optional<Boolean> eventsAreGiven = events().map(EventOptions::hasExplicitEndpoints);
     Optional<Boolean> cacheIsGiven = cache().map(options -> options.localDirectory().isEmpty());
     if (List.of(storeIsGiven, eventsAreGiven, cacheIsGiven).contains(Optional.of(true))) {

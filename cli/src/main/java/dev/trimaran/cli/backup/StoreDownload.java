@@ -1,10 +1,12 @@
 package dev.trimaran.cli.backup;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.connection.ConnectionOptions;
+import dev.trimaran.cli.connection.StoreConnection;
+import dev.trimaran.cli.etcd.GrpcLogin;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.events.client.archive.BackupManifest;
 import dev.trimaran.events.client.archive.ClusterBackup;
 import dev.trimaran.events.client.archive.PrivateFiles;
@@ -16,6 +18,7 @@ import dev.trimaran.raft.client.etcd.ResponseHeader;
 import dev.trimaran.raft.client.etcd.SnapshotRequest;
 import dev.trimaran.raft.client.etcd.SnapshotResponse;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -45,10 +48,10 @@ final class StoreDownload {
           .setCountOnly(true)
           .build();
 
-  private final ConnectionOptions connection;
+  private final StoreConnection connection;
   private final Progress progress;
 
-  StoreDownload(ConnectionOptions connection, Progress progress) {
+  StoreDownload(StoreConnection connection, Progress progress) {
     this.connection = connection;
     this.progress = progress;
   }
@@ -57,12 +60,13 @@ final class StoreDownload {
   BackupManifest.Store saveTo(Path file) throws IOException, InterruptedException {
     Status reason = Status.UNAVAILABLE;
     KvException failure = KvException.of(reason, true);
+    Credentials credentials = connection.credentials();
     for (String address : connection.endpoints()) {
       ManagedChannel channel =
-          Grpc.newChannelBuilder("dns:///" + address, new Transport.Plaintext().credentials())
-              .build();
+          Grpc.newChannelBuilder("dns:///" + address, ClientConfigs.grpc(credentials)).build();
       try {
-        return download(channel, file);
+        String token = GrpcLogin.token(channel, credentials, connection.timeout());
+        return download(GrpcLogin.authorized(channel, token), file);
       } catch (StatusException | StatusRuntimeException e) {
         Status status = Status.fromThrowable(e);
         KvException next = KvException.of(status, true);
@@ -85,7 +89,7 @@ final class StoreDownload {
     throw connection.error(failure);
   }
 
-  private BackupManifest.Store download(ManagedChannel channel, Path file)
+  private BackupManifest.Store download(Channel channel, Path file)
       throws IOException, InterruptedException, StatusException {
     // A node sends its local state even without a quorum. After a linearizable read on the same
     // node, that state includes every write that was acknowledged before the backup began.

@@ -1,14 +1,18 @@
 package dev.trimaran.cli.cache;
 
 import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.cli.connection.CredentialLookup;
+import dev.trimaran.cli.connection.Login;
+import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Endpoints;
 import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.TransportErrors;
-import dev.trimaran.cli.transport.TrustedCertificates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -28,14 +33,13 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /**
  * Options for connecting to the cache. The address is taken from {@code --endpoint}, the
  * environment variable {@code TRIMARAN_CACHE_ENDPOINT} or the local cluster in {@code --dir}. The
- * default address is 127.0.0.1:6379. The password is read from {@code TRIMARAN_CACHE_PASSWORD}. If
- * there are several addresses, the request is sent to the first node that accepts a connection. A
- * request is never sent twice.
+ * default address is 127.0.0.1:6379. {@link CredentialLookup} determines the TLS settings and the
+ * login. If there are several addresses, the request is sent to the first node that accepts a
+ * connection. A request is never sent twice.
  */
 public final class CacheOptions {
 
   private static final String ENDPOINT_VARIABLE = "TRIMARAN_CACHE_ENDPOINT";
-  private static final String PASSWORD_VARIABLE = "TRIMARAN_CACHE_PASSWORD";
   private static final String DEFAULT_ENDPOINT = "127.0.0.1:6379";
 
   @Option(
@@ -61,23 +65,18 @@ public final class CacheOptions {
   @Option(
       names = "--user",
       paramLabel = "NAME",
-      description =
-          "User to authenticate as (default: the default user). The password is read from"
-              + " $TRIMARAN_CACHE_PASSWORD.")
+      description = "User to authenticate as (default: the default user).")
   @Nullable String user;
 
   @Option(
-      names = "--tls",
-      description = "Connect with TLS, trusting the JVM's default certificate authorities.")
-  boolean tls;
-
-  @Option(
-      names = "--tls-ca",
+      names = "--password-file",
       paramLabel = "FILE",
       description =
-          "Connect with TLS, trusting only the certificates in this PEM file. The file can contain"
-              + " a CA certificate or the cache's own certificate.")
-  @Nullable Path authority;
+          "File whose first line is the user's password (default: the password in"
+              + " $TRIMARAN_CACHE_PASSWORD).")
+  @Nullable Path passwordFile;
+
+  @Mixin final TlsOptions tls = new TlsOptions();
 
   @Option(
       names = "--timeout",
@@ -88,6 +87,10 @@ public final class CacheOptions {
   Duration timeout = Duration.ofSeconds(5);
 
   private List<String> fallbacks = List.of();
+  private @Nullable CredentialLookup lookup;
+
+  /** Determined on first use, because a password file may be a pipe that can be read only once. */
+  private @Nullable Credentials credentials;
 
   /**
    * Returns options for a subcommand that connects to several systems, and therefore declares the
@@ -96,20 +99,39 @@ public final class CacheOptions {
   public static CacheOptions of(
       @Nullable String endpoint,
       @Nullable Path directory,
-      @Nullable String user,
+      CredentialLookup lookup,
       Duration timeout) {
     CacheOptions options = new CacheOptions();
     options.endpoint = endpoint;
     options.directory = directory;
-    options.user = user;
+    options.lookup = lookup;
     options.timeout = timeout;
     return options;
   }
 
-  /** Sets the values of {@code --tls} and {@code --tls-ca}. */
-  public void useTls(boolean isRequested, @Nullable Path trusted) {
-    tls = isRequested;
-    authority = trusted;
+  /** Returns options for one node of the same cache, with the same credentials. */
+  public CacheOptions forNode(String address) {
+    CacheOptions options = of(address, directory, lookup(), timeout);
+    options.credentials = credentials();
+    return options;
+  }
+
+  private CredentialLookup lookup() {
+    return lookup == null
+        ? new CredentialLookup(Service.CACHE, tls, Login.of(user, passwordFile))
+        : lookup;
+  }
+
+  private Credentials credentials() {
+    if (credentials == null) {
+      Optional<Path> local =
+          localDirectory().filter(cluster -> !LocalCluster.cacheEndpoints(cluster).isEmpty());
+      credentials =
+          local.isPresent()
+              ? lookup().forCluster(local.get())
+              : lookup().forEndpoints(endpoints(), directory);
+    }
+    return credentials;
   }
 
   /** Returns the directory of the local cluster, or empty if an endpoint was specified. */
@@ -179,56 +201,34 @@ public final class CacheOptions {
     }
   }
 
-  private static <T extends @Nullable Object> T translateErrors(String address, Supplier<T> work) {
+  private <T extends @Nullable Object> T translateErrors(String address, Supplier<T> work) {
     try {
       return work.get();
     } catch (JedisAccessControlException e) {
-      throw new CliError(
-          ExitCode.DENIED,
-          "DENIED",
-          String.valueOf(e.getMessage()),
-          "set the password in the environment variable " + PASSWORD_VARIABLE);
+      throw denied(String.valueOf(e.getMessage()));
     } catch (JedisDataException e) {
       throw rejected(String.valueOf(e.getMessage()));
     } catch (JedisConnectionException e) {
-      throw TransportErrors.of(address, e).orElseGet(() -> unreachable(address, e));
+      throw TransportErrors.of(List.of(address), credentials(), e)
+          .orElseGet(() -> unreachable(address, e));
     }
   }
 
   private Connection connect(String address, Endpoints explicitEndpoints) {
-
-    DefaultJedisClientConfig.Builder config =
-        DefaultJedisClientConfig.builder()
-            .resp2()
+    DefaultJedisClientConfig config =
+        ClientConfigs.jedis(credentials())
             .timeoutMillis((int) timeout.toMillis())
             .database(database == null ? explicitEndpoints.database().orElse(0) : database)
             .clientName("trimaran-cli")
-            .ssl(tls || explicitEndpoints.isEncrypted() || authority != null);
-    if (authority != null) {
-      config.sslSocketFactory(TrustedCertificates.context(authority).getSocketFactory());
-    }
-    String password =
-        explicitEndpoints.password().isEmpty()
-            ? System.getenv(PASSWORD_VARIABLE)
-            : explicitEndpoints.password();
-    if (password != null && !password.isEmpty()) {
-      config.password(password);
-    }
-    String name = user == null ? explicitEndpoints.user() : user;
-    if (!name.isEmpty()) {
-      if (password == null || password.isEmpty()) {
-        throw new CliError(
-            ExitCode.USAGE,
-            "NO_PASSWORD",
-            "the user " + name + " needs a password",
-            "set " + PASSWORD_VARIABLE);
-      }
-      config.user(name);
-    }
-    return new Connection(HostAndPort.from(address), config.build());
+            .build();
+    return new Connection(HostAndPort.from(address), config);
   }
 
-  private static CliError rejected(String text) {
+  private CliError denied(String text) {
+    return new CliError(ExitCode.DENIED, "DENIED", text, lookup().deniedHint(credentials()));
+  }
+
+  private CliError rejected(String text) {
     if (text.contains("may or may not last")) {
       return new CliError(
           ExitCode.INDEFINITE,
@@ -238,13 +238,7 @@ public final class CacheOptions {
     }
     boolean denied =
         text.startsWith("NOAUTH") || text.startsWith("WRONGPASS") || text.startsWith("NOPERM");
-    return denied
-        ? new CliError(
-            ExitCode.DENIED,
-            "DENIED",
-            text,
-            "set the password in the environment variable " + PASSWORD_VARIABLE)
-        : new CliError(ExitCode.FAILED, "REFUSED", text, "");
+    return denied ? denied(text) : new CliError(ExitCode.FAILED, "REFUSED", text, "");
   }
 
   /**
@@ -275,7 +269,7 @@ public final class CacheOptions {
         "UNREACHABLE",
         "cannot connect to the cache at " + address + ": " + Failures.reason(cause),
         TransportErrors.isHangUp(cause)
-            ? Service.CACHE.portHint() + "; if it uses TLS, add --tls or --tls-ca FILE"
+            ? Service.CACHE.portHint()
             : "check the nodes with trimaran ps, start a cluster with trimaran up, or select"
                 + " another cluster with --endpoint");
   }

@@ -1,6 +1,5 @@
 package dev.trimaran.cli.cache;
 
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,12 +53,10 @@ public record CacheStatus(
   /**
    * Fetches the statistics of the cache at {@code host:port}.
    *
+   * @param options the options for connecting to that address
    * @throws dev.trimaran.cli.model.CliError if the request fails
    */
-  public static CacheStatus fetch(String endpoint, Duration timeout) {
-    CacheOptions options = new CacheOptions();
-    options.endpoint = endpoint;
-    options.timeout = timeout;
+  public static CacheStatus fetch(String endpoint, CacheOptions options) {
     Object text = options.execute(open -> RedisReply.request(open, "INFO", List.of("everything")));
     return of(endpoint, InfoFields.of(String.valueOf(text)));
   }

@@ -2,6 +2,8 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.etcd.EndpointStatus;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.io.IOException;
@@ -120,6 +122,26 @@ public final class LocalCluster {
   /** Returns the transport for connecting to the cluster's event store. */
   public static Transport eventsTransport(Path directory) {
     return new ClusterDirectory(directory).eventsTransport();
+  }
+
+  /** Returns the TLS settings and the login for one system of the cluster in a directory. */
+  public static Credentials credentials(Path directory, Service service) {
+    LocalCredentials secure = LocalCredentials.in(directory).orElse(null);
+    if (secure == null) {
+      return service == Service.EVENTS
+          ? Credentials.of(eventsTransport(directory))
+          : Credentials.NONE;
+    }
+    Credentials certified =
+        Credentials.of(new Transport.CustomTls(secure.authority()))
+            .withCertificate(secure.certificate(), secure.key());
+    return switch (service) {
+      case KV -> certified;
+      case CACHE -> certified.withLogin("", secure.read(LocalCredentials.Password.CACHE));
+      case EVENTS ->
+          certified.withLogin(
+              LocalCredentials.EVENTS_USER, secure.read(LocalCredentials.Password.EVENTS));
+    };
   }
 
   /** Like {@link #endpoints}, but throws an error if the directory contains no cluster. */

@@ -1,160 +1,29 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.cli.cluster.LocalCluster;
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdClient;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.transport.Endpoints;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.Transport;
-import dev.trimaran.raft.client.KvClientConfig;
-import dev.trimaran.raft.client.KvException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * Options for connecting to the key-value store. The addresses are taken from {@code --endpoints},
- * the environment variable {@code TRIMARAN_ENDPOINTS} or the local cluster in {@code --dir}. The
- * default address is 127.0.0.1:2379.
- */
-public final class ConnectionOptions {
-
-  private static final String ENDPOINTS_VARIABLE = "TRIMARAN_ENDPOINTS";
+/** The options of a subcommand that connects only to the key-value store. */
+public final class ConnectionOptions extends StoreConnection {
 
   @Option(
-      names = {"--endpoints", "--endpoint"},
-      paramLabel = "HOST:PORT",
+      names = "--user",
+      paramLabel = "NAME",
       description =
-          "Addresses of the key-value store, separated by commas (default: $TRIMARAN_ENDPOINTS if"
-              + " set, otherwise the cluster in --dir, otherwise 127.0.0.1:2379).")
-  @Nullable List<String> endpoints;
+          "User to authenticate as (default: the common name of the client certificate, if any).")
+  @Nullable String user;
 
   @Option(
-      names = "--dir",
-      paramLabel = "D",
-      description = "Directory of the local cluster to connect to (default: ./.trimaran).")
-  @Nullable Path directory;
+      names = "--password-file",
+      paramLabel = "FILE",
+      description =
+          "File whose first line is the user's password (default: the password in"
+              + " $TRIMARAN_KV_PASSWORD).")
+  @Nullable Path passwordFile;
 
-  @Option(
-      names = "--timeout",
-      converter = Converters.Timeout.class,
-      paramLabel = "SECONDS",
-      defaultValue = "5",
-      description = "Timeout for each request, in seconds (default: 5).")
-  Duration timeout = Duration.ofSeconds(5);
-
-  /** Returns the value of {@code --dir}, or null if the flag was not given. */
-  public @Nullable Path directory() {
-    return directory;
-  }
-
-  /** Returns the {@code host:port} addresses to connect to. */
-  public List<String> endpoints() {
-    if (endpoints != null) {
-      return Endpoints.parse(Service.KV, String.join(",", endpoints)).addresses();
-    }
-    if (directory != null) {
-      return LocalCluster.existingEndpoints(directory);
-    }
-    String variable = System.getenv(ENDPOINTS_VARIABLE);
-    if (variable != null && !variable.isBlank()) {
-      return Endpoints.parse(Service.KV, variable).addresses();
-    }
-    List<String> local = LocalCluster.endpoints(LocalCluster.DEFAULT_DIRECTORY);
-    return local.isEmpty() ? List.of("127.0.0.1:2379") : local;
-  }
-
-  /** Returns whether the endpoints are the nodes of a local cluster. */
-  public boolean isLocal() {
-    return !hasExplicitEndpoints()
-        && !LocalCluster.endpoints(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
-            .isEmpty();
-  }
-
-  /** Returns the directory of the local cluster that the endpoints come from, if any. */
-  public Optional<Path> localDirectory() {
-    return isLocal()
-        ? Optional.of(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
-        : Optional.empty();
-  }
-
-  /**
-   * Returns the cache addresses of the local cluster, or an empty list if the user specified
-   * endpoints.
-   */
-  public List<String> cacheEndpoints() {
-    return hasExplicitEndpoints()
-        ? List.of()
-        : LocalCluster.cacheEndpoints(
-            directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
-  }
-
-  /**
-   * Returns the event store addresses of the local cluster, or an empty list if the user specified
-   * endpoints.
-   */
-  public List<String> eventsEndpoints() {
-    return hasExplicitEndpoints()
-        ? List.of()
-        : LocalCluster.eventsEndpoints(
-            directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
-  }
-
-  /** Returns the transport for the addresses returned by {@link #eventsEndpoints}. */
-  public Transport eventsTransport() {
-    return LocalCluster.eventsTransport(
-        directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
-  }
-
-  /**
-   * Returns whether the user specified endpoints, either with {@code --endpoints} or in the
-   * environment. Returns false if the addresses come from a cluster directory or from the default.
-   */
-  public boolean hasExplicitEndpoints() {
-    String variable = System.getenv(ENDPOINTS_VARIABLE);
-    return endpoints != null || directory == null && variable != null && !variable.isBlank();
-  }
-
-  /** Returns the request timeout. */
-  public Duration timeout() {
-    return timeout;
-  }
-
-  /** Sends one request and returns the response. A failure is thrown as a {@link CliError}. */
-  public EtcdMessage execute(EtcdCall call, EtcdMessage request) {
-    try {
-      return client().call(call, request);
-    } catch (KvException e) {
-      if (e.kind() != KvException.Kind.NO_ANSWER) {
-        throw error(e);
-      }
-      throw LeaderCheck.reason(endpoints())
-          .map(reason -> RequestErrors.leaderless(e, reason))
-          .orElseGet(() -> error(e));
-    }
-  }
-
-  /**
-   * Returns a client that can send several requests. Pass any exception from the client to {@link
-   * #error} to obtain the error to show the user.
-   */
-  public EtcdClient client() {
-    return new EtcdClient(config());
-  }
-
-  /** Returns the client configuration with the endpoints and the timeout. */
-  public KvClientConfig config() {
-    return KvClientConfig.of(endpoints()).withTimeout(timeout()).withoutWaiting();
-  }
-
-  /** Converts the exception from a failed request to the error to show the user. */
-  public CliError error(KvException failure) {
-    return RequestErrors.of(failure, endpoints());
+  @Override
+  protected Login login() {
+    return Login.of(user, passwordFile);
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.cli.connection;
 
 import dev.trimaran.cli.etcd.EndpointStatus;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;
 import java.util.Collection;
@@ -16,9 +17,9 @@ final class LeaderCheck {
   private LeaderCheck() {}
 
   /** Returns an explanation if some nodes respond but none of them knows a leader. */
-  static Optional<String> reason(List<String> endpoints) {
+  static Optional<String> reason(List<String> endpoints, Credentials credentials) {
     KvClientConfig config = KvClientConfig.of(endpoints).withTimeout(TIMEOUT);
-    return reason(EndpointStatus.ofEach(config).values());
+    return reason(EndpointStatus.ofEach(config, credentials).values());
   }
 
   static Optional<String> reason(Collection<EndpointStatus> statuses) {

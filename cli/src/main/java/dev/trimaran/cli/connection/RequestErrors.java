@@ -26,11 +26,18 @@ final class RequestErrors {
                   + " another cluster with --endpoints");
       case UNAVAILABLE -> unavailable(failure.text());
       case REFUSED -> rejected(failure);
-      case DENIED ->
-          new CliError(
-              ExitCode.DENIED, "DENIED", failure.text(), "check your credentials and permissions");
+      case DENIED -> denied(failure, "check your credentials and permissions");
       case NO_ANSWER -> unanswered(failure, endpoints);
     };
+  }
+
+  /** Returns the error for a failed login or a missing permission. */
+  static CliError denied(KvException failure, String hint) {
+    String message =
+        failure.text().endsWith("user name is empty")
+            ? "the key-value store requires authentication (" + failure.text() + ")"
+            : failure.text();
+    return new CliError(ExitCode.DENIED, "DENIED", message, hint);
   }
 
   private static CliError unanswered(KvException failure, List<String> endpoints) {

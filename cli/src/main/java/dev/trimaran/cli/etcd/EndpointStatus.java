@@ -1,5 +1,6 @@
 package dev.trimaran.cli.etcd;
 
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.util.LinkedHashMap;
@@ -31,24 +32,31 @@ public sealed interface EndpointStatus {
   record NoAnswer(KvException reason) implements EndpointStatus {}
 
   /** Requests the status of all endpoints concurrently. */
-  static Map<String, EndpointStatus> ofEach(KvClientConfig config) {
+  static Map<String, EndpointStatus> ofEach(KvClientConfig config, Credentials credentials) {
     Map<String, CompletableFuture<EndpointStatus>> pending = new LinkedHashMap<>();
     for (String endpoint : config.endpoints()) {
       KvClientConfig one =
           KvClientConfig.of(List.of(endpoint)).withTimeout(config.timeout()).withoutWaiting();
+      // Created on this thread, so that an unusable certificate file is reported to the caller.
+      EtcdClient client = new EtcdClient(one, credentials);
       pending.put(
           endpoint,
           CompletableFuture.supplyAsync(
-              () -> of(one), task -> Thread.ofPlatform().daemon().start(task)));
+              () -> of(client), task -> Thread.ofPlatform().daemon().start(task)));
     }
     Map<String, EndpointStatus> statuses = new LinkedHashMap<>();
     pending.forEach((endpoint, status) -> statuses.put(endpoint, status.join()));
     return statuses;
   }
 
-  private static EndpointStatus of(KvClientConfig endpoint) {
+  /** Requests the status of endpoints that use neither TLS nor a login. */
+  static Map<String, EndpointStatus> ofEach(KvClientConfig config) {
+    return ofEach(config, Credentials.NONE);
+  }
+
+  private static EndpointStatus of(EtcdClient client) {
     try {
-      return new Answer(new EtcdClient(endpoint).call(EtcdCall.STATUS, new EtcdMessage()));
+      return new Answer(client.call(EtcdCall.STATUS, new EtcdMessage()));
     } catch (KvException e) {
       return new NoAnswer(e);
     }

@@ -13,7 +13,8 @@ public enum EtcdCall {
   LEASES("lease/leases", true),
   KEEP_ALIVE("lease/keepalive", true),
   MEMBERS("cluster/member/list", true),
-  STATUS("maintenance/status", true);
+  STATUS("maintenance/status", true),
+  AUTHENTICATE("auth/authenticate", true);
 
   private final String path;
   private final boolean safeToRetry;

@@ -1,10 +1,13 @@
 package dev.trimaran.cli.etcd;
 
 import dev.trimaran.cli.etcd.GatewayRequest.NoGatewayException;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +18,38 @@ import org.jspecify.annotations.Nullable;
  * <p>The client falls back to gRPC if an endpoint has no gateway. It also falls back if the
  * endpoints are reachable but temporarily unable to serve the request, because the gRPC client
  * keeps retrying until the timeout.
+ *
+ * <p>If the credentials include a login, the client obtains a token before its first request, and
+ * again if a later request is denied.
  */
 public final class EtcdClient {
 
+  static final String AUTH_DISABLED = "etcdserver: authentication is not enabled";
+
   private final KvClientConfig config;
+  private final Credentials credentials;
+  private final @Nullable SSLSocketFactory tls;
   private int endpointIndex;
 
+  /** The token to send, which may be empty, or null if the client must log in first. */
+  private @Nullable String token;
+
+  /** Creates a client that uses neither TLS nor a login. */
   public EtcdClient(KvClientConfig config) {
+    this(config, Credentials.NONE);
+  }
+
+  /**
+   * Creates a client for the {@code host:port} endpoints in the configuration.
+   *
+   * @throws dev.trimaran.cli.model.CliError if a certificate file cannot be used
+   */
+  public EtcdClient(KvClientConfig config, Credentials credentials) {
     this.config = config;
+    this.credentials = credentials;
+    this.tls =
+        credentials.usesTls() ? ClientConfigs.sslContext(credentials).getSocketFactory() : null;
+    this.token = credentials.hasLogin() ? null : "";
   }
 
   /**
@@ -38,8 +65,7 @@ public final class EtcdClient {
     @Nullable KvException failure = null;
     for (int i = 0; i < endpoints.size(); i++) {
       try {
-        return GatewayRequest.send(
-            endpoints.get(endpointIndex), call, body, timeout(call, deadline));
+        return send(endpoints.get(endpointIndex), call, body, deadline);
       } catch (NoGatewayException _) {
         failure = null;
         break;
@@ -60,7 +86,43 @@ public final class EtcdClient {
       throw failure;
     }
     Duration rest = remaining.isPositive() ? remaining : Duration.ofMillis(1);
-    return GrpcFallback.call(config.withTimeout(rest), call, request);
+    return GrpcFallback.call(config.withTimeout(rest), credentials, call, request);
+  }
+
+  private EtcdMessage send(String endpoint, EtcdCall call, byte[] body, long deadline)
+      throws NoGatewayException {
+    if (token != null) {
+      try {
+        return post(endpoint, token, call, body, deadline);
+      } catch (KvException e) {
+        // A denied request had no effect, and the cause may be an expired token.
+        if (e.kind() != KvException.Kind.DENIED || !credentials.hasLogin()) {
+          throw e;
+        }
+      }
+    }
+    token = logIn(endpoint, deadline);
+    return post(endpoint, token, call, body, deadline);
+  }
+
+  private String logIn(String endpoint, long deadline) throws NoGatewayException {
+    EtcdMessage login =
+        new EtcdMessage().with("name", credentials.user()).with("password", credentials.password());
+    try {
+      return post(endpoint, "", EtcdCall.AUTHENTICATE, login.write(), deadline).text("token");
+    } catch (KvException e) {
+      if (e.text().equals(AUTH_DISABLED)) {
+        return "";
+      }
+      throw e;
+    }
+  }
+
+  private EtcdMessage post(
+      String endpoint, String authorization, EtcdCall call, byte[] body, long deadline)
+      throws NoGatewayException {
+    var gateway = new GatewayRequest.Gateway(endpoint, tls, authorization);
+    return GatewayRequest.send(gateway, call, body, timeout(call, deadline));
   }
 
   /** Returns the timeout for the next attempt, in milliseconds. */

@@ -57,7 +57,7 @@ public final class EtcdMessage {
     return put(field, value);
   }
 
-  /** Sets an enum field to the constant with the given name. */
+  /** Sets a string field, or an enum field to the constant with the given name. */
   public EtcdMessage with(String field, String name) {
     return put(field, name);
   }

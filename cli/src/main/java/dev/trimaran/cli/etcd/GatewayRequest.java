@@ -6,12 +6,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
+import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URL;
 import java.net.UnknownHostException;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to call an etcd API method. The request is sent as an HTTP POST to the JSON gateway
@@ -28,13 +33,29 @@ final class GatewayRequest {
     private static final long serialVersionUID = 1L;
   }
 
+  /**
+   * The destination of a request.
+   *
+   * @param endpoint the address as {@code host:port}
+   * @param tls the source of TLS connections, or null for clear text
+   * @param token the authentication token, or an empty string
+   */
+  record Gateway(String endpoint, @Nullable SSLSocketFactory tls, String token) {
+    @Override
+    public String toString() {
+      return endpoint;
+    }
+  }
+
   private static final int OK = 200;
   private static final int FIRST_SERVER_ERROR_STATUS = 500;
 
   private final EtcdCall call;
   private final HttpURLConnection connection;
+  private final boolean hasToken;
 
-  private GatewayRequest(EtcdCall call, HttpURLConnection connection) {
+  private GatewayRequest(EtcdCall call, HttpURLConnection connection, boolean hasToken) {
+    this.hasToken = hasToken;
     this.call = call;
     this.connection = connection;
   }
@@ -42,19 +63,25 @@ final class GatewayRequest {
   /**
    * Sends the request and returns the response.
    *
-   * @param endpoint the address as {@code host:port}
    * @param millis the connect timeout and the read timeout
    * @throws KvException if the call failed or its outcome is unknown
    */
-  static EtcdMessage send(String endpoint, EtcdCall call, byte[] body, int millis)
+  static EtcdMessage send(Gateway gateway, EtcdCall call, byte[] body, int millis)
       throws NoGatewayException {
     HttpURLConnection http;
     try {
-      URL url = URI.create("http://" + endpoint + "/v3/" + call.path()).toURL();
+      String scheme = gateway.tls() == null ? "http://" : "https://";
+      URL url = URI.create(scheme + gateway.endpoint() + "/v3/" + call.path()).toURL();
       http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
       http.setRequestMethod("POST");
     } catch (IOException e) {
       throw new IllegalStateException("the JVM does not support HTTP", e);
+    }
+    if (gateway.tls() != null) {
+      ((HttpsURLConnection) http).setSSLSocketFactory(gateway.tls());
+    }
+    if (!gateway.token().isEmpty()) {
+      http.setRequestProperty("Authorization", gateway.token());
     }
     http.setDoOutput(true);
     http.setInstanceFollowRedirects(false);
@@ -70,7 +97,7 @@ final class GatewayRequest {
       // sent. We then know that the write was not applied.
       http.setRequestProperty("Expect", "100-continue");
     }
-    return new GatewayRequest(call, http).send(body);
+    return new GatewayRequest(call, http, !gateway.token().isEmpty()).send(body);
   }
 
   private EtcdMessage send(byte[] body) throws NoGatewayException {
@@ -80,11 +107,30 @@ final class GatewayRequest {
       out.write(body);
       out.close();
       int status = connection.getResponseCode();
+      if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+        throw unauthorized();
+      }
       InputStream in = status == OK ? connection.getInputStream() : connection.getErrorStream();
       return result(status, in == null ? new byte[0] : in.readAllBytes());
+    } catch (SSLHandshakeException e) {
+      throw rejectedHandshake(e);
+    } catch (HttpRetryException _) {
+      throw unauthorized();
     } catch (IOException e) {
       throw connectionLost(e);
     }
+  }
+
+  /**
+   * Returns the exception for HTTP status 401. In streaming mode, the JDK discards the body of such
+   * a response. Without a token, the status comes from another HTTP server, such as the dashboard.
+   */
+  private KvException unauthorized() throws NoGatewayException {
+    if (!hasToken) {
+      throw new NoGatewayException();
+    }
+    return KvException.of(
+        Status.UNAUTHENTICATED.withDescription("etcdserver: invalid auth token"), true);
   }
 
   private void connect() {
@@ -106,9 +152,16 @@ final class GatewayRequest {
       return connection.getOutputStream();
     } catch (SocketTimeoutException _) {
       throw timedOut(true);
+    } catch (SSLHandshakeException e) {
+      throw rejectedHandshake(e);
     } catch (IOException _) {
       throw new NoGatewayException();
     }
+  }
+
+  /** In TLS 1.3, the client learns only at its first read that its certificate was rejected. */
+  private static KvException rejectedHandshake(SSLHandshakeException e) {
+    return KvException.of(Status.UNAVAILABLE.withCause(e), true);
   }
 
   /**

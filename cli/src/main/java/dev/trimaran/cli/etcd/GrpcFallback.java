@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
@@ -25,8 +27,9 @@ final class GrpcFallback {
 
   private GrpcFallback() {}
 
-  static EtcdMessage call(KvClientConfig config, EtcdCall call, EtcdMessage request) {
-    try (KvClient client = KvClient.connect(config)) {
+  static EtcdMessage call(
+      KvClientConfig config, Credentials credentials, EtcdCall call, EtcdMessage request) {
+    try (KvClient client = ClientConfigs.kvClient(config, credentials)) {
       Message response = KvClient.join(start(client, call, request));
       return EtcdMessage.read(PRINTER.print(response).getBytes(UTF_8));
     } catch (IOException e) {
@@ -51,6 +54,7 @@ final class GrpcFallback {
       case KEEP_ALIVE -> client.keepAlive(request.number("ID"));
       case MEMBERS -> client.members();
       case STATUS -> client.status();
+      case AUTHENTICATE -> throw new IllegalArgumentException("KvClient logs in automatically");
     };
   }
 

@@ -7,6 +7,7 @@ import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.transport.ClientConfigs;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.Watch;
@@ -81,7 +82,7 @@ public final class WatchCommand implements Runnable {
             .setPrevKv(previous)
             .build();
     BlockingQueue<QueueItem> queue = new LinkedBlockingQueue<>(MAX_QUEUED_RESPONSES);
-    try (KvClient client = KvClient.connect(connection.config());
+    try (KvClient client = ClientConfigs.kvClient(connection.config(), connection.credentials());
         Watch _ = client.watch(request, new QueueingListener(queue))) {
       print(queue);
     } catch (InterruptedException _) {

@@ -44,7 +44,7 @@ final class MemberListCommand implements Runnable {
     try (MemberClient client = options.open()) {
       listing = client.list(false);
     } catch (CliError e) {
-      if (!e.code().equals(MemberClient.UNSUPPORTED) || options.usesTls()) {
+      if (!e.code().equals(MemberClient.UNSUPPORTED)) {
         throw e;
       }
       printEtcdMembers();
@@ -75,7 +75,7 @@ final class MemberListCommand implements Runnable {
   /** Lists the members of etcd or of an earlier release, which have only etcd's member API. */
   private void printEtcdMembers() {
     List<ClusterMember> members =
-        options.connection.execute(EtcdCall.MEMBERS, new EtcdMessage()).messages("members").stream()
+        options.execute(EtcdCall.MEMBERS, new EtcdMessage()).messages("members").stream()
             .map(member ->
                 ClusterMember.newBuilder()
                     .setId(member.number("ID"))

@@ -1,56 +1,56 @@
 package dev.trimaran.cli.member;
 
 import dev.trimaran.cli.cluster.LocalMembers;
-import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.connection.EventLogin;
+import dev.trimaran.cli.connection.Login;
+import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.cli.membership.MemberClient;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.cli.transport.Service;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
  * Options for connecting to the member service. The key-value store and the event store both serve
- * it, and only the event store's port supports TLS and users.
+ * it, each to its own users.
  */
-final class MemberOptions {
-
-  @Mixin final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin private final EventLogin login = new EventLogin();
+final class MemberOptions extends StoreConnection {
 
   @Option(
-      names = "--tls",
+      names = "--user",
+      paramLabel = "NAME",
       description =
-          "Connect with TLS, trusting the JVM's default certificate authorities. Use this option if"
-              + " --endpoints names the port of an event store that uses TLS.")
-  boolean tls;
+          "User to authenticate as, in the system whose port --endpoints names. Changes need the role"
+              + " root in the key-value store, or the group $admins in the event store.")
+  @Nullable String user;
 
   @Option(
-      names = "--tls-ca",
+      names = "--password-file",
       paramLabel = "FILE",
-      description = "Like --tls, but trust only the CA or node certificates in this PEM file.")
-  @Nullable Path authority;
+      description =
+          "File whose first line is the user's password (default: the password in"
+              + " $TRIMARAN_KV_PASSWORD if set, otherwise in $TRIMARAN_EVENTS_PASSWORD).")
+  @Nullable Path passwordFile;
+
+  @Override
+  protected Login login() {
+    return Login.of(user, passwordFile);
+  }
+
+  @Override
+  protected Service loginService() {
+    boolean hasOnlyEventsPassword = Service.EVENTS.hasPassword() && !Service.KV.hasPassword();
+    return user != null && hasExplicitEndpoints() && hasOnlyEventsPassword
+        ? Service.EVENTS
+        : Service.KV;
+  }
 
   MemberClient open() {
-    return new MemberClient(
-        connection.endpoints(), transport(), login.credentials(), connection.timeout());
-  }
-
-  private Transport transport() {
-    if (authority != null) {
-      return new Transport.CustomTls(authority);
-    }
-    return tls ? new Transport.DefaultTls() : new Transport.Plaintext();
-  }
-
-  boolean usesTls() {
-    return tls || authority != null;
+    return new MemberClient(endpoints(), credentials(), timeout());
   }
 
   /** Returns the local cluster that the endpoints were taken from, if any. */
   Optional<LocalMembers> local() {
-    return connection.localDirectory().map(LocalMembers::in);
+    return localDirectory().map(LocalMembers::in);
   }
 }

@@ -1,9 +1,10 @@
 package dev.trimaran.cli.membership;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.trimaran.cli.etcd.GrpcLogin;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.cli.transport.TransportErrors;
@@ -14,17 +15,15 @@ import dev.trimaran.raft.client.members.MemberListing;
 import dev.trimaran.raft.client.members.MembersGrpc;
 import dev.trimaran.raft.client.members.MembersGrpc.MembersBlockingStub;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +35,7 @@ public final class MemberClient implements AutoCloseable {
   public static final String UNSUPPORTED = "UNSUPPORTED";
 
   private final List<String> endpoints;
-  private final Transport transport;
-  private final Metadata headers = new Metadata();
+  private final Credentials credentials;
   private final Duration timeout;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
 
@@ -47,21 +45,23 @@ public final class MemberClient implements AutoCloseable {
   /** The cluster ID in the first response, or 0. Responses of other clusters are ignored. */
   private long clusterId;
 
-  /**
-   * Creates a client. No connection is made until the first request.
-   *
-   * @param credentials {@code user:password} for the event store's port, or an empty string
-   */
-  public MemberClient(
-      List<String> endpoints, Transport transport, String credentials, Duration timeout) {
+  /** The value of the header {@code authorization}, or null if the client must log in first. */
+  private @Nullable String authorization;
+
+  /** Whether the login has shown that the endpoints are ports of the event store. */
+  private boolean isEventPort;
+
+  /** Creates a client. No connection is made until the first request. */
+  public MemberClient(List<String> endpoints, Credentials credentials, Duration timeout) {
     this.endpoints = new ArrayList<>(endpoints);
-    this.transport = transport;
+    this.credentials = credentials;
     this.timeout = timeout;
-    if (!credentials.isEmpty()) {
-      headers.put(
-          Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
-          "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8)));
-    }
+  }
+
+  /** Creates a client without a login or a client certificate. */
+  public MemberClient(
+      List<String> endpoints, Transport transport, String unused, Duration timeout) {
+    this(endpoints, Credentials.of(transport), timeout);
   }
 
   /**
@@ -79,7 +79,7 @@ public final class MemberClient implements AutoCloseable {
     @Nullable StatusRuntimeException failure = null;
     for (int i = 0; i < endpoints.size(); i++) {
       try {
-        MemberListing listing = stub().list(request);
+        MemberListing listing = send(stub -> stub.list(request));
         if (clusterId == 0 || clusterId == listing.getClusterId()) {
           clusterId = listing.getClusterId();
           return listing;
@@ -100,7 +100,7 @@ public final class MemberClient implements AutoCloseable {
   public MemberChange change(Function<MembersBlockingStub, MemberChange> request) {
     list(false);
     try {
-      return request.apply(stub());
+      return send(request);
     } catch (StatusRuntimeException e) {
       throw error(e, false);
     }
@@ -108,11 +108,11 @@ public final class MemberClient implements AutoCloseable {
 
   /**
    * Adds the members' advertised addresses to the endpoints, so that the client can follow the
-   * removal of the node that it is connected to. These are addresses of the key-value store, which
-   * has neither TLS nor users, so a client with TLS or credentials does not use them.
+   * removal of the node that it is connected to. These are addresses of the key-value store, so a
+   * client that is logged in to the event store does not use them.
    */
   void discover(MemberListing listing) {
-    if (!(transport instanceof Transport.Plaintext) || !headers.keys().isEmpty()) {
+    if (isEventPort) {
       return;
     }
     Listings.current(listing).stream()
@@ -122,18 +122,47 @@ public final class MemberClient implements AutoCloseable {
         .forEachOrdered(endpoints::add);
   }
 
+  /** Sends a request to the current endpoint, and again if its token has expired. */
+  private <R> R send(Function<MembersBlockingStub, R> request) {
+    boolean hasOldToken = authorization != null && credentials.hasLogin() && !isEventPort;
+    try {
+      return request.apply(stub());
+    } catch (StatusRuntimeException e) {
+      if (!hasOldToken || KvException.of(e.getStatus(), true).kind() != KvException.Kind.DENIED) {
+        throw e;
+      }
+      authorization = null;
+      return request.apply(stub());
+    }
+  }
+
   private MembersBlockingStub stub() {
     ManagedChannel channel =
         channels.computeIfAbsent(
             endpoints.get(current),
             address ->
-                NettyChannelBuilder.forTarget(address, transport.credentials())
+                NettyChannelBuilder.forTarget(address, ClientConfigs.grpc(credentials))
                     .directExecutor()
                     .build());
     channel.resetConnectBackoff(); // A node that has restarted is used again immediately.
-    return MembersGrpc.newBlockingStub(channel)
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+    if (authorization == null) {
+      authorization = logIn(channel);
+    }
+    return MembersGrpc.newBlockingStub(GrpcLogin.authorized(channel, authorization))
         .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** The key-value store issues a token. The event store takes the password with each request. */
+  private String logIn(ManagedChannel channel) {
+    try {
+      return GrpcLogin.token(channel, credentials, timeout);
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        throw e;
+      }
+      isEventPort = true;
+      return credentials.basicAuthorization();
+    }
   }
 
   private static boolean isUnreachable(StatusRuntimeException failure) {
@@ -153,7 +182,12 @@ public final class MemberClient implements AutoCloseable {
       return Service.KV.wrongProtocolError(addresses);
     }
     KvException classified = KvException.of(failure.getStatus(), isRead);
-    return TransportErrors.of(addresses, failure)
+    boolean isConnectionFailure =
+        classified.kind() == KvException.Kind.UNREACHABLE
+            || classified.kind() == KvException.Kind.NO_ANSWER && classified.definite();
+    return (isConnectionFailure
+            ? TransportErrors.of(endpoints, credentials, classified)
+            : Optional.<CliError>empty())
         .orElseGet(() ->
             switch (classified.kind()) {
               case REFUSED -> rejected(classified);
@@ -162,8 +196,8 @@ public final class MemberClient implements AutoCloseable {
                       ExitCode.DENIED,
                       "DENIED",
                       classified.text(),
-                      "specify an administrator with --user and set the password in"
-                          + " TRIMARAN_EVENTS_PASSWORD");
+                      "specify an administrator with --user, and provide the password in TRIMARAN_KV_PASSWORD"
+                          + " (TRIMARAN_EVENTS_PASSWORD for the event store's port) or --password-file");
               case UNREACHABLE -> unreachable(addresses, classified);
               case UNAVAILABLE, NO_ANSWER ->
                   classified.definite()
@@ -183,7 +217,7 @@ public final class MemberClient implements AutoCloseable {
         "UNREACHABLE",
         "cannot get the member list from " + addresses + ": " + reason,
         "check the nodes with trimaran ps, or specify the client address of a member with"
-            + " --endpoints (and --tls-ca if that port uses TLS)");
+            + " --endpoints");
   }
 
   /** Converts a rejection, whose description has the form "reason; advice". */

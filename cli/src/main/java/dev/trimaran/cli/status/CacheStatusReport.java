@@ -1,5 +1,6 @@
 package dev.trimaran.cli.status;
 
+import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cache.CacheStatus;
 import dev.trimaran.cli.cache.RingHealth;
 import dev.trimaran.cli.model.CliError;
@@ -7,7 +8,6 @@ import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.output.Table;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,19 +32,21 @@ record CacheStatusReport(List<Outcome> outcomes) {
   record NoAnswer(String endpoint, CliError reason) implements Outcome {}
 
   /** Queries all endpoints concurrently. */
-  static CacheStatusReport of(List<String> endpoints, Duration timeout) {
+  static CacheStatusReport of(List<String> endpoints, CacheOptions cache) {
     List<CompletableFuture<Outcome>> pending =
         endpoints.stream()
-            .map(endpoint ->
-                CompletableFuture.supplyAsync(
-                    () -> fetch(endpoint, timeout), Thread::startVirtualThread))
+            .map(endpoint -> {
+              CacheOptions node = cache.forNode(endpoint);
+              return CompletableFuture.supplyAsync(
+                  () -> fetch(endpoint, node), Thread::startVirtualThread);
+            })
             .toList();
     return new CacheStatusReport(pending.stream().map(CompletableFuture::join).toList());
   }
 
-  private static Outcome fetch(String endpoint, Duration timeout) {
+  private static Outcome fetch(String endpoint, CacheOptions node) {
     try {
-      return new Answer(CacheStatus.fetch(endpoint, timeout));
+      return new Answer(CacheStatus.fetch(endpoint, node));
     } catch (CliError e) {
       return new NoAnswer(endpoint, e);
     }

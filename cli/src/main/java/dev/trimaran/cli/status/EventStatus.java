@@ -1,16 +1,18 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.cli.connection.EventLogin;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.EventHttpClient;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.cli.transport.Service;
+import dev.trimaran.cli.transport.TransportErrors;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -36,19 +38,19 @@ record EventStatus(
   /**
    * Fetches the status of the event store at {@code host:port}.
    *
-   * @param credentials {@code user:password}, or empty
    * @throws CliError if the request fails
    */
-  static EventStatus fetch(
-      String endpoint, Transport transport, String credentials, Duration timeout) {
-    try (EventHttpClient http = new EventHttpClient(endpoint, transport, credentials, timeout)) {
+  static EventStatus fetch(String endpoint, Credentials credentials, Duration timeout) {
+    try (EventHttpClient http = new EventHttpClient(endpoint, credentials, timeout)) {
       HttpResponse<String> response = http.get("/metrics");
       if (response.statusCode() == UNAUTHORIZED) {
         throw new CliError(
             ExitCode.DENIED,
             "DENIED",
             "the event store at " + endpoint + " requires authentication to read its metrics",
-            "specify a user with --user and set the password in " + EventLogin.PASSWORD_VARIABLE);
+            "specify a user with --user and provide the password in "
+                + Service.EVENTS.passwordVariable()
+                + " or --password-file");
       }
       if (!response.body().contains(METRIC_PREFIX)) {
         throw unreachable(
@@ -56,7 +58,8 @@ record EventStatus(
       }
       return of(endpoint, response.body());
     } catch (IOException e) {
-      throw unreachable(endpoint, Failures.reason(e));
+      throw TransportErrors.of(List.of(endpoint), credentials, e)
+          .orElseGet(() -> unreachable(endpoint, Failures.reason(e)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unreachable(endpoint, "interrupted");

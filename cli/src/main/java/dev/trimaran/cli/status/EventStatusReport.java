@@ -3,7 +3,7 @@ package dev.trimaran.cli.status;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Table;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.cli.transport.Credentials;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,13 +20,12 @@ import java.util.Map;
 record EventStatusReport(List<EventStatus> statuses, Map<String, CliError> failures) {
 
   /** Queries the endpoints sequentially. */
-  static EventStatusReport of(
-      List<String> endpoints, Transport transport, String credentials, Duration timeout) {
+  static EventStatusReport of(List<String> endpoints, Credentials credentials, Duration timeout) {
     List<EventStatus> statuses = new ArrayList<>();
     Map<String, CliError> failures = new LinkedHashMap<>();
     for (String endpoint : endpoints) {
       try {
-        statuses.add(EventStatus.fetch(endpoint, transport, credentials, timeout));
+        statuses.add(EventStatus.fetch(endpoint, credentials, timeout));
       } catch (CliError e) {
         failures.put(endpoint, e);
       }

@@ -5,6 +5,7 @@ import dev.trimaran.cli.etcd.EtcdCall;
 import dev.trimaran.cli.etcd.EtcdClient;
 import dev.trimaran.cli.etcd.EtcdMessage;
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Endpoints;
 import dev.trimaran.cli.transport.Service;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -42,7 +43,8 @@ record OtherMembers(int total, List<Member> members) {
    *
    * @throws dev.trimaran.raft.client.KvException if the member list is not available
    */
-  static OtherMembers of(Map<String, EndpointStatus> statuses, Duration timeout) {
+  static OtherMembers of(
+      Map<String, EndpointStatus> statuses, Credentials credentials, Duration timeout) {
     List<String> reachable = new ArrayList<>();
     Set<Long> ids = new HashSet<>();
     statuses.forEach((endpoint, status) -> {
@@ -54,7 +56,9 @@ record OtherMembers(int total, List<Member> members) {
     if (reachable.isEmpty()) {
       return NONE;
     }
-    var client = new EtcdClient(KvClientConfig.of(reachable).withTimeout(timeout).withoutWaiting());
+    var client =
+        new EtcdClient(
+            KvClientConfig.of(reachable).withTimeout(timeout).withoutWaiting(), credentials);
     List<EtcdMessage> all = client.call(EtcdCall.MEMBERS, new EtcdMessage()).messages("members");
     return new OtherMembers(
         all.size(),

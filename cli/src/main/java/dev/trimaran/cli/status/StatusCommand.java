@@ -1,7 +1,7 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.connection.EventLogin;
+import dev.trimaran.cli.cache.CacheOptions;
+import dev.trimaran.cli.connection.ClusterOptions;
 import dev.trimaran.cli.etcd.EndpointStatus;
 import dev.trimaran.cli.etcd.EtcdMessage;
 import dev.trimaran.cli.model.CliError;
@@ -11,6 +11,8 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.util.ArrayList;
@@ -44,8 +46,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private final Console console;
 
-  @Mixin private final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin private final EventLogin login = new EventLogin();
+  @Mixin private final ClusterOptions connection = new ClusterOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(names = "--watch", description = "Print the status every second until you press Ctrl-C.")
@@ -57,26 +58,35 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    boolean hasResponse = report();
+    boolean hasEvents = !connection.eventsEndpoints().isEmpty();
+    connection.select(true, hasEvents, !connection.cacheEndpoints().isEmpty());
+    CacheOptions cache =
+        CacheOptions.of(
+            null,
+            connection.localDirectory().orElse(null),
+            connection.cache(),
+            connection.timeout());
+    Credentials events =
+        hasEvents
+            ? connection.events().forCluster(connection.localDirectory().orElseThrow())
+            : Credentials.NONE;
+    ExitCode exit = report(cache, events);
     while (watch && !console.out().checkError()) {
       Thread.sleep(WATCH_INTERVAL_MILLIS);
       console.out().println();
-      report();
+      report(cache, events);
     }
-    return hasResponse ? ExitCode.OK.number() : ExitCode.UNREACHABLE.number();
+    return exit.number();
   }
 
-  private boolean report() {
-    Map<String, EndpointStatus> reports = EndpointStatus.ofEach(connection.config());
+  /** Prints the status once, and returns the exit code for it. */
+  private ExitCode report(CacheOptions cacheOptions, Credentials eventCredentials) {
+    Map<String, EndpointStatus> reports =
+        EndpointStatus.ofEach(connection.config(), connection.credentials());
     OtherMembers others = addOtherMembers(reports);
-    CacheStatusReport cache =
-        CacheStatusReport.of(connection.cacheEndpoints(), connection.timeout());
+    CacheStatusReport cache = CacheStatusReport.of(connection.cacheEndpoints(), cacheOptions);
     EventStatusReport events =
-        EventStatusReport.of(
-            connection.eventsEndpoints(),
-            connection.eventsTransport(),
-            login.credentials(),
-            connection.timeout());
+        EventStatusReport.of(connection.eventsEndpoints(), eventCredentials, connection.timeout());
     Output printer = output.on(console);
     Map<String, Object> data = data(reports, cache);
     if (!events.isEmpty()) {
@@ -99,17 +109,29 @@ public final class StatusCommand implements Callable<Integer> {
     }
     events.failures().values().forEach(printer::error);
     cache.errors().forEach(printer::error);
-    boolean hasResponse =
-        reports.values().stream().anyMatch(r -> r instanceof EndpointStatus.Answer);
-    reports.forEach((endpoint, report) -> {
-      if (report instanceof EndpointStatus.NoAnswer(KvException reason)) {
-        CliError error = connection.error(reason);
-        printer.error(
-            new CliError(
-                error.exit(), error.code(), endpoint + ": " + reason.text(), error.hint()));
+    return printFailures(reports, printer);
+  }
+
+  private ExitCode printFailures(Map<String, EndpointStatus> reports, Output printer) {
+    boolean hasResponse = false;
+    boolean isDenied = false;
+    for (Map.Entry<String, EndpointStatus> report : reports.entrySet()) {
+      if (report.getValue() instanceof EndpointStatus.NoAnswer(KvException reason)) {
+        CliError error = connection.error(reason, List.of(report.getKey()));
+        String message =
+            TransportErrors.isTlsError(error)
+                ? error.message()
+                : report.getKey() + ": " + reason.text();
+        printer.error(new CliError(error.exit(), error.code(), message, error.hint()));
+        isDenied |= error.exit() == ExitCode.DENIED;
+      } else {
+        hasResponse = true;
       }
-    });
-    return hasResponse;
+    }
+    if (hasResponse) {
+      return ExitCode.OK;
+    }
+    return isDenied ? ExitCode.DENIED : ExitCode.UNREACHABLE;
   }
 
   /**
@@ -122,7 +144,7 @@ public final class StatusCommand implements Callable<Integer> {
   private OtherMembers addOtherMembers(Map<String, EndpointStatus> reports) {
     OtherMembers others;
     try {
-      others = OtherMembers.of(reports, connection.timeout());
+      others = OtherMembers.of(reports, connection.credentials(), connection.timeout());
     } catch (KvException e) {
       output
           .on(console)
@@ -140,7 +162,8 @@ public final class StatusCommand implements Callable<Integer> {
     }
     reports.putAll(
         EndpointStatus.ofEach(
-            KvClientConfig.of(others.addresses()).withTimeout(connection.timeout())));
+            KvClientConfig.of(others.addresses()).withTimeout(connection.timeout()),
+            connection.credentials()));
     return others.withoutAddress();
   }
 
@@ -199,8 +222,10 @@ public final class StatusCommand implements Callable<Integer> {
                 answer.status().number("raftIndex"),
                 answer.status().number("raftAppliedIndex"),
                 String.join("; ", answer.status().texts("errors")));
-        case EndpointStatus.NoAnswer _ ->
-            table.row(endpoint, "-", "-", "-", "-", "-", "-", "-", "unreachable");
+        case EndpointStatus.NoAnswer(KvException reason) -> {
+          String error = reason.kind() == KvException.Kind.DENIED ? "denied" : "unreachable";
+          table.row(endpoint, "-", "-", "-", "-", "-", "-", "-", error);
+        }
       }
     });
     return table;

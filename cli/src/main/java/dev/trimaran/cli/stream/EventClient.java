@@ -1,8 +1,7 @@
 package dev.trimaran.cli.stream;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.events.client.backup.BackupGrpc;
 import dev.trimaran.events.client.backup.ReadLogReq;
 import dev.trimaran.events.client.backup.ReadLogResp;
@@ -33,7 +32,6 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -64,16 +62,11 @@ final class EventClient implements AutoCloseable {
     this.timeout = timeout;
   }
 
-  /**
-   * Creates a client. No connection is made until the first request.
-   *
-   * @param credentials {@code user:password}, or an empty string
-   */
-  static EventClient open(
-      String address, Transport transport, String credentials, Duration timeout) {
+  /** Creates a client. No connection is made until the first request. */
+  static EventClient open(String address, Credentials credentials, Duration timeout) {
     var sends = new SendTracker();
     ManagedChannel channel =
-        NettyChannelBuilder.forTarget(address, transport.credentials())
+        NettyChannelBuilder.forTarget(address, ClientConfigs.grpc(credentials))
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .directExecutor()
@@ -81,9 +74,8 @@ final class EventClient implements AutoCloseable {
             .build();
     var headers = new Metadata();
     headers.put(key("connection-name"), "trimaran-cli");
-    if (!credentials.isEmpty()) {
-      String encoded = Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
-      headers.put(key("authorization"), "Basic " + encoded);
+    if (credentials.hasLogin()) {
+      headers.put(key("authorization"), credentials.basicAuthorization());
     }
     return new EventClient(channel, headers, timeout, sends);
   }

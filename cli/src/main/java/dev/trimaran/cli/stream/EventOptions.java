@@ -1,16 +1,18 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.cluster.LocalCluster;
-import dev.trimaran.cli.connection.EventLogin;
+import dev.trimaran.cli.connection.CredentialLookup;
+import dev.trimaran.cli.connection.Login;
+import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Endpoints;
 import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -31,13 +33,12 @@ import picocli.CommandLine.Option;
 /**
  * Options for connecting to the event store. The addresses are taken from {@code --endpoints}, the
  * environment variable {@code TRIMARAN_EVENTS_ENDPOINTS} or the local cluster in {@code --dir}. The
- * default address is 127.0.0.1:2113. For a local cluster, the cluster directory records whether TLS
- * is used. For other clusters, {@code --tls} or {@code --tls-ca} enables TLS.
+ * default address is 127.0.0.1:2113. {@link CredentialLookup} determines the TLS settings and the
+ * login.
  */
 public final class EventOptions {
 
   private static final String ENDPOINTS_VARIABLE = "TRIMARAN_EVENTS_ENDPOINTS";
-  private static final String TLS_CA_VARIABLE = "TRIMARAN_EVENTS_TLS_CA";
   private static final String DEFAULT_ENDPOINT = "127.0.0.1:2113";
 
   /**
@@ -61,20 +62,22 @@ public final class EventOptions {
       description = "Directory of the local cluster to connect to (default: ./.trimaran).")
   @Nullable Path directory;
 
-  @Mixin EventLogin login = new EventLogin();
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description =
+          "User to authenticate as (default: admin for a secure local cluster, otherwise none).")
+  @Nullable String user;
 
   @Option(
-      names = "--tls",
-      description = "Connect with TLS, trusting the JVM's default certificate authorities.")
-  boolean tls;
-
-  @Option(
-      names = "--tls-ca",
+      names = "--password-file",
       paramLabel = "FILE",
       description =
-          "Connect with TLS, trusting only the CA or node certificates in this PEM file (default:"
-              + " $TRIMARAN_EVENTS_TLS_CA; for a local cluster, the file recorded by trimaran up).")
-  @Nullable Path authority;
+          "File whose first line is the user's password (default: the password in"
+              + " $TRIMARAN_EVENTS_PASSWORD).")
+  @Nullable Path passwordFile;
+
+  @Mixin final TlsOptions tls = new TlsOptions();
 
   @Option(
       names = "--timeout",
@@ -84,6 +87,11 @@ public final class EventOptions {
       description = "Timeout for each request, in seconds (default: 5).")
   Duration timeout = Duration.ofSeconds(5);
 
+  private @Nullable CredentialLookup lookup;
+
+  /** Determined on first use, because a password file may be a pipe that can be read only once. */
+  private @Nullable Credentials credentials;
+
   /**
    * Returns options for a subcommand that connects to several systems, and therefore declares the
    * flags itself. A null argument stands for a flag that was not given.
@@ -91,20 +99,14 @@ public final class EventOptions {
   public static EventOptions of(
       @Nullable List<String> endpoints,
       @Nullable Path directory,
-      EventLogin login,
+      CredentialLookup lookup,
       Duration timeout) {
     EventOptions options = new EventOptions();
     options.endpoints = endpoints;
     options.directory = directory;
-    options.login = login;
+    options.lookup = lookup;
     options.timeout = timeout;
     return options;
-  }
-
-  /** Sets the values of {@code --tls} and {@code --tls-ca}. */
-  public void useTls(boolean isRequested, @Nullable Path trusted) {
-    tls = isRequested;
-    authority = trusted;
   }
 
   /** Returns whether the addresses come from a flag or from the environment. */
@@ -151,32 +153,21 @@ public final class EventOptions {
     return Optional.ofNullable(System.getenv(name)).map(String::strip).filter(v -> !v.isEmpty());
   }
 
-  private Transport transport() {
-    if (authority != null) {
-      return new Transport.CustomTls(authority);
-    }
-    Endpoints selected = endpoints();
-    Transport known =
-        selected
-            .transport()
-            .filter(requested -> !(requested instanceof Transport.DefaultTls))
-            .or(() -> local().map(LocalCluster::eventsTransport))
-            .or(() -> variable(TLS_CA_VARIABLE).map(file -> new Transport.CustomTls(Path.of(file))))
-            .orElseGet(Transport.Plaintext::new);
-    boolean isTlsRequested = tls || selected.isEncrypted();
-    return isTlsRequested && known instanceof Transport.Plaintext
-        ? new Transport.DefaultTls()
-        : known;
+  private CredentialLookup lookup() {
+    return lookup == null
+        ? new CredentialLookup(Service.EVENTS, tls, Login.of(user, passwordFile))
+        : lookup;
   }
 
-  /**
-   * Returns {@code user:password}, or an empty string if no user was specified. The user comes from
-   * {@code --user} or, failing that, from an endpoint URL of the form {@code
-   * esdb://user:password@host}.
-   */
-  private String credentials() {
-    Endpoints selected = endpoints();
-    return login.credentials(selected.user(), selected.password());
+  private Credentials credentials() {
+    if (credentials == null) {
+      Optional<Path> local = local();
+      credentials =
+          local.isPresent()
+              ? lookup().forCluster(local.get())
+              : lookup().forEndpoints(endpoints(), directory);
+    }
+    return credentials;
   }
 
   /**
@@ -294,12 +285,8 @@ public final class EventOptions {
    * connects on first use.
    */
   public EventLog log() {
-    RemoteConfig config =
-        RemoteConfig.of(String.join(",", endpoints().addresses()))
-            .withTimeout(timeout)
-            .withTransport(transport().credentials());
-    String[] known = credentials().split(":", 2);
-    return RemoteEventLog.connect(known.length < 2 ? config : config.withLogin(known[0], known[1]));
+    return RemoteEventLog.connect(
+        ClientConfigs.remote(endpoints().addresses(), credentials()).withTimeout(timeout));
   }
 
   /**
@@ -321,7 +308,7 @@ public final class EventOptions {
 
   private EventClient open(String address) {
     try {
-      return EventClient.open(address, transport(), credentials(), timeout);
+      return EventClient.open(address, credentials(), timeout);
     } catch (IllegalArgumentException _) {
       throw new CliError(
           ExitCode.USAGE,
@@ -348,14 +335,10 @@ public final class EventOptions {
       return Service.EVENTS.wrongProtocolError(String.join(", ", addresses));
     }
     return switch (status.getCode()) {
-      case UNAVAILABLE -> unreachable(failure, String.join(", ", addresses));
+      case UNAVAILABLE -> unreachable(failure, addresses);
       case DEADLINE_EXCEEDED, ABORTED, CANCELLED -> indefinite(text);
       case PERMISSION_DENIED, UNAUTHENTICATED ->
-          new CliError(
-              ExitCode.DENIED,
-              "DENIED",
-              text,
-              "specify a user with --user and set the password in " + EventLogin.PASSWORD_VARIABLE);
+          new CliError(ExitCode.DENIED, "DENIED", text, lookup().deniedHint(credentials()));
       default -> new CliError(ExitCode.FAILED, status.getCode().name(), text, "");
     };
   }
@@ -369,7 +352,7 @@ public final class EventOptions {
     return text.contains("trimaran.");
   }
 
-  private CliError unreachable(StatusRuntimeException failure, String addresses) {
+  private CliError unreachable(StatusRuntimeException failure, List<String> addresses) {
     if (isResponse(failure)) {
       String reason = trailer(failure, "reason");
       return new CliError(
@@ -382,18 +365,14 @@ public final class EventOptions {
     }
     Throwable root = TransportErrors.root(failure);
     String reason = root == failure ? failure.getStatus().getDescription() : root.getMessage();
-    boolean maybeEncrypted =
-        transport() instanceof Transport.Plaintext && TransportErrors.isHangUp(failure);
-    return TransportErrors.of(addresses, failure)
+    return TransportErrors.of(addresses, credentials(), failure)
         .orElseGet(() ->
             new CliError(
                 ExitCode.UNREACHABLE,
                 "UNREACHABLE",
-                "cannot reach " + addresses + ": " + reason,
-                maybeEncrypted
+                "cannot reach " + String.join(", ", addresses) + ": " + reason,
+                TransportErrors.isHangUp(failure)
                     ? Service.EVENTS.portHint()
-                        + "; if it uses TLS, add --tls-ca FILE (or --tls for a certificate from a"
-                        + " public CA); otherwise, check the nodes with trimaran ps"
                     : "check the nodes with trimaran ps, start a cluster with trimaran up, or"
                         + " select another cluster with --endpoints"));
   }

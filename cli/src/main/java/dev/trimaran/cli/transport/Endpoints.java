@@ -9,8 +9,10 @@ import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  *
  * @param addresses the {@code host:port} of each node; never empty
  * @param transport the transport (plaintext or TLS), if the URL specifies it
+ * @param identity the client certificate in an event store URL, if any
  * @param user the user name in the URL, or an empty string
  * @param password the password in the URL, or an empty string
  * @param database the database number in the path of a Redis URL, if any
@@ -32,6 +35,7 @@ import java.util.stream.Stream;
 public record Endpoints(
     List<String> addresses,
     Optional<Transport> transport,
+    Optional<Credentials.Identity> identity,
     String user,
     String password,
     Optional<Integer> database) {
@@ -46,7 +50,7 @@ public record Endpoints(
 
   /** Returns endpoints without TLS settings or credentials. */
   public static Endpoints of(List<String> addresses) {
-    return new Endpoints(addresses, Optional.empty(), "", "", Optional.empty());
+    return new Endpoints(addresses, Optional.empty(), Optional.empty(), "", "", Optional.empty());
   }
 
   /**
@@ -75,11 +79,12 @@ public record Endpoints(
   }
 
   private Endpoints withAddresses(List<String> others) {
-    return new Endpoints(List.copyOf(others), transport, user, password, database);
+    return new Endpoints(List.copyOf(others), transport, identity, user, password, database);
   }
 
   private boolean agreesWith(Endpoints other) {
     return isEncrypted() == other.isEncrypted()
+        && identity.equals(other.identity)
         && user.equals(other.user)
         && password.equals(other.password)
         && database.equals(other.database);
@@ -111,17 +116,21 @@ public record Endpoints(
     Checks.argument(
         path.isEmpty() || service == Service.CACHE && path.matches("\\d{1,9}"),
         "the path /" + path + " is not supported");
+    Map<String, String> parameters = parameters(service, group(url, "query"));
     Endpoints parsed =
         new Endpoints(
             addresses,
-            transport(service, scheme, group(url, "query")),
+            transport(scheme, parameters),
+            identity(parameters),
             decoded(group(url, "user")),
             decoded(group(url, "password")),
             path.isEmpty() ? Optional.empty() : Optional.of(Integer.parseInt(path)));
-    if (service == Service.KV) {
-      Checks.argument(!parsed.isEncrypted(), "TLS is not supported yet for the key-value store");
-      Checks.argument(url.group("user") == null, "the key-value store has no users");
-    }
+    Checks.argument(
+        service != Service.KV || url.group("user") == null,
+        "a URL of the key-value store cannot contain a user; pass the user to --user");
+    Checks.argument(
+        parsed.isEncrypted() || parsed.identity.isEmpty(),
+        "userCertFile cannot be used without TLS");
     return parsed;
   }
 
@@ -142,23 +151,12 @@ public record Endpoints(
    * Returns the transport that the URL specifies. As in KurrentDB's clients, an event store
    * connection string implies TLS unless it contains {@code tls=false}.
    */
-  private static Optional<Transport> transport(Service service, String scheme, String query) {
-    boolean tls = !Set.of("", "http", "etcd", "redis", "valkey").contains(scheme);
-    boolean verifiesCertificate = true;
-    String authority = "";
-    for (String parameter : query.isEmpty() ? new String[0] : query.split("&")) {
-      Checks.argument(service == Service.EVENTS, "parameters after ? are not supported");
-      String[] pair = parameter.split("=", 2);
-      String value = pair.length < 2 ? "" : decoded(pair[1]);
-      switch (pair[0].toLowerCase(Locale.ROOT)) {
-        case "tls" -> tls = isTrue(pair[0], value);
-        case "tlsverifycert" -> verifiesCertificate = isTrue(pair[0], value);
-        case "tlscafile" -> authority = value;
-        default ->
-            throw new IllegalArgumentException(
-                "the parameter " + pair[0] + " is not supported; only tls and tlsCaFile are");
-      }
-    }
+  private static Optional<Transport> transport(String scheme, Map<String, String> parameters) {
+    boolean isTlsScheme = !Set.of("", "http", "etcd", "redis", "valkey").contains(scheme);
+    boolean tls = isTrue("tls", parameters.getOrDefault("tls", String.valueOf(isTlsScheme)));
+    boolean verifiesCertificate =
+        isTrue("tlsVerifyCert", parameters.getOrDefault("tlsverifycert", "true"));
+    String authority = parameters.getOrDefault("tlscafile", "");
     if (!tls) {
       return scheme.isEmpty() ? Optional.empty() : Optional.of(new Transport.Plaintext());
     }
@@ -169,6 +167,34 @@ public record Endpoints(
         authority.isEmpty()
             ? new Transport.DefaultTls()
             : new Transport.CustomTls(Path.of(authority)));
+  }
+
+  /** Returns the parameters of a connection string by their lowercase names. */
+  private static Map<String, String> parameters(Service service, String query) {
+    Map<String, String> parameters = new HashMap<>();
+    for (String parameter : query.isEmpty() ? new String[0] : query.split("&")) {
+      Checks.argument(service == Service.EVENTS, "parameters after ? are not supported");
+      String[] pair = parameter.split("=", 2);
+      String name = pair[0].toLowerCase(Locale.ROOT);
+      Checks.argument(
+          name.matches("tls|tlsverifycert|tlscafile|usercertfile|userkeyfile"),
+          "the parameter "
+              + pair[0]
+              + " is not supported; only tls, tlsCaFile, userCertFile and userKeyFile are");
+      parameters.put(name, pair.length < 2 ? "" : decoded(pair[1]));
+    }
+    return parameters;
+  }
+
+  private static Optional<Credentials.Identity> identity(Map<String, String> parameters) {
+    String certificate = parameters.getOrDefault("usercertfile", "");
+    String key = parameters.getOrDefault("userkeyfile", "");
+    Checks.argument(
+        certificate.isEmpty() == key.isEmpty(),
+        "userCertFile and userKeyFile must be given together");
+    return certificate.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Credentials.Identity(Path.of(certificate), Path.of(key)));
   }
 
   private static boolean isTrue(String name, String value) {

@@ -1,24 +1,20 @@
 package dev.trimaran.cli.transport;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.trimaran.cli.model.CliError;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Optional;
 
-/** An HTTP client for the health and metrics endpoints of one node's event store. */
+/** An HTTP client for the health and metrics endpoints on one port of a node. */
 public final class EventHttpClient implements AutoCloseable {
 
   private final String endpoint;
   private final String scheme;
-  private final String credentials;
+  private final Credentials credentials;
   private final Duration timeout;
   private final HttpClient client;
 
@@ -26,21 +22,25 @@ public final class EventHttpClient implements AutoCloseable {
    * Creates a client, which connects on the first request.
    *
    * @param endpoint the address as {@code host:port}
-   * @param credentials {@code user:password}, or empty
+   * @param credentials the TLS settings, and the login for basic authentication
    * @param timeout the timeout for each request
    */
-  public EventHttpClient(
-      String endpoint, Transport transport, String credentials, Duration timeout) {
+  public EventHttpClient(String endpoint, Credentials credentials, Duration timeout) {
     this.endpoint = endpoint;
-    this.scheme = transport instanceof Transport.Plaintext ? "http://" : "https://";
+    this.scheme = credentials.usesTls() ? "https://" : "http://";
     this.credentials = credentials;
     this.timeout = timeout;
     HttpClient.Builder builder =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
-    if (transport instanceof Transport.CustomTls(Path file)) {
-      builder.sslContext(TrustedCertificates.context(file));
+    if (credentials.usesTls()) {
+      builder.sslContext(ClientConfigs.sslContext(credentials));
     }
     this.client = builder.build();
+  }
+
+  /** Creates a client without a login or a client certificate. */
+  public EventHttpClient(String endpoint, Transport transport, String unused, Duration timeout) {
+    this(endpoint, Credentials.of(transport), timeout);
   }
 
   /** Returns the URL of a path on this node. */
@@ -57,15 +57,15 @@ public final class EventHttpClient implements AutoCloseable {
    */
   public HttpResponse<String> get(String path) throws IOException, InterruptedException {
     HttpRequest.Builder request = HttpRequest.newBuilder(address(path)).timeout(timeout);
-    if (!credentials.isEmpty()) {
-      String encoded = Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
-      request.header("Authorization", "Basic " + encoded);
+    if (credentials.hasLogin()) {
+      request.header("Authorization", credentials.basicAuthorization());
     }
     try {
       return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {
-      Optional<CliError> tlsError = TransportErrors.of(endpoint, e);
-      if (tlsError.isPresent()) {
+      Optional<CliError> tlsError = TransportErrors.ofHandshake(endpoint, credentials, e);
+      // A node that is starting or stopping may close the connection during the handshake.
+      if (tlsError.isPresent() && !TransportErrors.wasClosed(credentials, e)) {
         throw tlsError.get();
       }
       throw e;

@@ -21,6 +21,22 @@ public enum Service {
     this.schemes = schemes;
   }
 
+  /** Returns the name of this service for messages, such as "event store". */
+  public String title() {
+    return title;
+  }
+
+  /** Returns the environment variable that holds the password for this service. */
+  public String passwordVariable() {
+    return "TRIMARAN_" + name() + "_PASSWORD";
+  }
+
+  /** Returns whether {@link #passwordVariable} is set. */
+  public boolean hasPassword() {
+    String password = System.getenv(passwordVariable());
+    return password != null && !password.isEmpty();
+  }
+
   int defaultPort() {
     return defaultPort;
   }

@@ -1,50 +1,173 @@
 package dev.trimaran.cli.transport;
 
+import dev.trimaran.base.tls.TlsProblem;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.raft.client.KvException;
+import io.grpc.Status;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.security.cert.CertPathBuilderException;
+import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateExpiredException;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 
 /** Diagnoses TLS and protocol mismatches between client and server, which a retry cannot fix. */
 public final class TransportErrors {
 
+  private static final int PROBE_TIMEOUT_MS = 1000;
+
+  /** The codes of the errors that this class returns. */
+  private static final Set<String> CODES =
+      Set.of(
+          "UNTRUSTED",
+          "EXPIRED",
+          "OTHER_CERTIFICATE",
+          "REVOKED",
+          "CLIENT_CERTIFICATE",
+          "NO_TLS",
+          "TLS_REQUIRED",
+          "TLS");
+
   private TransportErrors() {}
 
-  /** Returns the error for a failed connection, or empty if the failure is not related to TLS. */
-  public static Optional<CliError> of(String endpoints, Throwable failure) {
-    Throwable root = root(failure);
-    String text = String.valueOf(root.getMessage());
-    return switch (root) {
-      case CertPathBuilderException _ ->
+  /**
+   * Returns the error for a failed connection, or empty if the failure is not related to TLS. If a
+   * server has closed a clear-text connection, this method connects again to find out whether the
+   * server expects TLS. Call it only for a request that certainly had no effect.
+   */
+  public static Optional<CliError> of(
+      List<String> addresses, Credentials credentials, Throwable failure) {
+    if (credentials.usesTls()) {
+      return ofHandshake(String.join(", ", addresses), credentials, failure);
+    }
+    boolean isTimeout =
+        root(failure) instanceof SocketTimeoutException
+            || root(failure) instanceof HttpTimeoutException
+            || failure instanceof KvException call && call.code() == Status.Code.DEADLINE_EXCEEDED;
+    if (isTimeout || !isHangUp(failure)) {
+      return Optional.empty();
+    }
+    return addresses.stream()
+        .filter(TransportErrors::acceptsTls)
+        .findFirst()
+        .flatMap(address ->
+            error(
+                "TLS_REQUIRED",
+                address + " uses TLS, but the connection was made in clear text",
+                "add --tls-ca FILE, or --tls for a certificate from a public CA; for a local"
+                    + " cluster, use --dir instead of --endpoints"));
+  }
+
+  /** Like {@link #of}, but only explains a failed TLS handshake, and makes no connection. */
+  static Optional<CliError> ofHandshake(
+      String endpoints, Credentials credentials, Throwable failure) {
+    boolean isHandshake =
+        hasCause(failure, SSLException.class)
+            || String.valueOf(failure.getMessage()).contains("TLS negotiation");
+    if (!credentials.usesTls() || !isHandshake) {
+      return Optional.empty();
+    }
+    TlsProblem problem = ClientConfigs.tls(credentials).explainAsClient(failure);
+    if (hasCause(failure, CertificateException.class)) {
+      return serverCertificateError("the certificate of " + endpoints, problem);
+    }
+    String failed = "the TLS connection to " + endpoints + " failed: " + problem.message();
+    return switch (problem.kind()) {
+      case CLEAR_TEXT ->
+          error(
+              "NO_TLS",
+              endpoints + " does not use TLS",
+              "omit the TLS options, and give the address as HOST:PORT without a scheme");
+      case NO_CERTIFICATE ->
+          error(
+              "CLIENT_CERTIFICATE",
+              endpoints + " requires a client certificate",
+              "add --tls-cert FILE and --tls-key FILE; trimaran cert client issues a certificate");
+      case EXPIRED, NOT_YET_VALID, UNKNOWN_CA, MISSING_USAGE, REVOKED, REJECTED ->
+          error(
+              "CLIENT_CERTIFICATE",
+              failed,
+              "pass a valid client certificate of the cluster's CA to --tls-cert and --tls-key");
+      case CLOSED ->
+          error("TLS", failed, "check the port, and omit the TLS options if it uses clear text");
+      default -> error("TLS", failed, "check the node's log");
+    };
+  }
+
+  private static Optional<CliError> serverCertificateError(String subject, TlsProblem problem) {
+    // The problem's own advice is for library users; the hint names the options instead.
+    String cause = ": " + problem.message().split("; ", 2)[0];
+    return switch (problem.kind()) {
+      case UNKNOWN_CA ->
           error(
               "UNTRUSTED",
-              "the certificate of " + endpoints + " is not signed by a trusted authority",
+              subject + " is not signed by a trusted authority" + cause,
               "pass a file with the CA certificate or the node's own certificate to --tls-ca");
-      case CertificateExpiredException _ ->
+      case EXPIRED, NOT_YET_VALID ->
           error(
               "EXPIRED",
-              "the certificate of " + endpoints + " has expired: " + text,
-              "restart the nodes with a new certificate");
-      case CertificateException _ ->
+              subject + " is outside its validity period" + cause,
+              "check the clocks, or replace the nodes' certificate files");
+      case WRONG_HOST ->
           error(
               "OTHER_CERTIFICATE",
-              "the certificate of " + endpoints + " is not valid for this address: " + text,
+              subject + " is not valid for this address" + cause,
               "connect to an address listed in the certificate, or use a certificate that lists"
                   + " this address");
-      case SSLException _ when text.contains("not an SSL/TLS") || text.contains("SSL message") ->
-          error("NO_TLS", endpoints + " does not use TLS", "omit --tls and --tls-ca");
-      case SSLException _ ->
+      case REVOKED ->
+          error("REVOKED", subject + " is revoked" + cause, "replace the nodes' certificate files");
+      default ->
           error(
               "TLS",
-              "the TLS connection to " + endpoints + " failed: " + text,
-              "check the node's log");
-      case Throwable _ -> Optional.empty();
+              subject + " is not acceptable" + cause,
+              "replace the nodes' certificate files");
     };
+  }
+
+  /**
+   * Starts a TLS handshake without credentials, and returns whether the server takes part in it.
+   */
+  private static boolean acceptsTls(String address) {
+    int colon = address.lastIndexOf(':');
+    String host = address.substring(0, colon);
+    int port = Integer.parseInt(address.substring(colon + 1));
+    SSLSocketFactory tls =
+        ClientConfigs.sslContext(Credentials.of(new Transport.DefaultTls())).getSocketFactory();
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(new InetSocketAddress(host, port), PROBE_TIMEOUT_MS);
+      socket.setSoTimeout(PROBE_TIMEOUT_MS);
+      ((SSLSocket) tls.createSocket(socket, host, port, true)).startHandshake();
+      return true;
+    } catch (IOException e) {
+      return hasCause(e, CertificateException.class);
+    }
+  }
+
+  /** Returns whether a TLS handshake failed only because the connection was closed. */
+  static boolean wasClosed(Credentials credentials, Throwable failure) {
+    return ClientConfigs.tls(credentials).explainAsClient(failure).kind() == TlsProblem.Kind.CLOSED;
+  }
+
+  /** Returns whether this class created the error. Its message then names the address. */
+  public static boolean isTlsError(CliError error) {
+    return CODES.contains(error.code());
+  }
+
+  private static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(type::isInstance);
   }
 
   /**

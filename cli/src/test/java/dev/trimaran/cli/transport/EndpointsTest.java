@@ -20,6 +20,7 @@ class EndpointsTest {
           """
           KV     | http://a:1/, http://b:2         | a:1,b:2      | false
           KV     | [::1]:1,b:2,                    | [::1]:1,b:2  | false
+          KV     | https://a,https://b:2           | a:2379,b:2   | true
           CACHE  | redis://a                       | a:6379       | false
           CACHE  | rediss://a:1,rediss://b:2       | a:1,b:2      | true
           EVENTS | esdb://a:1,b:2?tls=false        | a:1,b:2      | false
@@ -38,6 +39,7 @@ class EndpointsTest {
             new Endpoints(
                 List.of("a:1"),
                 Optional.of(new Transport.Plaintext()),
+                Optional.empty(),
                 "ann",
                 "p@s+s,",
                 Optional.of(3)));
@@ -51,7 +53,9 @@ class EndpointsTest {
       textBlock =
           """
           KV     | redis://:hush@a:1               | which trimaran cache connects to
-          KV     | https://a:1                     | TLS is not supported
+          KV     | https://a:1,http://b:1          | differ
+          KV     | https://root:hush@a:1           | pass the user to --user
+          EVENTS | esdb://u:hush@a?userCertFile=c  | must be given together
           KV     | a:70000                         | between 1 and 65535
           CACHE  | a:0                             | between 1 and 65535
           CACHE  | ann:hush@a:1                    | not host:port

@@ -1,9 +1,21 @@
 package dev.trimaran.raft.client;
 
+import dev.trimaran.base.tls.Tls;
+import io.grpc.Channel;
+import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -13,18 +25,47 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Endpoints implements AutoCloseable {
 
+  private static final Metadata.Key<String> TOKEN =
+      Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
   private final KvClientConfig config;
+  private final List<String> addresses;
+  private final Optional<Tls> tls;
   private final List<ManagedChannel> channels;
   private final AtomicInteger cursor = new AtomicInteger();
 
-  Endpoints(KvClientConfig config) {
+  Endpoints(KvClientConfig config, KvSecurity security) {
     this.config = config;
-    this.channels = config.endpoints().stream().map(e -> channel(config, e)).toList();
+    this.addresses = config.addresses();
+    this.tls =
+        security.usesTls || config.requiresTls() ? Optional.of(load(security)) : Optional.empty();
+    ChannelCredentials credentials =
+        tls.map(Endpoints::credentials).orElseGet(InsecureChannelCredentials::create);
+    this.channels = addresses.stream().map(address -> open(config, address, credentials)).toList();
   }
 
-  private static ManagedChannel channel(KvClientConfig config, String address) {
-    return NettyChannelBuilder.forTarget("dns:///" + address)
-        .usePlaintext()
+  private static Tls load(KvSecurity security) {
+    Tls.Builder builder = Tls.builder().autoReload();
+    security.authorities.ifPresent(builder::trust);
+    security.revocationList.ifPresent(builder::revocations);
+    security.identity.ifPresent(own -> builder.identity(own.certificate(), own.key()));
+    try {
+      return builder.load();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  private static ChannelCredentials credentials(Tls tls) {
+    return TlsChannelCredentials.newBuilder()
+        .keyManager(tls.keyManager())
+        .trustManager(tls.trustManager())
+        .build();
+  }
+
+  private static ManagedChannel open(
+      KvClientConfig config, String address, ChannelCredentials credentials) {
+    return NettyChannelBuilder.forTarget("dns:///" + address, credentials)
         .directExecutor()
         .disableRetry()
         .maxInboundMessageSize(config.maxMessageBytes())
@@ -58,17 +99,40 @@ final class Endpoints implements AutoCloseable {
   /**
    * Returns the channel of an endpoint. If the channel is waiting before its next connection
    * attempt, this method cancels the wait.
+   *
+   * @param token the token that calls on the channel carry, or {@link Tokens#NONE}
    */
-  ManagedChannel channel(int index) {
+  Channel channel(int index, String token) {
     ManagedChannel channel = channels.get(index);
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();
     }
-    return channel;
+    if (token.isEmpty()) {
+      return channel;
+    }
+    Metadata headers = new Metadata();
+    headers.put(TOKEN, token);
+    return ClientInterceptors.intercept(
+        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
-  String address(int index) {
-    return config.endpoints().get(index);
+  /**
+   * Converts the status of a failed attempt to an exception, and names the cause of a failed TLS
+   * handshake.
+   *
+   * @param idempotent whether the attempt may be repeated even if it was executed
+   */
+  KvException failure(int index, Status status, boolean idempotent) {
+    Throwable cause = status.getCause();
+    if (tls.isEmpty() || cause == null || !GrpcFailures.isRejectedHandshake(cause)) {
+      return GrpcFailures.of(status, idempotent);
+    }
+    String text =
+        "the TLS handshake with "
+            + addresses.get(index)
+            + " failed: "
+            + tls.get().explainAsClient(cause).message();
+    return GrpcFailures.of(Status.UNAVAILABLE.withDescription(text).withCause(cause), true);
   }
 
   @Override

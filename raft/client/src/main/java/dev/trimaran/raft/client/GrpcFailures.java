@@ -1,10 +1,14 @@
 package dev.trimaran.raft.client;
 
 import io.grpc.Status;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies a gRPC status by whether the request may have been executed. */
@@ -23,6 +27,16 @@ final class GrpcFailures {
    */
   private static final String LEARNER_MESSAGE = "etcdserver: rpc not supported for learner";
 
+  private static final String OLD_AUTH_REVISION = "etcdserver: revision of auth store is old";
+
+  /** The errors that a new token resolves. The server returns them before it executes a request. */
+  private static final Set<String> OUTDATED_TOKEN_MESSAGES =
+      Set.of("etcdserver: invalid auth token", "etcdserver: user name is empty", OLD_AUTH_REVISION);
+
+  private static final String WRONG_PASSWORD =
+      "etcdserver: authentication failed, invalid user ID or password";
+  private static final String PERMISSION_DENIED = "etcdserver: permission denied";
+
   private GrpcFailures() {}
 
   /**
@@ -33,6 +47,13 @@ final class GrpcFailures {
   static KvException of(Status status, boolean idempotent) {
     if (LEARNER_MESSAGE.equals(status.getDescription())) {
       return new KvException(KvException.Kind.UNAVAILABLE, status, true);
+    }
+    if (isOutdatedToken(status) || WRONG_PASSWORD.equals(status.getDescription())) {
+      // etcd uses the code INVALID_ARGUMENT for most of these errors.
+      return new KvException(KvException.Kind.DENIED, status, true);
+    }
+    if (isRejectedHandshake(status.getCause())) {
+      return new KvException(KvException.Kind.UNREACHABLE, status, true);
     }
     return switch (status.getCode()) {
       case INVALID_ARGUMENT,
@@ -50,6 +71,41 @@ final class GrpcFailures {
       case OK, CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, ABORTED, INTERNAL ->
           new KvException(KvException.Kind.NO_ANSWER, status, idempotent);
     };
+  }
+
+  /** Returns whether the server rejected a request because its token is missing or outdated. */
+  static boolean isOutdatedToken(Status status) {
+    String text = status.getDescription();
+    return text != null && OUTDATED_TOKEN_MESSAGES.contains(text);
+  }
+
+  /** Returns whether a change of users or roles overtook the request, which can be repeated. */
+  static boolean isOldAuthRevision(Status status) {
+    return OLD_AUTH_REVISION.equals(status.getDescription());
+  }
+
+  /** Returns the authentication or permission error that a watch's cancel reason quotes, if any. */
+  static Optional<Status> denialIn(String cancelReason) {
+    if (cancelReason.endsWith(PERMISSION_DENIED)) {
+      return Optional.of(Status.PERMISSION_DENIED.withDescription(PERMISSION_DENIED));
+    }
+    return OUTDATED_TOKEN_MESSAGES.stream()
+        .filter(cancelReason::endsWith)
+        .findFirst()
+        .map(Status.UNAUTHENTICATED::withDescription);
+  }
+
+  /**
+   * Returns whether either side rejected the TLS handshake. In TLS 1.3, the rejection of a client
+   * certificate can arrive after the request was written, but the server never reads that request.
+   */
+  static boolean isRejectedHandshake(@Nullable Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
+        return !(cause instanceof SslHandshakeTimeoutException);
+      }
+    }
+    return false;
   }
 
   private static KvException unavailable(Status status, boolean idempotent) {

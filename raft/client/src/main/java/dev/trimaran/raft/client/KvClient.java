@@ -50,6 +50,10 @@ import java.util.concurrent.CompletionException;
  *
  * <p>If an endpoint does not respond, a read is retried at the next endpoint. A write is retried
  * only if the failed attempt definitely had no effect.
+ *
+ * <p>For TLS, client certificates and logins, see {@link KvSecurity}. If the TLS handshake fails at
+ * every endpoint, a call fails immediately with {@link KvException.Kind#UNREACHABLE} and a message
+ * that names the cause.
  */
 public final class KvClient implements AutoCloseable {
 
@@ -80,10 +84,16 @@ public final class KvClient implements AutoCloseable {
 
   private final KvClientConfig config;
   private final Endpoints endpoints;
+  private final Tokens tokens;
 
-  private KvClient(KvClientConfig config) {
+  private KvClient(KvClientConfig config, KvSecurity security) {
     this.config = config;
-    this.endpoints = new Endpoints(config);
+    this.endpoints = new Endpoints(config, security);
+    this.tokens =
+        new Tokens(
+            endpoints,
+            security.login,
+            endpoints.size() > 1 ? config.attemptTimeout() : config.timeout());
   }
 
   /**
@@ -96,7 +106,17 @@ public final class KvClient implements AutoCloseable {
 
   /** Creates a client with the given settings. It connects on first use. */
   public static KvClient connect(KvClientConfig config) {
-    return new KvClient(config);
+    return connect(config, KvSecurity.none());
+  }
+
+  /**
+   * Creates a client for a cluster that requires TLS or authentication. It connects and logs in on
+   * first use.
+   *
+   * @throws java.io.UncheckedIOException if a certificate, key or revocation list cannot be used
+   */
+  public static KvClient connect(KvClientConfig config, KvSecurity security) {
+    return new KvClient(config, security);
   }
 
   /** Waits for a call and returns its result, or throws its {@link KvException}. */
@@ -162,7 +182,7 @@ public final class KvClient implements AutoCloseable {
    * @return the watch; closing it stops the delivery of events
    */
   public Watch watch(WatchCreateRequest request, WatchListener listener) {
-    Watch watch = new Watch(endpoints, request, listener);
+    Watch watch = new Watch(endpoints, tokens, request, listener);
     watch.open();
     return watch;
   }
@@ -206,7 +226,7 @@ public final class KvClient implements AutoCloseable {
   }
 
   private <Q, R> CompletableFuture<R> call(Method<Q, R> method, Q request) {
-    return new UnaryCall<>(endpoints, config, method, request).start();
+    return new UnaryCall<>(endpoints, tokens, config, method, request).start();
   }
 
   /** Cancels pending calls and closes the connections. */

@@ -8,7 +8,8 @@ import java.util.List;
  * The settings of a {@link KvClient}.
  *
  * @param endpoints one or more {@code host:port} addresses, optionally prefixed with {@code
- *     http://}
+ *     http://} or {@code https://}. If any endpoint has the prefix {@code https://}, the client
+ *     uses TLS for all of them; see {@link KvSecurity}
  * @param choice how the first endpoint of each call is selected
  * @param timeout the total timeout of a call, including all retries
  * @param attemptTimeout the timeout for one attempt of an idempotent call; when it expires, the
@@ -25,6 +26,9 @@ public record KvClientConfig(
     int maxMessageBytes,
     boolean waitForEndpoint) {
 
+  private static final String HTTP = "http://";
+  private static final String HTTPS = "https://";
+
   /** The policy for selecting the first endpoint of a call. */
   public enum Choice {
     /** Uses the same endpoint until it fails, then switches to the next in the list. */
@@ -34,7 +38,10 @@ public record KvClientConfig(
   }
 
   public KvClientConfig {
-    endpoints = endpoints.stream().map(KvClientConfig::address).toList();
+    Checks.argument(
+        !hasScheme(endpoints, HTTP) || !hasScheme(endpoints, HTTPS),
+        "the endpoints mix http:// and https://; use the same scheme for all of them");
+    endpoints = endpoints.stream().map(KvClientConfig::normalize).toList();
     Checks.argument(!endpoints.isEmpty(), "a client needs at least one endpoint");
     Checks.argument(timeout.isPositive(), "the timeout must be positive");
     Checks.argument(attemptTimeout.isPositive(), "the attempt timeout must be positive");
@@ -81,18 +88,34 @@ public record KvClientConfig(
     return new KvClientConfig(endpoints, choice, timeout, attemptTimeout, maxMessageBytes, false);
   }
 
-  private static String address(String endpoint) {
+  /** Returns whether the scheme of an endpoint requires TLS. */
+  boolean requiresTls() {
+    return hasScheme(endpoints, HTTPS);
+  }
+
+  /** Returns the endpoints as {@code host:port}. */
+  List<String> addresses() {
+    return endpoints.stream().map(endpoint -> endpoint.replace(HTTPS, "")).toList();
+  }
+
+  private static boolean hasScheme(List<String> endpoints, String scheme) {
+    return endpoints.stream().anyMatch(endpoint -> endpoint.strip().startsWith(scheme));
+  }
+
+  /** Validates an endpoint. Only the scheme {@code https://} is kept, since it has an effect. */
+  private static String normalize(String endpoint) {
     String address = endpoint.strip();
-    Checks.argument(!address.startsWith("https://"), "TLS is not supported yet: " + endpoint);
-    if (address.startsWith("http://")) {
-      address = address.substring("http://".length());
-    }
+    Checks.argument(
+        !address.contains("@"),
+        "an endpoint must not contain a user or a password; use KvSecurity.withLogin");
+    String scheme = address.startsWith(HTTPS) ? HTTPS : "";
+    address = address.substring(address.startsWith(HTTP) ? HTTP.length() : scheme.length());
     while (address.endsWith("/")) {
       address = address.substring(0, address.length() - 1);
     }
     Checks.argument(
         address.matches("(\\[[0-9a-fA-F:.]+]|[^:/\\s]+):\\d{1,5}"),
         "an endpoint must be host:port, not '" + endpoint + "'");
-    return address;
+    return scheme + address;
   }
 }

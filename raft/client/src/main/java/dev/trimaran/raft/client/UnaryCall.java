@@ -19,6 +19,15 @@ final class UnaryCall<Q, R> {
 
   private static final Status NO_RESPONSE =
       Status.INTERNAL.withDescription("the server ended the call without a response");
+  private static final Status LOGIN_TIMEOUT =
+      Status.DEADLINE_EXCEEDED.withDescription("the login did not complete within the timeout");
+
+  /**
+   * How often one call is repeated with a new token. A new token can be outdated on arrival if
+   * users or roles are being changed, so one repetition is not always enough.
+   */
+  private static final int MAX_TOKEN_RENEWALS = 3;
+
   private static final long INITIAL_BACKOFF_MILLIS = 10;
   private static final long MAX_BACKOFF_MILLIS = 250;
 
@@ -55,6 +64,7 @@ final class UnaryCall<Q, R> {
   }
 
   private final Endpoints endpoints;
+  private final Tokens tokens;
   private final KvClientConfig config;
   private final Method<Q, R> method;
   private final Q request;
@@ -63,6 +73,10 @@ final class UnaryCall<Q, R> {
 
   private int endpoint;
   private int attempts;
+  private int tokenRenewals;
+
+  /** The number of consecutive attempts whose TLS handshake was rejected. */
+  private int rejectedHandshakes;
 
   /**
    * The failure to report if all attempts fail. This is the failure with the highest {@link #rank};
@@ -70,8 +84,10 @@ final class UnaryCall<Q, R> {
    */
   private @Nullable KvException failureToReport;
 
-  UnaryCall(Endpoints endpoints, KvClientConfig config, Method<Q, R> method, Q request) {
+  UnaryCall(
+      Endpoints endpoints, Tokens tokens, KvClientConfig config, Method<Q, R> method, Q request) {
     this.endpoints = endpoints;
+    this.tokens = tokens;
     this.config = config;
     this.method = method;
     this.request = request;
@@ -91,6 +107,33 @@ final class UnaryCall<Q, R> {
       outcome.completeExceptionally(timeoutFailure());
       return;
     }
+    String token = tokens.current();
+    if (token == null) {
+      logIn(remainingNanos);
+    } else {
+      send(token, remainingNanos);
+    }
+  }
+
+  /** Waits for a token. The request has not been sent, so any failure here is definite. */
+  private void logIn(long remainingNanos) {
+    var unused =
+        tokens
+            .logIn(endpoint)
+            .copy() // Other calls share the login, and their deadlines differ.
+            .orTimeout(remainingNanos, TimeUnit.NANOSECONDS)
+            .whenComplete((_, thrown) -> {
+              if (thrown == null) {
+                attempt();
+              } else if (thrown.getCause() instanceof KvException failure) {
+                onAttemptFailed(failure);
+              } else {
+                onAttemptFailed(GrpcFailures.of(LOGIN_TIMEOUT, true));
+              }
+            });
+  }
+
+  private void send(String token, long remainingNanos) {
     long timeout = method.idempotent() && endpoints.size() > 1 ? attemptNanos() : remainingNanos;
     var transmission = new Transmission();
     CallOptions options =
@@ -98,7 +141,7 @@ final class UnaryCall<Q, R> {
             .withDeadlineAfter(Math.min(remainingNanos, timeout), TimeUnit.NANOSECONDS)
             .withStreamTracerFactory(transmission);
     ClientCalls.asyncUnaryCall(
-        endpoints.channel(endpoint).newCall(method.descriptor(), options),
+        endpoints.channel(endpoint, token).newCall(method.descriptor(), options),
         request,
         new StreamObserver<>() {
           @Override
@@ -111,7 +154,12 @@ final class UnaryCall<Q, R> {
             Status status = Status.fromThrowable(cause);
             boolean wasNotSent =
                 status.getCode() == Status.Code.UNAVAILABLE && !transmission.wasSent;
-            onAttemptFailed(GrpcFailures.of(status, method.idempotent() || wasNotSent));
+            if (shouldRenew(token, status)) {
+              attempt();
+            } else {
+              onAttemptFailed(
+                  endpoints.failure(endpoint, status, method.idempotent() || wasNotSent));
+            }
           }
 
           @Override
@@ -121,6 +169,22 @@ final class UnaryCall<Q, R> {
             }
           }
         });
+  }
+
+  /**
+   * Returns whether to repeat the request with a new token, and if so discards the old token. The
+   * server checks the token before it executes a request, so repeating a write is safe.
+   *
+   * <p>A denial without a token also counts: authentication has been enabled since the last login,
+   * and the server took the user from the client certificate.
+   */
+  private boolean shouldRenew(String token, Status status) {
+    boolean isOutdated =
+        GrpcFailures.isOutdatedToken(status)
+            || token.equals(Tokens.NONE) && status.getCode() == Status.Code.PERMISSION_DENIED;
+    return isOutdated
+        && tokenRenewals++ < MAX_TOKEN_RENEWALS
+        && (tokens.discard(token) || GrpcFailures.isOldAuthRevision(status));
   }
 
   private long attemptNanos() {
@@ -138,8 +202,13 @@ final class UnaryCall<Q, R> {
     endpoint = endpoints.nextAfter(endpoint);
     attempts++;
     long pause = attempts < endpoints.size() ? 0 : backoffMillis();
+    rejectedHandshakes = GrpcFailures.isRejectedHandshake(failure) ? rejectedHandshakes + 1 : 0;
+    // Waiting does not repair a certificate, but a node that is down may return with a valid one.
     boolean failFast =
-        !config.waitForEndpoint() && pause > 0 && chosen.kind() == KvException.Kind.UNREACHABLE;
+        rejectedHandshakes >= endpoints.size()
+            || !config.waitForEndpoint()
+                && pause > 0
+                && chosen.kind() == KvException.Kind.UNREACHABLE;
     if (failFast || Duration.ofMillis(pause).toNanos() >= deadlineNanos - System.nanoTime()) {
       outcome.completeExceptionally(chosen);
     } else if (pause == 0) {
@@ -150,14 +219,14 @@ final class UnaryCall<Q, R> {
   }
 
   /**
-   * Ranks a failure by how informative it is. A server error ranks highest, followed by a timeout,
-   * and then by an unreachable endpoint.
+   * Ranks a failure by how informative it is. A server error ranks highest, followed by a rejected
+   * TLS handshake, a timeout, and an unreachable endpoint.
    */
   private static int rank(KvException failure) {
     if (failure.kind() == KvException.Kind.UNREACHABLE) {
-      return 0;
+      return GrpcFailures.isRejectedHandshake(failure) ? 2 : 0;
     }
-    return failure.code() == Status.Code.DEADLINE_EXCEEDED ? 1 : 2;
+    return failure.code() == Status.Code.DEADLINE_EXCEEDED ? 1 : 3;
   }
 
   private long backoffMillis() {

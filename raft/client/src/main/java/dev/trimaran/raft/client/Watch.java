@@ -6,6 +6,7 @@ import dev.trimaran.raft.client.etcd.WatchRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A running watch. It uses one gRPC stream at a time and tracks the next revision that the listener
  * needs. If the stream breaks, the watch resumes from that revision at the next endpoint.
+ *
+ * <p>If the server rejects the watch's token, the watch logs in again and resumes in the same way.
+ * It ends if the user lacks or loses the permission to read its keys, or if the TLS handshake fails
+ * at every endpoint.
  *
  * <p>If the watch request sets the {@code fragment} option, the server may split a large response
  * into several fragments. The tracked revision advances only when the last fragment arrives. If the
@@ -24,18 +29,26 @@ public final class Watch implements AutoCloseable {
   private static final long RECONNECT_DELAY_MILLIS = 100;
 
   private final Endpoints endpoints;
+  private final Tokens tokens;
   private final WatchCreateRequest request;
   private final WatchListener listener;
 
   private int endpoint;
   private int failures;
+  private int rejectedHandshakes;
   private long nextRevision;
   private boolean created;
   private boolean closed;
-  private @Nullable StreamObserver<WatchRequest> requests;
 
-  Watch(Endpoints endpoints, WatchCreateRequest request, WatchListener listener) {
+  /** Whether the watch has logged in again since the server last accepted it. */
+  private boolean hasRenewedToken;
+
+  /** The current stream, or null while the watch logs in or waits to reconnect. */
+  private @Nullable Stream stream;
+
+  Watch(Endpoints endpoints, Tokens tokens, WatchCreateRequest request, WatchListener listener) {
     this.endpoints = endpoints;
+    this.tokens = tokens;
     this.request = request;
     this.listener = listener;
     this.endpoint = endpoints.first();
@@ -46,32 +59,50 @@ public final class Watch implements AutoCloseable {
     if (closed) {
       return;
     }
-    StreamObserver<WatchRequest> stream =
-        WatchGrpc.newStub(endpoints.channel(endpoint)).watch(new Responses());
-    requests = stream;
-    WatchCreateRequest create = request.toBuilder().setStartRevision(nextRevision).build();
-    stream.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
+    String token = tokens.current();
+    if (token == null) {
+      var unused = tokens.logIn(endpoint).whenCompleteAsync((_, thrown) -> onLogin(thrown));
+      return;
+    }
+    Stream opened = new Stream(token);
+    stream = opened;
+    opened.start(request.toBuilder().setStartRevision(nextRevision).build());
+  }
+
+  private synchronized void onLogin(@Nullable Throwable thrown) {
+    if (thrown instanceof KvException failure) {
+      onFailure(failure);
+    } else {
+      open();
+    }
   }
 
   /** Stops the watch. The listener receives no further calls. */
   @Override
   public synchronized void close() {
     closed = true;
-    if (requests != null) {
-      requests.onError(Status.CANCELLED.asRuntimeException());
+    cancelStream();
+  }
+
+  private void cancelStream() {
+    Stream canceled = stream;
+    stream = null;
+    if (canceled != null && canceled.requests != null) {
+      canceled.requests.onError(Status.CANCELLED.asRuntimeException());
     }
   }
 
-  private synchronized void onResponse(WatchResponse response) {
-    if (closed) {
+  private synchronized void onResponse(Stream source, WatchResponse response) {
+    if (source != stream) {
       return;
     }
     failures = 0;
+    rejectedHandshakes = 0;
     if (response.getCanceled()) {
-      closed = true;
-      listener.ended(cancellationFailure(response));
+      onStreamFailure(source, cancellationFailure(response));
       return;
     }
+    hasRenewedToken = false;
     advanceRevision(response);
     if (response.getCreated()) {
       if (created) {
@@ -98,6 +129,10 @@ public final class Watch implements AutoCloseable {
   }
 
   private static KvException cancellationFailure(WatchResponse response) {
+    Optional<Status> denial = GrpcFailures.denialIn(response.getCancelReason());
+    if (denial.isPresent()) {
+      return GrpcFailures.of(denial.get(), true);
+    }
     Status status =
         response.getCompactRevision() > 0
             ? Status.OUT_OF_RANGE.withDescription(
@@ -111,14 +146,34 @@ public final class Watch implements AutoCloseable {
     return new KvException(KvException.Kind.REFUSED, status, true);
   }
 
-  private synchronized void onStreamError(Throwable cause) {
+  /**
+   * Handles the end of a stream. Any denial is retried once with a new token, because some releases
+   * of etcd report a watch with an expired token as "permission denied".
+   */
+  private synchronized void onStreamFailure(Stream source, KvException failure) {
+    if (source != stream) {
+      return;
+    }
+    cancelStream();
+    if (failure.kind() == KvException.Kind.DENIED
+        && !hasRenewedToken
+        && tokens.discard(source.token)) {
+      hasRenewedToken = true;
+      open();
+    } else {
+      onFailure(failure);
+    }
+  }
+
+  private void onFailure(KvException failure) {
     if (closed) {
       return;
     }
-    KvException failure = GrpcFailures.of(Status.fromThrowable(cause), true);
+    rejectedHandshakes = GrpcFailures.isRejectedHandshake(failure) ? rejectedHandshakes + 1 : 0;
     boolean isFatal =
         failure.kind() == KvException.Kind.REFUSED
             || failure.kind() == KvException.Kind.DENIED
+            || rejectedHandshakes >= endpoints.size()
             || !created && failures + 1 >= endpoints.size();
     if (isFatal) {
       closed = true;
@@ -131,21 +186,35 @@ public final class Watch implements AutoCloseable {
         .execute(this::open);
   }
 
-  private final class Responses implements StreamObserver<WatchResponse> {
+  /** One gRPC stream. Its callbacks are ignored once it is not the current stream. */
+  private final class Stream implements StreamObserver<WatchResponse> {
+
+    private final int index = endpoint;
+    private final String token;
+    private @Nullable StreamObserver<WatchRequest> requests;
+
+    Stream(String token) {
+      this.token = token;
+    }
+
+    void start(WatchCreateRequest create) {
+      requests = WatchGrpc.newStub(endpoints.channel(index, token)).watch(this);
+      requests.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
+    }
 
     @Override
     public void onNext(WatchResponse response) {
-      onResponse(response);
+      onResponse(this, response);
     }
 
     @Override
     public void onError(Throwable cause) {
-      onStreamError(cause);
+      onStreamFailure(this, endpoints.failure(index, Status.fromThrowable(cause), true));
     }
 
     @Override
     public void onCompleted() {
-      onStreamError(Status.UNAVAILABLE.withDescription("the server ended the watch").asException());
+      onError(Status.UNAVAILABLE.withDescription("the server ended the watch").asException());
     }
   }
 }

@@ -184,7 +184,7 @@ class KvClientTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "host", "host:port", "https://host:1", "a b:1"})
+  @ValueSource(strings = {"", "host", "host:port", "https://host", "ftp://host:1", "a b:1"})
   void anEndpointThatIsNone(String endpoint) {
     assertThatThrownBy(() -> KvClientConfig.of(List.of(endpoint)))
         .isInstanceOf(IllegalArgumentException.class);

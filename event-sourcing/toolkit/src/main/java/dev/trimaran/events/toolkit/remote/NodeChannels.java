@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.remote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grpc.Channel;
+import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
@@ -11,8 +12,10 @@ import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a gRPC channel to each cluster node and tracks which node currently receives calls. This
@@ -25,10 +28,13 @@ final class NodeChannels implements AutoCloseable {
 
   private final List<ManagedChannel> channels;
   private final List<Channel> interceptedChannels;
+  private final @Nullable ChannelCredentials transport;
   private final AtomicInteger currentIndex = new AtomicInteger();
   private volatile boolean closed;
 
-  private NodeChannels(List<ManagedChannel> channels, Metadata headers) {
+  private NodeChannels(
+      List<ManagedChannel> channels, Metadata headers, @Nullable ChannelCredentials transport) {
+    this.transport = transport;
     this.channels = List.copyOf(channels);
     this.interceptedChannels =
         channels.stream()
@@ -40,7 +46,7 @@ final class NodeChannels implements AutoCloseable {
 
   /** Wraps existing channels. Closing the returned object closes them. */
   static NodeChannels over(List<ManagedChannel> channels) {
-    return new NodeChannels(channels, new Metadata());
+    return new NodeChannels(channels, new Metadata(), null);
   }
 
   /** Creates channels that connect on the first call. */
@@ -55,7 +61,9 @@ final class NodeChannels implements AutoCloseable {
               "Basic " + Base64.getEncoder().encodeToString(credentials));
         });
     return new NodeChannels(
-        config.nodes().stream().map(node -> channel(config, node)).toList(), headers);
+        config.nodes().stream().map(node -> channel(config, node)).toList(),
+        headers,
+        config.transport());
   }
 
   private static ManagedChannel channel(RemoteConfig config, String node) {
@@ -90,6 +98,11 @@ final class NodeChannels implements AutoCloseable {
       channel.resetConnectBackoff();
     }
     return interceptedChannels.get(node);
+  }
+
+  /** Returns the cause of a rejected TLS handshake, or empty if the failure is of another kind. */
+  Optional<String> rejectedHandshake(Throwable failure) {
+    return transport == null ? Optional.empty() : Handshakes.rejection(transport, failure);
   }
 
   boolean isClosed() {

@@ -1,11 +1,11 @@
 package dev.trimaran.events.toolkit.remote;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.file.PemFile;
+import dev.trimaran.base.tls.Tls;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -66,6 +66,22 @@ public record RemoteConfig(
         Duration.ofSeconds(3));
   }
 
+  /**
+   * Creates a configuration from a connection string of KurrentDB's clients, such as {@code
+   * kurrentdb://app:secret@db1:2113,db2:2113?tlsCaFile=ca.crt}. As in those clients, TLS is used
+   * unless the string contains {@code tls=false}.
+   *
+   * <p>The parameters are {@code tls}, {@code tlsCaFile}, {@code userCertFile}, {@code userKeyFile}
+   * and {@code defaultDeadline}, which is the timeout in milliseconds. {@code tlsVerifyCert} can
+   * only be {@code true}. Trimaran adds {@code tlsCrlFile} for a certificate revocation list.
+   *
+   * @throws IllegalArgumentException if the string is malformed or has another parameter
+   * @throws IOException if a file cannot be used
+   */
+  public static RemoteConfig ofConnectionString(String text) throws IOException {
+    return ConnectionString.parse(text);
+  }
+
   /** Returns a copy that authenticates with the given user name and password. */
   public RemoteConfig withLogin(String user, String password) {
     return new RemoteConfig(
@@ -77,7 +93,11 @@ public record RemoteConfig(
    * store.
    */
   public RemoteConfig withTls() {
-    return withTransport(TlsChannelCredentials.create());
+    try {
+      return withTls(Tls.builder());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
   }
 
   /**
@@ -88,14 +108,25 @@ public record RemoteConfig(
    * @throws IOException if the file cannot be read
    */
   public RemoteConfig withTls(Path trusted) throws IOException {
-    return withTransport(
-        TlsChannelCredentials.newBuilder().trustManager(PemFile.authorities(trusted)).build());
+    return withTls(Tls.builder().trust(trusted));
   }
 
   /**
-   * Returns a copy that uses the given gRPC credentials, for example to present a client
-   * certificate.
+   * Returns a copy that uses TLS with the given files, for example to present a client certificate.
+   * Changed files are read again when a connection is opened, so certificates can be renewed while
+   * the application runs.
+   *
+   * @throws IOException if a file cannot be used
    */
+  public RemoteConfig withTlsFiles(TlsFiles files) throws IOException {
+    return withTls(files.builder());
+  }
+
+  private RemoteConfig withTls(Tls.Builder builder) throws IOException {
+    return withTransport(Handshakes.credentials(builder.autoReload().load()));
+  }
+
+  /** Returns a copy that uses the given gRPC credentials. */
   public RemoteConfig withTransport(ChannelCredentials credentials) {
     return new RemoteConfig(nodes, credentials, login, timeout, attemptTimeout);
   }

@@ -10,6 +10,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -66,6 +67,7 @@ final class RetryingCalls {
   <Q, R> CallResult<R> callWithOutcome(Method<Q, R> method, Q request, Duration timeout) {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     boolean certainlyNoEffect = true;
+    int rejectedHandshakes = 0;
     for (int attempt = 1; ; attempt++) {
       int node = channels.current();
       var tracer = new SendTracer();
@@ -88,6 +90,12 @@ final class RetryingCalls {
           throw new EventLogException(kind, "the event log was closed", e);
         }
         channels.markFailed(node);
+        // Waiting does not repair a certificate, but a node that is down may return with a valid
+        // one.
+        rejectedHandshakes = channels.rejectedHandshake(e).isPresent() ? rejectedHandshakes + 1 : 0;
+        if (rejectedHandshakes >= channels.size()) {
+          throw new EventLogException(kind, text(e), e);
+        }
         pause(attempt, deadline);
         if (Thread.currentThread().isInterrupted()) {
           throw new EventLogException(kind, "the thread was interrupted", e);
@@ -140,7 +148,7 @@ final class RetryingCalls {
     }
   }
 
-  private static String timeoutMessage(
+  private String timeoutMessage(
       Method<?, ?> method, int attempts, Duration timeout, Kind kind, StatusRuntimeException e) {
     String remedy =
         kind == Kind.INDEFINITE
@@ -155,10 +163,14 @@ final class RetryingCalls {
         remedy);
   }
 
-  private static String text(StatusRuntimeException e) {
+  private String text(StatusRuntimeException e) {
     if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
       return "the server does not support this call: check that the address is Trimaran's event"
           + " store port (2113 by default) and that the server is not an older release";
+    }
+    Optional<String> rejection = channels.rejectedHandshake(e);
+    if (rejection.isPresent()) {
+      return "the TLS handshake failed: " + rejection.get();
     }
     String description = e.getStatus().getDescription();
     return description == null ? e.getStatus().getCode().toString() : description;

@@ -1,0 +1,207 @@
+package dev.trimaran.cli.connection;
+
+import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.cli.etcd.EtcdCall;
+import dev.trimaran.cli.etcd.EtcdClient;
+import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.Endpoints;
+import dev.trimaran.cli.transport.Service;
+import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.KvException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * Options for connecting to the key-value store. The addresses are taken from {@code --endpoints},
+ * the environment variable {@code TRIMARAN_ENDPOINTS} or the local cluster in {@code --dir}. The
+ * default address is 127.0.0.1:2379. Subclasses declare the login options.
+ */
+public abstract class StoreConnection {
+
+  private static final String ENDPOINTS_VARIABLE = "TRIMARAN_ENDPOINTS";
+
+  @Option(
+      names = {"--endpoints", "--endpoint"},
+      paramLabel = "HOST:PORT",
+      description =
+          "Addresses of the key-value store, separated by commas (default: $TRIMARAN_ENDPOINTS if"
+              + " set, otherwise the cluster in --dir, otherwise 127.0.0.1:2379).")
+  @Nullable List<String> endpoints;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "D",
+      description = "Directory of the local cluster to connect to (default: ./.trimaran).")
+  @Nullable Path directory;
+
+  @Option(
+      names = "--timeout",
+      converter = Converters.Timeout.class,
+      paramLabel = "SECONDS",
+      defaultValue = "5",
+      description = "Timeout for each request, in seconds (default: 5).")
+  Duration timeout = Duration.ofSeconds(5);
+
+  @Mixin final TlsOptions tls = new TlsOptions();
+
+  /** Determined on first use, because a password file may be a pipe that can be read only once. */
+  private @Nullable Credentials credentials;
+
+  /** Returns the login options that apply to the key-value store. */
+  protected abstract Login login();
+
+  /** Returns the system whose environment variables supply the credentials. */
+  protected Service loginService() {
+    return Service.KV;
+  }
+
+  TlsOptions storeTls() {
+    return tls;
+  }
+
+  /** Returns the value of {@code --dir}, or null if the flag was not given. */
+  public @Nullable Path directory() {
+    return directory;
+  }
+
+  /** Returns the {@code host:port} addresses to connect to. */
+  public List<String> endpoints() {
+    return selected().addresses();
+  }
+
+  private Endpoints selected() {
+    if (endpoints != null) {
+      return Endpoints.parse(Service.KV, String.join(",", endpoints));
+    }
+    if (directory != null) {
+      return Endpoints.of(LocalCluster.existingEndpoints(directory));
+    }
+    String variable = System.getenv(ENDPOINTS_VARIABLE);
+    if (variable != null && !variable.isBlank()) {
+      return Endpoints.parse(Service.KV, variable);
+    }
+    List<String> local = LocalCluster.endpoints(LocalCluster.DEFAULT_DIRECTORY);
+    return Endpoints.of(local.isEmpty() ? List.of("127.0.0.1:2379") : local);
+  }
+
+  /** Returns the TLS settings and the login for {@link #endpoints}. */
+  public Credentials credentials() {
+    if (credentials == null) {
+      Optional<Path> local = localDirectory();
+      credentials =
+          local.isPresent()
+              ? lookup().forCluster(local.get())
+              : lookup().forEndpoints(selected(), directory);
+    }
+    return credentials;
+  }
+
+  private CredentialLookup lookup() {
+    return new CredentialLookup(loginService(), storeTls(), login());
+  }
+
+  /** Returns whether the endpoints are the nodes of a local cluster. */
+  public boolean isLocal() {
+    return !hasExplicitEndpoints()
+        && !LocalCluster.endpoints(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
+            .isEmpty();
+  }
+
+  /** Returns the directory of the local cluster that the endpoints come from, if any. */
+  public Optional<Path> localDirectory() {
+    return isLocal()
+        ? Optional.of(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the cache addresses of the local cluster, or an empty list if the user specified
+   * endpoints.
+   */
+  public List<String> cacheEndpoints() {
+    return hasExplicitEndpoints()
+        ? List.of()
+        : LocalCluster.cacheEndpoints(
+            directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
+  }
+
+  /**
+   * Returns the event store addresses of the local cluster, or an empty list if the user specified
+   * endpoints.
+   */
+  public List<String> eventsEndpoints() {
+    return hasExplicitEndpoints()
+        ? List.of()
+        : LocalCluster.eventsEndpoints(
+            directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
+  }
+
+  /**
+   * Returns whether the user specified endpoints, either with {@code --endpoints} or in the
+   * environment. Returns false if the addresses come from a cluster directory or from the default.
+   */
+  public boolean hasExplicitEndpoints() {
+    String variable = System.getenv(ENDPOINTS_VARIABLE);
+    return endpoints != null || directory == null && variable != null && !variable.isBlank();
+  }
+
+  /** Returns the request timeout. */
+  public Duration timeout() {
+    return timeout;
+  }
+
+  /** Sends one request and returns the response. A failure is thrown as a {@link CliError}. */
+  public EtcdMessage execute(EtcdCall call, EtcdMessage request) {
+    try {
+      return client().call(call, request);
+    } catch (KvException e) {
+      if (e.kind() != KvException.Kind.NO_ANSWER) {
+        throw error(e);
+      }
+      throw LeaderCheck.reason(endpoints(), credentials())
+          .map(reason -> RequestErrors.leaderless(e, reason))
+          .orElseGet(() -> error(e));
+    }
+  }
+
+  /**
+   * Returns a client that can send several requests. Pass any exception from the client to {@link
+   * #error} to obtain the error to show the user.
+   */
+  public EtcdClient client() {
+    return new EtcdClient(config(), credentials());
+  }
+
+  /** Returns the client configuration with the endpoints and the timeout. */
+  public KvClientConfig config() {
+    return KvClientConfig.of(endpoints()).withTimeout(timeout()).withoutWaiting();
+  }
+
+  /** Converts the exception from a failed request to the error to show the user. */
+  public CliError error(KvException failure) {
+    return error(failure, endpoints());
+  }
+
+  /** Like {@link #error(KvException)}, for a request that was sent to the given addresses. */
+  public CliError error(KvException failure, List<String> addresses) {
+    if (failure.kind() == KvException.Kind.DENIED) {
+      return RequestErrors.denied(failure, lookup().deniedHint(credentials()));
+    }
+    boolean isConnectionFailure =
+        failure.kind() == KvException.Kind.UNREACHABLE
+            || failure.kind() == KvException.Kind.NO_ANSWER && failure.definite();
+    return (isConnectionFailure
+            ? TransportErrors.of(addresses, credentials(), failure)
+            : Optional.<CliError>empty())
+        .orElseGet(() -> RequestErrors.of(failure, addresses));
+  }
+}
