@@ -2,6 +2,7 @@ package dev.trimaran.io;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.World;
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.io.loop.ThreadLoops;
 import dev.trimaran.io.net.TcpNetwork;
@@ -9,7 +10,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The production environment of one node: the system clock, files, TCP and threads.
@@ -42,13 +45,25 @@ public final class RealWorld implements Closeable {
    *     the address cannot be bound
    */
   public static RealWorld open(RealWorldConfig config) throws IOException {
+    return open(config, null);
+  }
+
+  /**
+   * Like {@link #open(RealWorldConfig)}, but the nodes authenticate each other and encrypt their
+   * traffic with mutual TLS. A node's certificate must allow both server and client authentication,
+   * and must name the host that its peers dial.
+   *
+   * @param tls this node's certificate and the CAs of its peers, or null for clear text. If it was
+   *     built with {@code autoReload}, replaced files take effect without a restart.
+   * @throws IllegalArgumentException if {@code tls} lacks a certificate or the CAs
+   */
+  public static RealWorld open(RealWorldConfig config, @Nullable Tls tls) throws IOException {
     FileDisk disk = FileDisk.open(config.directory(), config.self().toString());
     TcpNetwork network = null;
     try {
       SystemRandomness randomness = new SystemRandomness();
-      network =
-          TcpNetwork.bind(
-              config.self(), config.clusterId(), config.listen(), config.limits(), randomness);
+      var endpoint = new TcpNetwork.Endpoint(config.self(), config.clusterId(), config.listen());
+      network = TcpNetwork.bind(endpoint, config.limits(), randomness, tls);
       // A node sends no heartbeats until it has a peer, so until then its event loop may block.
       disk.runLogInline(true);
       network.onPeerAdded(() -> disk.runLogInline(false));
@@ -86,6 +101,14 @@ public final class RealWorld implements Closeable {
    */
   public void answerInquiries(Function<String, ByteBuffer> answers) {
     network.answerInquiries(answers);
+  }
+
+  /**
+   * Adds this node's open clear-text connections to {@code gauge} while its TLS is optional. When
+   * the gauges of all nodes are zero, the nodes can require TLS. Call this before starting a node.
+   */
+  public void countClearTextConnections(AtomicInteger gauge) {
+    network.countClearTextConnections(gauge);
   }
 
   /** Removes a peer that has left the cluster and closes its connection. */

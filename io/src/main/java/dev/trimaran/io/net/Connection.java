@@ -1,6 +1,7 @@
 package dev.trimaran.io.net;
 
 import dev.trimaran.base.Durations;
+import dev.trimaran.base.tls.Tls;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -8,15 +9,30 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One TCP connection. Both sides exchange a {@link Hello} as a handshake before they send frames.
  * An inbound connection may instead carry one {@link Inquiry} and its answer.
+ *
+ * <p>With TLS, all of that happens inside the TLS session. The acceptor recognizes TLS by the first
+ * byte, which is zero in clear text because a {@code Hello} is short.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
+
+  private enum State {
+    /** An inbound connection has sent nothing, so it may still start TLS. */
+    AWAITING_FIRST_BYTE,
+    AWAITING_HELLO,
+    /** The other side has sent a {@code Hello}, and the connection is about to be closed. */
+    CLOSING,
+    ESTABLISHED
+  }
 
   private final TcpNetwork network;
   private final FrameReader reader = new FrameReader(Hello.MAX_BYTES);
@@ -24,12 +40,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
   /** The peer to which this node connected, or null for an inbound connection. */
   private final @Nullable Peer dialed;
 
-  /** The peer, or null until the handshake has succeeded. */
+  private State state;
+
+  /** The peer. Not null exactly in the state ESTABLISHED. */
   private @Nullable Peer peer;
 
-  Connection(TcpNetwork network, @Nullable Peer dialed) {
+  /** The TLS layer, or null for clear text. */
+  private @Nullable TlsSession session;
+
+  Connection(TcpNetwork network, @Nullable Peer dialed, @Nullable TlsSession session) {
     this.network = network;
     this.dialed = dialed;
+    this.session = session;
+    this.state = dialed == null ? State.AWAITING_FIRST_BYTE : State.AWAITING_HELLO;
   }
 
   @Override
@@ -37,17 +60,23 @@ final class Connection extends ChannelInboundHandlerAdapter {
     if (dialed != null) {
       send(context, network.hello(dialed.id, "").encode());
     }
-    long limit = Durations.nanos(network.limits().connectTimeout());
-    context
-        .executor()
-        .schedule(
-            () -> {
-              if (peer == null) {
-                context.close();
-              }
-            },
-            limit,
-            TimeUnit.NANOSECONDS);
+    Future<?> deadline =
+        context
+            .executor()
+            .schedule(
+                () -> closeUnlessEstablished(context),
+                Durations.nanos(network.handshakeTimeout()),
+                TimeUnit.NANOSECONDS);
+    context.channel().closeFuture().addListener(_ -> deadline.cancel(false));
+  }
+
+  private void closeUnlessEstablished(ChannelHandlerContext context) {
+    if (state != State.ESTABLISHED) {
+      if (session != null) {
+        session.recordFailure(new SocketTimeoutException("the handshake timed out"));
+      }
+      context.close();
+    }
   }
 
   @Override
@@ -55,16 +84,23 @@ final class Connection extends ChannelInboundHandlerAdapter {
     ByteBuf bytes = (ByteBuf) message;
     if (peer != null) {
       peer.dataReceived();
+    } else if (state == State.AWAITING_FIRST_BYTE && bytes.isReadable()) {
+      state = State.AWAITING_HELLO;
+      int first = bytes.getUnsignedByte(bytes.readerIndex());
+      if (first != 0 && Tls.startsTls(first)) {
+        startTls(context, bytes);
+        return;
+      }
     }
     try {
-      for (ByteBuffer frame = reader.next(bytes); frame != null; frame = reader.next(bytes)) {
+      for (ByteBuffer frame = next(bytes); frame != null; frame = next(bytes)) {
         Peer from = peer;
         if (from != null && Hello.isKeepalive(frame)) {
           from.sendsKeepalives();
         } else if (from != null) {
           network.received(from.id, frame);
-        } else if (!handleHandshake(context, Hello.decode(frame))) {
-          return;
+        } else {
+          handleHandshake(context, Hello.decode(frame));
         }
       }
     } finally {
@@ -72,19 +108,55 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
+  private @Nullable ByteBuffer next(ByteBuf bytes) throws ProtocolException {
+    return state == State.CLOSING ? null : reader.next(bytes);
+  }
+
+  /** Puts the TLS layer in front of this handler, and passes it the bytes that have arrived. */
+  private void startTls(ChannelHandlerContext context, ByteBuf bytes) throws ProtocolException {
+    Tls tls = network.tls();
+    if (tls == null) {
+      bytes.release();
+      throw new ProtocolException(
+          "the other side uses TLS, but this node has no peer certificate; enable TLS between nodes"
+              + " on all nodes or on none");
+    }
+    session = TlsSession.accept(network, tls, context.channel());
+    context.pipeline().fireChannelRead(bytes);
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (session != null) {
+      session.handleEvent(event);
+    }
+  }
+
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    TlsSession failed = state == State.AWAITING_HELLO && network.open() ? session : null;
+    if (failed != null) {
+      failed.reportFailure();
+    }
     if (peer != null) {
       peer.disconnected(context.channel());
+    } else if (dialed != null && failed != null) {
+      dialed.tlsFailed();
     } else if (dialed != null) {
       dialed.dialFailed();
     }
   }
 
   @Override
-  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+  public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
+    // Netty wraps the errors of the TLS layer.
+    Throwable cause =
+        session != null && thrown.getCause() instanceof IOException wrapped ? wrapped : thrown;
     if (cause instanceof ProtocolException) {
+      state = state == State.AWAITING_HELLO ? State.CLOSING : state;
       network.logRejection(context.channel().remoteAddress() + ": " + cause.getMessage());
+    } else if (session != null && state == State.AWAITING_HELLO) {
+      session.recordFailure(thrown);
     } else if (cause instanceof IOException) {
       network.log().debug("connection to {} lost: {}", peerName(), cause.getMessage());
     } else {
@@ -95,30 +167,47 @@ final class Connection extends ChannelInboundHandlerAdapter {
     context.close();
   }
 
-  /** Handles the first frame, and returns whether more frames may follow. */
-  private boolean handleHandshake(ChannelHandlerContext context, Hello hello) {
+  /** Handles the first frame. Unless that establishes the connection, it is closed. */
+  private void handleHandshake(ChannelHandlerContext context, Hello hello) {
+    state = State.CLOSING;
+    if (session != null && !session.register()) {
+      return;
+    }
     if (dialed != null) {
-      return handleResponse(context, hello, dialed);
-    }
-    if (hello.version() == Inquiry.VERSION) {
+      handleResponse(context, hello, dialed);
+    } else if (session == null && !network.allowsClearText()) {
+      rejectClearText(context);
+    } else if (hello.version() == Inquiry.VERSION) {
       answerInquiry(context, hello);
-      return false;
+    } else {
+      handleRequest(context, hello);
     }
+  }
+
+  /** The response has no IDs, because the other side has not authenticated. */
+  private void rejectClearText(ChannelHandlerContext context) {
+    Tls tls = Objects.requireNonNull(network.tls());
+    if (tls.recordFailure(Tls.CLEAR_TEXT_RECEIVED)) {
+      network.warn(context.channel().remoteAddress() + " was rejected: " + Tls.CLEAR_TEXT_RECEIVED);
+    }
+    Hello response = new Hello(Hello.VERSION, 0, Hello.ANYONE, Hello.ANYONE, Hello.TLS_REQUIRED);
+    send(context, response.encode()).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  private void handleRequest(ChannelHandlerContext context, Hello hello) {
     String refusal = refusal(hello);
-    if (!refusal.isEmpty()) {
+    ChannelFuture sent = send(context, network.hello(hello.from(), refusal).encode());
+    if (refusal.isEmpty()) {
+      establish(context, network.getOrCreatePeer(hello.from()));
+    } else {
       logRejection(
           context.channel().remoteAddress() + " (node " + hello.from() + ") was rejected: ",
           refusal);
-      send(context, network.hello(hello.from(), refusal).encode())
-          .addListener(ChannelFutureListener.CLOSE);
-      return false;
+      sent.addListener(ChannelFutureListener.CLOSE);
     }
-    send(context, network.hello(hello.from(), "").encode());
-    establish(context, network.getOrCreatePeer(hello.from()));
-    return true;
   }
 
-  private boolean handleResponse(ChannelHandlerContext context, Hello hello, Peer expected) {
+  private void handleResponse(ChannelHandlerContext context, Hello hello, Peer expected) {
     String refusal = hello.refusalBy(network.self(), network.clusterId());
     if (hello.refusal().equals(Hello.REMOVED) && refusal.isEmpty()) {
       network.reportRemoval(hello.from());
@@ -132,16 +221,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
           "node " + hello.from() + " responded at the address of node " + expected.id);
     } else {
       establish(context, expected);
-      return true;
+      return;
     }
     context.close();
-    return false;
   }
 
   private void establish(ChannelHandlerContext context, Peer connectedPeer) {
+    state = State.ESTABLISHED;
     peer = connectedPeer;
+    network.established(context.channel(), session != null);
     reader.maxBytes(network.limits().maxFrameBytes());
-    connectedPeer.connected(context.channel(), dialed != null);
+    connectedPeer.connected(context.channel(), dialed != null, session != null);
   }
 
   /** Returns the reason to reject an inbound connection, or an empty string to accept it. */

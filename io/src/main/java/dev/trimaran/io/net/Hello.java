@@ -29,6 +29,14 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
    */
   static final String REMOVED = "the connecting node has been removed from the cluster";
 
+  /** The rejection of clear text by a node that requires TLS. Nodes compare this text too. */
+  static final String TLS_REQUIRED =
+      "it requires TLS between nodes; give the connecting node a peer certificate, its key and the"
+          + " CA";
+
+  /** Stands for a node ID that the sender does not know or does not reveal. IDs cannot be zero. */
+  static final NodeId ANYONE = new NodeId(-1);
+
   /** The rejection of a second connection between two nodes that dialed at the same time. */
   static final String ALREADY_CONNECTED = "the two nodes are already connected";
 

@@ -10,7 +10,8 @@ import java.time.Duration;
  *     a larger frame is disconnected.
  * @param maxQueuedBytes the maximum size of one peer's send queue; frames that do not fit are
  *     dropped
- * @param connectTimeout the timeout for connecting and for the handshake
+ * @param connectTimeout the timeout for connecting and for the handshake. A network with TLS gives
+ *     the handshake {@code stallTimeout} instead, if that is longer.
  * @param stallTimeout how long a connection may stall before it is closed and reopened. A
  *     connection is stalled if nothing is received from the peer, or if the peer does not accept
  *     any of the queued data.

@@ -26,6 +26,12 @@ import org.jspecify.annotations.Nullable;
  *       instead of each closing the connection that the other has kept.
  *   <li>After a failed attempt, the next candidate address is tried. The handshake checks the ID,
  *       so an outdated address cannot connect the wrong node.
+ *   <li>A node with TLS always tries TLS first. If TLS is optional and fails for any reason, the
+ *       node dials the same address again in clear text. The peer does not count as unreachable in
+ *       between, because that would start an election.
+ *   <li>A node with TLS that has dialed a clear-text connection tries TLS again once per stall
+ *       timeout, and replaces the connection if that succeeds. Otherwise one failed handshake would
+ *       leave two nodes with TLS in clear text until one of them restarts.
  * </ol>
  */
 final class Peer {
@@ -62,6 +68,12 @@ final class Peer {
 
   /** The number of consecutive liveness checks in which the send queue made no progress. */
   private int stalledChecks;
+
+  /** Whether rule 6 applies to the current connection. */
+  private boolean wantsTls;
+
+  /** The number of liveness checks since rule 6 last tried TLS. */
+  private int clearTextChecks;
 
   Peer(NodeId id, TcpNetwork network) {
     this.id = id;
@@ -107,13 +119,15 @@ final class Peer {
   }
 
   private void dial() {
-    if (!needsDial()) {
-      return;
+    if (needsDial()) {
+      dial(addresses.get(attempts % addresses.size()), network.tls() != null);
     }
-    InetSocketAddress target = addresses.get(attempts % addresses.size());
+  }
+
+  private void dial(InetSocketAddress target, boolean withTls) {
     dialing = target;
     network
-        .connect(this, target)
+        .connect(this, target, withTls)
         .addListener(done -> {
           // if no socket could be opened, this listener runs on another thread
           if (!done.isSuccess()) {
@@ -147,7 +161,7 @@ final class Peer {
    *
    * @param outbound whether this node dialed the connection
    */
-  void connected(Channel channel, boolean outbound) {
+  void connected(Channel channel, boolean outbound, boolean hasTls) {
     InetSocketAddress target = outbound ? dialing : null;
     if (outbound) {
       dialing = null;
@@ -163,6 +177,8 @@ final class Peer {
     sendsKeepalives = false;
     silentChecks = 0;
     stalledChecks = 0;
+    wantsTls = outbound && !hasTls && network.tls() != null;
+    clearTextChecks = 0;
     outbox.channel(channel);
     if (previous != null && previous != channel) {
       previous.close();
@@ -188,6 +204,17 @@ final class Peer {
    */
   void sendsKeepalives() {
     sendsKeepalives = true;
+  }
+
+  /** Handles an attempt that reached the peer's port, but got no response over TLS (rule 5). */
+  void tlsFailed() {
+    InetSocketAddress target = dialing;
+    dialing = null;
+    if (target != null && network.allowsClearText() && needsDial() && addresses.contains(target)) {
+      dial(target, false);
+    } else {
+      dialFailed();
+    }
   }
 
   /** Handles an attempt of this node that ended before the handshake was complete. */
@@ -273,6 +300,18 @@ final class Peer {
     } else {
       ByteBuffer keepalive = network.hello(id, "").encode();
       outbox.add(keepalive.remaining(), keepalive);
+      retryTls();
+    }
+  }
+
+  /** Applies rule 6. */
+  private void retryTls() {
+    if (wantsTls
+        && connectedTo != null
+        && dialing == null
+        && ++clearTextChecks >= CHECKS_PER_TIMEOUT) {
+      clearTextChecks = 0;
+      dial(connectedTo, true);
     }
   }
 }

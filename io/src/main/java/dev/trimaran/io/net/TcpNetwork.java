@@ -5,6 +5,8 @@ import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.tls.Tls;
+import dev.trimaran.base.tls.TlsMode;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -19,6 +21,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -30,6 +34,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,17 +61,27 @@ public final class TcpNetwork implements Network, Closeable {
    */
   static final int MAX_UNKNOWN_PEERS = 128;
 
+  /**
+   * The maximum number of inbound connections that have not completed their handshakes. One more
+   * closes the oldest, so that idle connections cannot lock the real peers out.
+   */
+  static final int MAX_PENDING_HANDSHAKES = 256;
+
+  /** How often to call {@link Tls#reloadIfDue}, which has its own interval. */
+  private static final long RELOAD_CHECK_MS = 1_000;
+
   /** The number of distinct rejections that are remembered so that each is logged only once. */
   private static final int MAX_LOGGED_REJECTIONS = 32;
 
   private static final Pattern ADDRESS =
       Pattern.compile(
-          "(?:http://)?(?:\\[(?<v6>[^\\]\\s]+)]|(?<host>[^:/\\s]+)):(?<port>\\d{1,5})/?");
+          "(?:https?://)?(?:\\[(?<v6>[^\\]\\s]+)]|(?<host>[^:/\\s]+)):(?<port>\\d{1,5})/?");
 
   private final NodeId self;
   private final long clusterId;
   private final NetworkLimits limits;
   private final Randomness randomness;
+  private final @Nullable Tls tls;
   private final Transport transport;
   private final EventLoop loop;
   private PeerNames names = new PeerNames(InetAddress::getByName);
@@ -75,6 +91,11 @@ public final class TcpNetwork implements Network, Closeable {
   /** All open connections. Accessed only on the event loop. */
   private final Set<Channel> connections = new HashSet<>();
 
+  /** The inbound connections that are not established, oldest first. Only for the event loop. */
+  private final SequencedSet<Channel> pending = new LinkedHashSet<>();
+
+  private volatile AtomicInteger clearTextConnections = new AtomicInteger();
+  private volatile Consumer<String> warnings;
   private @Nullable Channel server;
   private volatile @Nullable Receiver receiver;
   private volatile boolean closed;
@@ -82,7 +103,10 @@ public final class TcpNetwork implements Network, Closeable {
   private volatile @Nullable Function<String, ByteBuffer> inquiries;
   private final SequencedSet<String> loggedRejections = new LinkedHashSet<>();
 
-  private TcpNetwork(NodeId self, long clusterId, NetworkLimits limits, Randomness randomness) {
+  private TcpNetwork(
+      NodeId self, long clusterId, NetworkLimits limits, Randomness randomness, @Nullable Tls tls) {
+    this.tls = tls;
+    this.warnings = text -> LOG.warn("node {}: {}", self, text);
     this.self = self;
     this.clusterId = clusterId;
     this.limits = limits;
@@ -92,7 +116,8 @@ public final class TcpNetwork implements Network, Closeable {
   }
 
   /**
-   * Binds the listen address. Connections are not accepted until {@link #open} is called.
+   * Binds the listen address for clear text. Connections are not accepted until {@link #open} is
+   * called.
    *
    * @param randomness the source of jitter for reconnect attempts
    * @throws IOException if the address cannot be bound
@@ -104,11 +129,33 @@ public final class TcpNetwork implements Network, Closeable {
       NetworkLimits limits,
       Randomness randomness)
       throws IOException {
+    return bind(new Endpoint(self, clusterId, listen), limits, randomness, null);
+  }
+
+  /** A node's IDs, and the address on which it accepts connections from peers. */
+  public record Endpoint(NodeId self, long clusterId, InetSocketAddress listen) {}
+
+  /**
+   * Binds the listen address for mutual TLS. Connections are not accepted until {@link #open} is
+   * called.
+   *
+   * @param tls this node's certificate and the CAs of its peers, or null for clear text
+   * @throws IOException if the address cannot be bound
+   */
+  public static TcpNetwork bind(
+      Endpoint endpoint, NetworkLimits limits, Randomness randomness, @Nullable Tls tls)
+      throws IOException {
+    Checks.argument(
+        tls == null
+            || (!tls.certificates().isEmpty() && !(tls.verifies() && tls.authorities().isEmpty())),
+        "TLS between nodes is mutual, so it needs a certificate, its key and the peers' CA");
+    InetSocketAddress listen = endpoint.listen();
     if (listen.isUnresolved()) {
       throw new UnknownHostException(
           "cannot listen for peers on %s: the host name is not resolved".formatted(listen));
     }
-    TcpNetwork network = new TcpNetwork(self, clusterId, limits, randomness);
+    TcpNetwork network =
+        new TcpNetwork(endpoint.self(), endpoint.clusterId(), limits, randomness, tls);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(network.transport.group())
@@ -117,7 +164,7 @@ public final class TcpNetwork implements Network, Closeable {
             .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childHandler(network.initializer(null))
+            .childHandler(network.initializer(network::accepted))
             .bind(listen)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -202,6 +249,14 @@ public final class TcpNetwork implements Network, Closeable {
     inquiries = answers;
   }
 
+  /**
+   * Counts the open clear-text connections of a network whose TLS is optional. Must be called
+   * before {@link #open}.
+   */
+  public void countClearTextConnections(AtomicInteger gauge) {
+    clearTextConnections = gauge;
+  }
+
   /** Removes a peer and closes its connection. */
   public void removePeer(NodeId id) {
     Peer current = peers.remove(id);
@@ -220,6 +275,11 @@ public final class TcpNetwork implements Network, Closeable {
       bound.config().setAutoRead(true);
     }
     loop.execute(() -> peers.values().forEach(Peer::connect));
+    if (tls != null) {
+      Runnable reload = tls::reloadIfDue; // It reads files, which the event loop must not do.
+      loop.scheduleWithFixedDelay(
+          () -> Thread.startVirtualThread(reload), 0, RELOAD_CHECK_MS, TimeUnit.MILLISECONDS);
+    }
   }
 
   @Override
@@ -252,9 +312,15 @@ public final class TcpNetwork implements Network, Closeable {
 
   // The following methods are called by Connection and Peer.
 
-  ChannelFuture connect(Peer peer, InetSocketAddress address) {
+  ChannelFuture connect(Peer peer, InetSocketAddress address, boolean withTls) {
     int timeoutMillis =
         Math.clamp(Durations.nanos(limits.connectTimeout()) / 1_000_000, 1, Integer.MAX_VALUE);
+    Function<Channel, Connection> handler =
+        channel ->
+            new Connection(
+                this,
+                peer,
+                withTls && tls != null ? TlsSession.dial(this, tls, channel, peer, address) : null);
     return new Bootstrap()
         .group(loop)
         .channel(transport.client())
@@ -262,20 +328,66 @@ public final class TcpNetwork implements Network, Closeable {
         .option(ChannelOption.SO_KEEPALIVE, true)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
         .resolver(names)
-        .handler(initializer(peer))
+        .handler(initializer(handler))
         .connect(address);
   }
 
-  private ChannelInitializer<Channel> initializer(@Nullable Peer dialed) {
+  private ChannelInitializer<Channel> initializer(Function<Channel, Connection> handler) {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
         connections.add(channel);
         channel.closeFuture().addListener(done -> connections.remove(channel));
-        // To add TLS, put an SslHandler first in this pipeline.
-        channel.pipeline().addLast(new Connection(TcpNetwork.this, dialed));
+        channel.pipeline().addLast(handler.apply(channel));
       }
     };
+  }
+
+  private Connection accepted(Channel channel) {
+    pending.add(channel);
+    channel.closeFuture().addListener(_ -> pending.remove(channel));
+    if (pending.size() > MAX_PENDING_HANDSHAKES) {
+      Channel oldest = pending.removeFirst();
+      logRejection(
+          "%s was disconnected: more than %s connections are waiting to complete a handshake"
+              .formatted(oldest.remoteAddress(), MAX_PENDING_HANDSHAKES));
+      oldest.close();
+    }
+    return new Connection(this, null, null);
+  }
+
+  /** Records that a connection has completed its handshake. */
+  void established(Channel channel, boolean hasTls) {
+    pending.remove(channel);
+    if (tls != null && !hasTls) {
+      AtomicInteger clearText = clearTextConnections;
+      clearText.incrementAndGet();
+      channel.closeFuture().addListener(_ -> clearText.decrementAndGet());
+    }
+  }
+
+  @Nullable Tls tls() {
+    return tls;
+  }
+
+  boolean allowsClearText() {
+    return tls == null || tls.mode() == TlsMode.OPTIONAL;
+  }
+
+  /** A TLS handshake gets more time, because the first one in a JVM can take seconds under load. */
+  Duration handshakeTimeout() {
+    Duration clearText = limits.connectTimeout();
+    return tls == null ? clearText : Collections.max(List.of(clearText, limits.stallTimeout()));
+  }
+
+  /** Redirects the warnings about rejected connections, which otherwise go to the log. */
+  void warnTo(Consumer<String> target) {
+    warnings = target;
+  }
+
+  /** Logs a warning. May be called on any thread. */
+  void warn(String text) {
+    warnings.accept(text);
   }
 
   /**
@@ -308,7 +420,7 @@ public final class TcpNetwork implements Network, Closeable {
       LOG.debug("node {}: {}", self, reason);
       return;
     }
-    LOG.warn("node {}: {}", self, reason);
+    warn(reason);
     if (loggedRejections.size() > MAX_LOGGED_REJECTIONS) {
       loggedRejections.removeFirst();
     }

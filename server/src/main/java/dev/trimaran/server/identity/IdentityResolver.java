@@ -210,8 +210,9 @@ public final class IdentityResolver {
     }
   }
 
-  private static PeerAnswers askAll(ServerConfig config, List<HostPort> addresses) {
-    return PeerAnswers.ask(addresses, config.selfSpec().peers().getFirst());
+  private static PeerAnswers askAll(ServerConfig config, List<HostPort> addresses)
+      throws IOException {
+    return PeerAnswers.ask(addresses, config.selfSpec().peers().getFirst(), config);
   }
 
   private Optional<StorageIdentity> owner() throws IOException {

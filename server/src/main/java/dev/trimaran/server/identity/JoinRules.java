@@ -16,8 +16,9 @@ import java.util.Optional;
  * <ol>
  *   <li><b>No answer.</b> A node with {@code --join} asks again, because founding a cluster would
  *       split the data. So does a node that rejoins: it cannot proceed without its peers anyway,
- *       and its flags may no longer yield its ID or the first voters of each group. Any other node
- *       acts on its flags.
+ *       and its flags may no longer yield its ID or the first voters of each group. A node that
+ *       expects an existing cluster also asks again if TLS prevents an answer, because a reload of
+ *       the certificates can fix that. Any other node acts on its flags.
  *   <li><b>The members have never changed</b>, and this node is a founder without {@code --join}.
  *       The node acts on its flags, and each Raft group checks whether it has run before.
  *   <li><b>The list does not have this node's address and name.</b> The node waits for {@code
@@ -95,6 +96,12 @@ final class JoinRules {
       return new Wait(
           "the node at %s runs a release that cannot add members; upgrade all members first"
               .formatted(answers.oldReleases().getFirst()));
+    }
+    if (!answers.tlsFailures().isEmpty()
+        && (hasJoinFlag || config.cluster().start() != Start.NEW)) {
+      return new Wait(
+          "no member answers (%s). Check the peer TLS settings of this node and of the members"
+              .formatted(String.join("; ", answers.failures())));
     }
     boolean rejoins = config.cluster().start() == Start.REJOIN;
     if (!hasJoinFlag && (!rejoins || hasOldRelease)) {

@@ -1,7 +1,10 @@
 package dev.trimaran.server.identity;
 
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.io.net.Inquiry;
 import dev.trimaran.server.config.HostPort;
+import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -18,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of asking several peer addresses for their {@link ClusterFile}.
@@ -25,8 +29,13 @@ import java.util.stream.Collectors;
  * @param members the answers of running members, with the newest member list first
  * @param oldReleases the addresses of nodes whose release does not answer this question
  * @param failures for each other address, the reason why there is no answer
+ * @param tlsFailures the failed addresses at which a process listens, but TLS prevents an answer
  */
-public record PeerAnswers(List<Answer> members, List<HostPort> oldReleases, List<String> failures) {
+public record PeerAnswers(
+    List<Answer> members,
+    List<HostPort> oldReleases,
+    List<String> failures,
+    List<HostPort> tlsFailures) {
 
   /** How long to wait for the slowest address. */
   static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -41,37 +50,51 @@ public record PeerAnswers(List<Answer> members, List<HostPort> oldReleases, List
             .toList();
     oldReleases = List.copyOf(oldReleases);
     failures = List.copyOf(failures);
+    tlsFailures = List.copyOf(tlsFailures);
+  }
+
+  /** Creates a result without TLS failures. */
+  public PeerAnswers(List<Answer> members, List<HostPort> oldReleases, List<String> failures) {
+    this(members, oldReleases, failures, List.of());
   }
 
   /**
-   * Asks all addresses in parallel, and blocks for at most a second.
+   * Asks all addresses in parallel, and blocks for at most a second, or six seconds with TLS.
    *
    * @param own this node's peer address, which the members log
+   * @throws IOException if the configured TLS files cannot be loaded
    */
-  public static PeerAnswers ask(Collection<HostPort> addresses, HostPort own) {
+  public static PeerAnswers ask(Collection<HostPort> addresses, HostPort own, ServerConfig config)
+      throws IOException {
+    Tls tls = ServerTls.of(config).peers().orElse(null);
+    Duration limit = tls == null ? TIMEOUT : TIMEOUT.plus(Inquiry.TLS_TIMEOUT);
     Executor threads = task -> Thread.ofPlatform().daemon().name("inquiry").start(task);
     List<CompletableFuture<PeerAnswers>> pending = new ArrayList<>();
     for (HostPort address : addresses) {
       pending.add(
-          CompletableFuture.supplyAsync(() -> askOne(address, own), threads)
+          CompletableFuture.supplyAsync(() -> askOne(address, own, tls), threads)
               .completeOnTimeout(
-                  failure(address, "no answer"), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+                  failure(address, "no answer"), limit.toMillis(), TimeUnit.MILLISECONDS));
     }
     List<PeerAnswers> all = pending.stream().map(CompletableFuture::join).toList();
     return new PeerAnswers(
         all.stream().flatMap(one -> one.members.stream()).toList(),
         all.stream().flatMap(one -> one.oldReleases.stream()).toList(),
-        all.stream().flatMap(one -> one.failures.stream()).toList());
+        all.stream().flatMap(one -> one.failures.stream()).toList(),
+        all.stream().flatMap(one -> one.tlsFailures.stream()).toList());
   }
 
-  private static PeerAnswers askOne(HostPort address, HostPort own) {
+  private static PeerAnswers askOne(HostPort address, HostPort own, @Nullable Tls tls) {
     try {
-      Optional<ByteBuffer> bytes = Inquiry.ask(address.resolve(), own.toString(), TIMEOUT);
+      Optional<ByteBuffer> bytes = Inquiry.ask(address.resolve(), own.toString(), TIMEOUT, tls);
       if (bytes.isEmpty()) {
         return new PeerAnswers(List.of(), List.of(address), List.of());
       }
       Answer answer = new Answer(address, ClusterFile.decode(bytes.get(), "its member list"));
       return new PeerAnswers(List.of(answer), List.of(), List.of());
+    } catch (Inquiry.TlsFailure e) {
+      return new PeerAnswers(
+          List.of(), List.of(), List.of(address + ": " + e.getMessage()), List.of(address));
     } catch (UnknownHostException _) {
       return failure(address, "unknown host");
     } catch (SocketTimeoutException _) {

@@ -4,11 +4,14 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.client.members.MemberChange;
 import dev.trimaran.raft.client.members.MemberListing;
 import dev.trimaran.raft.client.members.MemberState;
+import dev.trimaran.raft.kv.api.PeerUrls;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.ClusterMember.State;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.MemberStatus;
+import dev.trimaran.raft.node.model.MembershipException;
+import dev.trimaran.raft.node.model.MembershipException.Reason;
 import dev.trimaran.server.config.ServerConfig.Role;
 import java.util.List;
 import java.util.Locale;
@@ -26,12 +29,15 @@ final class MemberListings {
 
   private final Membership membership;
   private final MemberListing header;
+  private final PeerUrls peerUrls;
   private volatile LongFunction<List<String>> clientUrls = _ -> List.of();
 
   /** The latest request for the members' progress, which concurrent callers share. */
   private @Nullable CompletableFuture<List<MemberStatus>> progress;
 
-  MemberListings(Membership membership, long clusterId, NodeId self, Set<Role> roles) {
+  MemberListings(
+      Membership membership, long clusterId, NodeId self, Set<Role> roles, PeerUrls peerUrls) {
+    this.peerUrls = peerUrls;
     this.membership = membership;
     this.header =
         MemberListing.newBuilder()
@@ -48,6 +54,30 @@ final class MemberListings {
 
   List<String> clientUrls(ClusterMember member) {
     return clientUrls.apply(member.id().value());
+  }
+
+  /** Converts peer addresses or URLs to {@code host:port}. The member list validates the result. */
+  List<String> addresses(MemberList list, List<String> given) {
+    return given.stream().map(text -> address(list, text.strip())).toList();
+  }
+
+  private String address(MemberList list, String text) {
+    String address = peerUrls.stripScheme(text.replaceFirst("^(\\w+://.*)/$", "$1"));
+    if (address.contains("://")) {
+      String reason = text.startsWith("https://") ? ", because this node has no peer TLS" : "";
+      throw new MembershipException(
+          Reason.INVALID,
+          "'%s' is not a valid peer address%s; write host:port".formatted(text, reason));
+    }
+    for (ClusterMember member : list.active()) {
+      if (clientUrls(member).stream().anyMatch(url -> url.endsWith("://" + address))) {
+        throw new MembershipException(
+            Reason.INVALID,
+            "%s is the client address of %s; specify a peer address, which has port 2380 by default"
+                .formatted(address, member.label()));
+      }
+    }
+    return address;
   }
 
   /**
@@ -93,7 +123,7 @@ final class MemberListings {
           .addMembersBuilder()
           .setId(member.id().value())
           .setName(member.name())
-          .addAllPeerUrls(member.addresses().stream().map(address -> "http://" + address).toList())
+          .addAllPeerUrls(member.addresses().stream().map(peerUrls::url).toList())
           .addAllClientUrls(clientUrls(member))
           .setState(MemberState.valueOf(member.state().name()))
           .setWaitsFor(waitsFor)

@@ -6,6 +6,7 @@ import dev.trimaran.base.port.World;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.kv.api.PeerUrls;
 import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftGroups;
@@ -21,6 +22,7 @@ import dev.trimaran.server.identity.IdentityResolver;
 import dev.trimaran.server.identity.NodeIdentity;
 import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.metrics.PeerMetrics;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
@@ -77,6 +79,7 @@ public final class RaftHost implements AutoCloseable {
   private @Nullable Membership members;
 
   private final Set<ServerConfig.Role> roles;
+  private final PeerUrls peerUrls;
   private @Nullable MemberService memberService;
 
   private RaftHost(
@@ -85,6 +88,12 @@ public final class RaftHost implements AutoCloseable {
     this.world = world;
     this.raft = config.raft();
     this.roles = config.roles();
+    this.peerUrls =
+        config
+            .security()
+            .peers()
+            .map(tls -> tls.isOptional() ? PeerUrls.TLS_OPTIONAL : PeerUrls.TLS_REQUIRED)
+            .orElse(PeerUrls.CLEAR_TEXT);
     this.keeper = new IdentityKeeper(config.member().dataDir(), identity);
     this.topology = new Topology(keeper::identity, config);
     World real = world.world();
@@ -95,6 +104,7 @@ public final class RaftHost implements AutoCloseable {
     this.peers = new PeerMetrics(networkWith(instruments.faults()));
     Network network = new FallbackAddresses(peers, identity, config.cluster().members());
     world.answerInquiries(keeper::answer);
+    world.countClearTextConnections(ServerTls.of(config).clearConnections(ServerTls.Port.PEER));
     World counted = new World(real.clock(), real.randomness(), real.disk(), network, real.loops());
     this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
     groups.scrub(config.raft().scrub());
@@ -237,7 +247,8 @@ public final class RaftHost implements AutoCloseable {
               identity.clusterId(),
               config.member().dataDir(),
               config.member().peerListen().resolve(),
-              Map.of()));
+              Map.of()),
+          ServerTls.of(config).peers().orElse(null));
     } catch (BindException e) {
       throw new IOException(
           e.getMessage()
@@ -259,7 +270,8 @@ public final class RaftHost implements AutoCloseable {
   /** Returns the gRPC member service, which the ports of all roles share. */
   synchronized MemberService memberService() {
     if (memberService == null) {
-      var listings = new MemberListings(members(), topology.clusterId(), topology.self(), roles);
+      var listings =
+          new MemberListings(members(), topology.clusterId(), topology.self(), roles, peerUrls);
       memberService = new MemberService(members(), listings);
     }
     return memberService;
@@ -288,6 +300,10 @@ public final class RaftHost implements AutoCloseable {
    */
   public boolean repairClusterFile() throws IOException {
     return keeper.repair();
+  }
+
+  PeerUrls peerUrls() {
+    return peerUrls;
   }
 
   Topology topology() {

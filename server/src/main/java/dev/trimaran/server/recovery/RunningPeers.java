@@ -7,6 +7,7 @@ import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeIdentity;
 import dev.trimaran.server.identity.PeerAnswers;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -24,15 +25,27 @@ record RunningPeers(NodeId survivor, MemberList list, Set<NodeId> running) {
   /**
    * Asks the addresses in the stored list and in the flags. The survivor's list may be outdated, so
    * the members of a newer list in an answer are asked too.
+   *
+   * @throws IOException if TLS hides whether a member is running. Recovering next to a running
+   *     majority would split the cluster.
    */
-  static RunningPeers ask(NodeIdentity survivor, ServerConfig config) {
+  static RunningPeers ask(NodeIdentity survivor, ServerConfig config) throws IOException {
     MemberList newest = survivor.list();
     Set<NodeId> running = new HashSet<>();
     Set<HostPort> asked = new HashSet<>();
     Set<HostPort> pending = new LinkedHashSet<>(config.otherPeers());
     pending.addAll(addresses(newest.members(), survivor.self()));
     while (!pending.isEmpty()) {
-      PeerAnswers answers = PeerAnswers.ask(pending, addresses(survivor.member()).getFirst());
+      PeerAnswers answers =
+          PeerAnswers.ask(pending, addresses(survivor.member()).getFirst(), config);
+      if (!answers.tlsFailures().isEmpty()) {
+        throw new IOException(
+            ("cannot find out whether the other members are running, because TLS failed (%s)."
+                    + " Nothing was changed. Use the same peer TLS settings as the members, or stop"
+                    + " the process at %s")
+                .formatted(
+                    String.join("; ", answers.failures()), answers.tlsFailures().getFirst()));
+      }
       asked.addAll(pending);
       for (PeerAnswers.Answer answer : answers.members()) {
         NodeIdentity peer = answer.identity();

@@ -1,12 +1,16 @@
 package dev.trimaran.cache.node.bus;
 
+import dev.trimaran.base.tls.Tls;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import java.util.concurrent.TimeUnit;
 
 /** The receiving end of a connection. It authenticates the dialer and then passes its frames on. */
 final class Acceptor extends BusFrames {
 
-  private final Handshake handshake;
+  private Handshake handshake;
+
+  /** Whether the dialer has sent nothing yet, so that it may still start TLS. */
+  private boolean awaitsFirstByte = true;
 
   /** The bus address of the dialer, once it has authenticated. */
   private String from = "";
@@ -19,40 +23,74 @@ final class Acceptor extends BusFrames {
   @Override
   public void channelActive(ChannelHandlerContext context) {
     send(context.channel(), handshake.challenge());
-    context
-        .executor()
-        .schedule(
-            () -> closeIfUnauthenticated(context), TcpBus.STALL_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    startDeadline(context);
   }
 
-  private void closeIfUnauthenticated(ChannelHandlerContext context) {
-    if (!authenticated) {
-      context.close();
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
+    if (awaitsFirstByte && message instanceof ByteBuf bytes && bytes.isReadable()) {
+      awaitsFirstByte = false;
+      int first = bytes.getUnsignedByte(bytes.readerIndex()); // Zero for a short frame.
+      if (first != 0 && Tls.startsTls(first)) {
+        acceptTls(context, bytes);
+        return;
+      }
     }
+    super.channelRead(context, message);
+  }
+
+  /** Puts the TLS layer in front of this handler, and passes it the bytes that have arrived. */
+  private void acceptTls(ChannelHandlerContext context, ByteBuf bytes) {
+    if (bus.tls == null) {
+      bytes.release();
+      bus.warn(
+          TcpBus.Warning.TLS_MISMATCH,
+          "rejected the node at "
+              + context.channel().remoteAddress()
+              + ": it uses TLS, but this node has no peer certificate; enable TLS between nodes on"
+              + " all nodes or on none");
+      close(context);
+      return;
+    }
+    handshake = new Handshake(bus.identity.secret());
+    TlsSession accepted = TlsSession.accept(bus, bus.tls, context.channel());
+    useTls(accepted);
+    accepted.onHandshake(() -> send(context.channel(), handshake.challenge()));
+    context.pipeline().fireChannelRead(bytes);
   }
 
   @Override
   void received(ChannelHandlerContext context, byte[] frame) {
     if (authenticated) {
       bus.receiver.received(from, frame);
-      return;
+    } else if (!Handshake.isAnswer(frame)) {
+      close(context); // The frame is not from a node, and is not worth a warning.
+    } else if (!hasTls() && !bus.allowsClearText()) {
+      bus.reportClearText(context.channel());
+      reject(context, Handshake.tlsRequired());
+    } else {
+      verify(context, frame);
     }
-    String address = handshake.verify(frame);
+  }
+
+  private void verify(ChannelHandlerContext context, byte[] answer) {
+    String address = handshake.verify(answer);
     if (address == null) {
-      if (Handshake.isAnswer(
-          frame)) { // Anything else is not from a node, and is not worth a warning.
-        bus.warn(
-            TcpBus.Warning.PEER_REJECTED,
-            "rejected the node at "
-                + context.channel().remoteAddress()
-                + ": it has a different cluster secret");
-        send(context.channel(), Handshake.rejection());
-      }
-      context.close();
+      bus.warn(
+          TcpBus.Warning.PEER_REJECTED,
+          "rejected the node at "
+              + context.channel().remoteAddress()
+              + ": it has a different cluster secret");
+      reject(context, Handshake.rejection());
       return;
     }
     from = address;
-    authenticated = true;
+    markAuthenticated(context);
     send(context.channel(), handshake.welcome());
+  }
+
+  private void reject(ChannelHandlerContext context, byte[] reason) {
+    send(context.channel(), reason);
+    close(context);
   }
 }

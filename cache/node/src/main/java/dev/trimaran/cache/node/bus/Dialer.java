@@ -1,12 +1,18 @@
 package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.Checks;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ConnectTimeoutException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +27,16 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Frames are dropped when a connection attempt fails. The cluster's links send them again.
+ *
+ * <ol>
+ *   <li>Only a refused connection or an unknown host is reported as unreachable, which starts a
+ *       failover at once. A failed handshake, with or without TLS, shows that the process is alive.
+ *   <li>A node with TLS always tries TLS first. If TLS is optional and fails for any reason, the
+ *       dialer connects again in clear text, and keeps its frames in between.
+ *   <li>While such a clear-text connection is in use, the dialer regularly tries TLS on a second
+ *       connection, and switches to it if that succeeds. Otherwise one failed handshake would leave
+ *       two nodes with TLS in clear text until one of them restarts.
+ * </ol>
  */
 final class Dialer {
 
@@ -97,20 +113,19 @@ final class Dialer {
     enter(State.CONNECTING, null);
     Thread.startVirtualThread(() -> {
       InetSocketAddress resolved = TcpBus.resolve(address);
-      bus.later(() -> connect(resolved));
+      bus.later(() -> connect(resolved, bus.tls != null));
     });
   }
 
-  private void connect(InetSocketAddress to) {
+  private void connect(InetSocketAddress to, boolean withTls) {
     if (to.isUnresolved()) {
       failed(true);
       return;
     }
-    ChannelFuture attempt = bus.connect(to, new Authenticator());
+    ChannelFuture attempt = bus.connect(to, new Authenticator(to, withTls));
     attempt.addListener(_ -> {
       if (attempt.isSuccess()) {
         enter(State.AUTHENTICATING, attempt.channel());
-        attempt.channel().closeFuture().addListener(_ -> closed());
       } else {
         failed(!(attempt.cause() instanceof ConnectTimeoutException));
       }
@@ -130,11 +145,40 @@ final class Dialer {
    * Reconnects at once if the connection was working. If that attempt is refused, the other process
    * has exited, and a failover need not wait for a timeout.
    */
-  private void closed() {
+  private void currentClosed(InetSocketAddress to, boolean hasTlsFailed) {
     if (state == State.READY && bus.isOpen()) {
       dial();
+    } else if (hasTlsFailed && bus.allowsClearText() && bus.isOpen()) {
+      enter(State.CONNECTING, null);
+      connect(to, false);
     } else {
       failed(false);
+    }
+  }
+
+  /** Sends on a connection that has authenticated, unless a trial of rule 3 has become obsolete. */
+  private void adopt(Channel connection, InetSocketAddress to, boolean hasTls) {
+    Channel previous = channel;
+    if (previous != connection) {
+      if (previous == null || state != State.READY) {
+        connection.close();
+        return;
+      }
+      previous.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+    }
+    enter(State.READY, connection);
+    flush();
+    if (!hasTls && bus.tls != null) {
+      long periodMs = bus.handshakeTimeoutMs();
+      Future<?> trials =
+          connection
+              .eventLoop()
+              .scheduleWithFixedDelay(
+                  () -> bus.connect(to, new Authenticator(to, true)),
+                  periodMs,
+                  periodMs,
+                  TimeUnit.MILLISECONDS);
+      connection.closeFuture().addListener(_ -> trials.cancel(false));
     }
   }
 
@@ -146,30 +190,34 @@ final class Dialer {
   private final class Authenticator extends BusFrames {
 
     private final Handshake handshake;
+    private final InetSocketAddress to;
+    private final boolean wantsTls;
     private boolean answered;
 
-    Authenticator() {
+    Authenticator(InetSocketAddress to, boolean wantsTls) {
       super(Dialer.this.bus);
-      handshake = new Handshake(bus.identity.secret());
+      this.handshake = new Handshake(bus.identity.secret());
+      this.to = to;
+      this.wantsTls = wantsTls;
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+      startDeadline(context);
     }
 
     @Override
     void received(ChannelHandlerContext context, byte[] frame) {
       if (authenticated) {
-        context.close(); // Frames travel in only one direction.
+        close(context); // Frames travel in only one direction.
       } else if (!answered) {
         answer(context, frame);
       } else if (handshake.isWelcome(frame)) {
-        authenticated = true;
-        enter(State.READY, context.channel());
-        Dialer.this.flush();
+        markAuthenticated(context);
+        adopt(context.channel(), to, hasTls());
       } else {
-        bus.warn(
-            TcpBus.Warning.REJECTED_BY_PEER,
-            "the node at "
-                + address
-                + " rejected the connection; check that both nodes have the same cluster secret");
-        context.close();
+        warnOfRejection(frame);
+        close(context);
       }
     }
 
@@ -177,10 +225,36 @@ final class Dialer {
       byte[] answer = handshake.answer(challenge, bus.identity.address());
       if (answer == null) {
         warnOfOtherProtocol();
-        context.close();
+        close(context);
+      } else if (wantsTls && !hasTls()) {
+        useTls(TlsSession.dial(bus, Objects.requireNonNull(bus.tls), context.channel(), to));
       } else {
         answered = true;
         send(context.channel(), answer);
+      }
+    }
+
+    private void warnOfRejection(byte[] reason) {
+      if (Arrays.equals(reason, Handshake.tlsRequired())) {
+        bus.warn(
+            TcpBus.Warning.TLS_MISMATCH,
+            "the node at "
+                + address
+                + " rejected clear text, because it requires TLS between nodes; give this node a"
+                + " peer certificate that it trusts");
+      } else {
+        bus.warn(
+            TcpBus.Warning.REJECTED_BY_PEER,
+            "the node at "
+                + address
+                + " rejected the connection; check that both nodes have the same cluster secret");
+      }
+    }
+
+    @Override
+    void closed(Channel connection, boolean hasTlsFailed) {
+      if (connection == channel) { // Not a failed trial, and not a connection that was replaced.
+        currentClosed(to, hasTlsFailed);
       }
     }
 

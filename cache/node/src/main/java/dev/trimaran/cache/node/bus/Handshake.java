@@ -28,6 +28,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The rejection lets a dialer tell a wrong secret from a connection that merely broke. Release
  * 0.2.0 does not send it, and closes the connection on receiving it.
+ *
+ * <p>A dialer with TLS responds to the challenge with a TLS handshake, and the exchange starts
+ * again inside the TLS session. The first challenge stays in clear text because a dialer of release
+ * 0.2.0 waits for it. An acceptor that requires TLS rejects a clear-text answer with {@code "TLS
+ * REQUIRED"}.
  */
 public final class Handshake {
 
@@ -36,6 +41,7 @@ public final class Handshake {
 
   private static final byte[] MAGIC = "TRIMBUS1".getBytes(US_ASCII);
   private static final byte[] REJECTION = "REJECTED".getBytes(US_ASCII);
+  private static final byte[] TLS_REQUIRED = "TLS REQUIRED".getBytes(US_ASCII);
   private static final String HMAC = "HmacSHA256";
   private static final int NONCE_BYTES = 16;
   private static final int PROOF_BYTES = 32;
@@ -117,6 +123,10 @@ public final class Handshake {
 
   static byte[] rejection() {
     return REJECTION.clone();
+  }
+
+  static byte[] tlsRequired() {
+    return TLS_REQUIRED.clone();
   }
 
   boolean isWelcome(byte[] message) {

@@ -2,6 +2,8 @@ package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.LinkFaults;
+import dev.trimaran.base.tls.ListenerTls;
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.node.listener.Transport;
 import io.netty.bootstrap.Bootstrap;
@@ -23,11 +25,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +47,13 @@ public final class TcpBus implements Bus {
    * A connection is closed if its handshake or its queued frames make no progress for this long.
    */
   static final int STALL_TIMEOUT_MS = 5000;
+
+  /**
+   * The maximum number of inbound connections that have not authenticated. One more closes the
+   * oldest, so that idle connections cannot lock the real nodes out. After a restart, each other
+   * node opens one connection for each channel.
+   */
+  static final int MAX_PENDING_HANDSHAKES = 1024;
 
   private static final Logger LOG = LoggerFactory.getLogger(TcpBus.class);
   private static final int CONNECT_TIMEOUT_MS = 1000;
@@ -63,8 +76,15 @@ public final class TcpBus implements Bus {
    * What a node presents in the handshake. The secret is left out of {@link #toString}.
    *
    * @param address the {@code host:port} at which other nodes reach this bus
+   * @param tls this node's certificate and the CAs of the other nodes, or null for clear text. The
+   *     bus always requires a client certificate.
    */
-  public record Identity(String address, String secret) {
+  public record Identity(String address, String secret, @Nullable ListenerTls tls) {
+
+    /** Creates an identity for clear text. */
+    public Identity(String address, String secret) {
+      this(address, secret, null);
+    }
 
     @Override
     public String toString() {
@@ -77,10 +97,13 @@ public final class TcpBus implements Bus {
     PEER_REJECTED,
     REJECTED_BY_PEER,
     OTHER_PROTOCOL,
+    TLS_MISMATCH,
+    TOO_MANY_HANDSHAKES,
     BAD_FRAME
   }
 
   final Identity identity;
+  final @Nullable Tls tls;
   final Receiver receiver;
   private final EventLoop loop;
   private final Transport transport;
@@ -89,7 +112,13 @@ public final class TcpBus implements Bus {
   private final List<Dialer> unflushed = new ArrayList<>();
   private final ChannelGroup channels;
   private final Map<Warning, Long> warnedMs = new EnumMap<>(Warning.class);
-  private Consumer<String> warnings = text -> LOG.warn("{}", text);
+  private long handshakeTimeoutMs = STALL_TIMEOUT_MS;
+  private int maxPendingHandshakes = MAX_PENDING_HANDSHAKES;
+
+  /** The inbound connections that have not authenticated, oldest first. */
+  private final SequencedSet<io.netty.channel.Channel> pending = new LinkedHashSet<>();
+
+  private volatile Consumer<String> warnings = text -> LOG.warn("{}", text);
   private boolean open = true;
 
   /**
@@ -101,6 +130,7 @@ public final class TcpBus implements Bus {
     this.loop = loop;
     this.transport = transport;
     this.identity = identity;
+    this.tls = identity.tls() == null ? null : identity.tls().tls();
     this.receiver = receiver;
     channels = new DefaultChannelGroup(loop, true);
   }
@@ -115,12 +145,12 @@ public final class TcpBus implements Bus {
             .channel(transport.serverChannel())
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childOption(ChannelOption.TCP_NODELAY, true)
             .childHandler(
                 new ChannelInitializer<io.netty.channel.Channel>() {
                   @Override
                   protected void initChannel(io.netty.channel.Channel accepted) {
-                    channels.add(accepted);
-                    accepted.pipeline().addLast(new Acceptor(TcpBus.this));
+                    accept(accepted);
                   }
                 })
             .bind(at)
@@ -132,6 +162,54 @@ public final class TcpBus implements Bus {
           bound.cause());
     }
     channels.add(bound.channel());
+  }
+
+  private void accept(io.netty.channel.Channel accepted) {
+    channels.add(accepted);
+    accepted.pipeline().addLast(new Acceptor(this));
+    pending.add(accepted);
+    accepted.closeFuture().addListener(_ -> pending.remove(accepted));
+    if (pending.size() > maxPendingHandshakes) {
+      io.netty.channel.Channel oldest = pending.removeFirst();
+      warn(
+          Warning.TOO_MANY_HANDSHAKES,
+          "closed the bus connection from %s: more than %s connections are waiting to authenticate"
+              .formatted(oldest.remoteAddress(), maxPendingHandshakes));
+      oldest.close();
+    }
+  }
+
+  /** Records that a connection has authenticated. */
+  void established(io.netty.channel.Channel connection, boolean hasTls) {
+    pending.remove(connection);
+    if (identity.tls() != null && !hasTls) {
+      AtomicInteger clearText = identity.tls().clearConnections();
+      clearText.incrementAndGet();
+      connection.closeFuture().addListener(_ -> clearText.decrementAndGet());
+    }
+  }
+
+  boolean allowsClearText() {
+    return identity.tls() == null || identity.tls().acceptsClearText();
+  }
+
+  /** Counts and logs the rejection of a clear-text connection. */
+  void reportClearText(io.netty.channel.Channel connection) {
+    if (tls != null && tls.recordFailure(Tls.CLEAR_TEXT_RECEIVED)) {
+      warnNow(
+          "rejected the node at " + connection.remoteAddress() + ": " + Tls.CLEAR_TEXT_RECEIVED);
+    }
+  }
+
+  /** Returns the deadline of a handshake, which is also the interval between trials of TLS. */
+  long handshakeTimeoutMs() {
+    return handshakeTimeoutMs;
+  }
+
+  /** Replaces the limits of handshakes, for tests. */
+  void limitHandshakes(long timeoutMs, int maxPending) {
+    handshakeTimeoutMs = timeoutMs;
+    maxPendingHandshakes = maxPending;
   }
 
   /** Sets the injected delay and loss. Must be called before the first frame is sent. */
@@ -228,6 +306,11 @@ public final class TcpBus implements Bus {
   /** Redirects the warnings, which otherwise go to the log. */
   void warnTo(Consumer<String> target) {
     warnings = target;
+  }
+
+  /** Logs a warning whose rate the caller limits. May be called on any thread. */
+  void warnNow(String text) {
+    warnings.accept(text);
   }
 
   /** Logs a warning, unless one of the same kind was logged recently. Dialers retry constantly. */

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.shell;
 
+import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.cache.node.bus.StallNotice;
 import dev.trimaran.cache.node.bus.TcpBus;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
@@ -7,6 +8,7 @@ import dev.trimaran.cache.node.listener.Transport;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Connects a cluster member to the other nodes over TCP. */
 public final class TcpBusPort implements BusPort {
@@ -15,15 +17,26 @@ public final class TcpBusPort implements BusPort {
   private final TcpBus bus;
   private final StallNotice stalls;
 
+  /** Creates a port without TLS. */
+  public TcpBusPort(
+      EventLoop loop, Transport transport, ClusterSetup setup, TcpBus.Receiver receiver) {
+    this(loop, transport, setup, receiver, null);
+  }
+
   /**
    * Creates the port.
    *
    * @param loop an event loop created by {@code transport}
+   * @param tls this node's certificate and the CAs of the other nodes, or null for clear text
    */
   public TcpBusPort(
-      EventLoop loop, Transport transport, ClusterSetup setup, TcpBus.Receiver receiver) {
+      EventLoop loop,
+      Transport transport,
+      ClusterSetup setup,
+      TcpBus.Receiver receiver,
+      @Nullable ListenerTls tls) {
     this.setup = setup;
-    TcpBus.Identity identity = new TcpBus.Identity(setup.node().facts().bus(), setup.secret());
+    var identity = new TcpBus.Identity(setup.node().facts().bus(), setup.secret(), tls);
     bus = new TcpBus(loop, transport, identity, receiver).with(setup.faults());
     stalls = new StallNotice(identity, setup.node().rules(), setup.faults());
   }

@@ -31,6 +31,8 @@ public final class EtcdMembers {
   /** Cached, because every request reads it. */
   private volatile boolean isLearner;
 
+  private volatile PeerUrls peerUrls = PeerUrls.CLEAR_TEXT;
+
   EtcdMembers(Membership membership, NodeId self, KvReader reader) {
     this.membership = membership;
     this.reader = reader;
@@ -50,6 +52,23 @@ public final class EtcdMembers {
     return isLearner;
   }
 
+  /** Sets the schemes of peer URLs. Call this before the API serves requests. */
+  public void usePeerUrls(PeerUrls schemes) {
+    peerUrls = schemes;
+  }
+
+  /** Converts peer URLs to {@code host:port}. The member list validates the result. */
+  List<String> addresses(List<String> urls) {
+    for (String url : urls) {
+      if (peerUrls.stripScheme(url).equals(url)) {
+        throw url.matches("(https|unixs?)://.*")
+            ? MemberErrors.unsupportedScheme(url)
+            : MemberErrors.badUrls();
+      }
+    }
+    return urls.stream().map(peerUrls::stripScheme).toList();
+  }
+
   /** Returns the members, sorted by ID. A leaving member is hidden, as if it were removed. */
   List<Member> current() {
     return membership.list().active().stream()
@@ -64,7 +83,7 @@ public final class EtcdMembers {
     return Member.newBuilder()
         .setID(member.id().value())
         .setName(published.getName())
-        .addAllPeerURLs(member.addresses().stream().map(address -> SCHEME + address).toList())
+        .addAllPeerURLs(member.addresses().stream().map(peerUrls::url).toList())
         .addAllClientURLs(published.getClientURLsList())
         .setIsLearner(member.state() == State.LEARNER)
         .build();

@@ -40,9 +40,12 @@ final class MemberErrors {
 
   /** Returns the error for a URL that etcd accepts, but that no node could listen on. */
   static StatusRuntimeException unsupportedScheme(String url) {
+    String problem =
+        url.startsWith("https://")
+            ? "this node has no TLS between members; configure peer TLS on all members, or use"
+            : "Unix sockets are not supported; use";
     return invalid(
-        "trimaran: the peer URL is '%s', but TLS and Unix sockets are not supported; use %s"
-            .formatted(url, "http://host:port"));
+        "trimaran: the peer URL is '%s', but %s http://host:port".formatted(url, problem));
   }
 
   private static StatusRuntimeException invalid(String text) {
