@@ -72,7 +72,7 @@ public final class Dashboard implements AutoCloseable {
       ServerConfig.Dashboard dashboardConfig, DashboardNodes nodes, Systems systems) {
     Map<String, Route> routes = new HashMap<>();
     boolean hasPassword = dashboardConfig.password().isPresent();
-    addKeys(routes, systems.store());
+    addKeys(routes, systems.store(), hasPassword);
     var report =
         new NodeReport(
             systems,
@@ -103,9 +103,10 @@ public final class Dashboard implements AutoCloseable {
     return routes;
   }
 
-  private static void addKeys(Map<String, Route> routes, @Nullable KvServer store) {
+  private static void addKeys(
+      Map<String, Route> routes, @Nullable KvServer store, boolean hasPassword) {
     if (store != null) {
-      var keys = new KeyRoutes(store.gateway());
+      var keys = new KeyRoutes(store.gateway(), hasPassword);
       routes.put("GET /api/keys", keys::list);
       routes.put("POST /api/keys", keys::put);
     }

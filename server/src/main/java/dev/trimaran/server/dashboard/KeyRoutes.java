@@ -2,8 +2,11 @@ package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.raft.kv.api.AuthLayer;
+import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;
+import io.grpc.Attributes;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -14,10 +17,17 @@ import tools.jackson.databind.JsonNode;
 /**
  * The dashboard's HTTP handlers for reading and writing keys of the key-value store. They call the
  * store's JSON gateway.
+ *
+ * @param hasPassword whether the dashboard authenticates its users. If it does, they act as the
+ *     store's user {@code root}. Otherwise they are anonymous, so the store rejects their requests
+ *     while its authentication is enabled.
  */
-record KeyRoutes(HttpPostHandler gateway) {
+record KeyRoutes(HttpPostHandler gateway, boolean hasPassword) {
 
   private static final int MAX_DISPLAYED_KEYS = 50;
+  private static final String NEEDS_PASSWORD =
+      "these keys require authentication; protect the dashboard with --dashboard-password-file to"
+          + " view them here";
 
   /** Returns up to {@link #MAX_DISPLAYED_KEYS} keys that start with the requested prefix. */
   Object list(Request request) throws RejectedRequestException, InterruptedException {
@@ -55,11 +65,19 @@ record KeyRoutes(HttpPostHandler gateway) {
   private JsonNode call(String method, Map<String, Object> fields)
       throws RejectedRequestException, InterruptedException {
     var response = new UnaryResponse(new CompletableFuture<>());
-    gateway.post("/v3/kv/" + method, Request.JSON.writeValueAsBytes(fields), response);
+    gateway.post(
+        "/v3/kv/" + method,
+        Map.of(),
+        hasPassword ? AuthLayer.rootConnection() : Attributes.EMPTY,
+        Request.JSON.writeValueAsBytes(fields),
+        response);
     HttpReply reply = Request.await(response.reply());
     JsonNode body = Request.JSON.readTree(reply.body());
     if (reply.status() != 200) {
-      throw new RejectedRequestException(reply.status(), body.path("message").asString("refused"));
+      String message = body.path("message").asString("refused");
+      throw message.equals(KvError.USER_EMPTY.text())
+          ? new RejectedRequestException(403, NEEDS_PASSWORD)
+          : new RejectedRequestException(reply.status(), message);
     }
     return body;
   }

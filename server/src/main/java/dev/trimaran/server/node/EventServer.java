@@ -270,7 +270,7 @@ public final class EventServer implements AutoCloseable {
     others.add(services.persistentSubscriptions(groups));
     others.add(new EventLogService(logContext(services), reports));
     others.add(new SubjectsService(vault));
-    others.add(host.memberService());
+    others.add(host.memberService().on(MemberAccess.Port.EVENTS));
     others.add(
         new BackupService(
             node.raft().log(),

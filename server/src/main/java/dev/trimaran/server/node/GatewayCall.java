@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;
+import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -33,6 +34,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
 
   private final MethodDescriptor<Q, R> method;
   private final HttpPostHandler.ResponseStream response;
+  private final Attributes connection;
   private final ServerStreamTracer tracer;
   private final Status finalStatus;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -49,15 +51,18 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   /**
    * Creates a call that writes to {@code response}.
    *
+   * @param connection the addresses and the TLS session of the client's own connection
    * @param finalStatus the status that the client gets if the service closes the call with OK
    */
   GatewayCall(
       MethodDescriptor<Q, R> method,
       HttpPostHandler.ResponseStream response,
+      Attributes connection,
       ServerStreamTracer tracer,
       Status finalStatus) {
     this.method = method;
     this.response = response;
+    this.connection = connection;
     this.tracer = tracer;
     this.finalStatus = finalStatus;
   }
@@ -196,6 +201,11 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
       case UNAVAILABLE -> 503;
       case DEADLINE_EXCEEDED -> 504;
     };
+  }
+
+  @Override
+  public Attributes getAttributes() {
+    return connection;
   }
 
   @Override

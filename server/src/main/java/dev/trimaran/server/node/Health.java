@@ -27,6 +27,7 @@ final class Health {
   private final RaftNode node;
   private final KvReader reader;
   private final Map<String, Supplier<String>> otherChecks;
+  private final Supplier<String> authPending;
   private volatile boolean draining;
 
   /**
@@ -34,8 +35,15 @@ final class Health {
    *
    * @param otherChecks additional readiness checks, keyed by name; each returns a failure reason,
    *     or an empty string on success
+   * @param authPending returns the reason why the store rejects all requests until its root user
+   *     exists, or an empty string
    */
-  Health(RaftNode node, KvReader reader, Map<String, Supplier<String>> otherChecks) {
+  Health(
+      RaftNode node,
+      KvReader reader,
+      Map<String, Supplier<String>> otherChecks,
+      Supplier<String> authPending) {
+    this.authPending = authPending;
     this.otherChecks = otherChecks;
     this.node = node;
     this.reader = reader;
@@ -53,7 +61,11 @@ final class Health {
     Map<String, Supplier<CompletionStage<String>>> alive = new LinkedHashMap<>();
     alive.put("serializable_read", this::serializableRead);
     Map<String, Supplier<CompletionStage<String>>> ready = new LinkedHashMap<>();
-    ready.put("serving", () -> holds(!draining, "this node is stopping"));
+    ready.put(
+        "serving",
+        () ->
+            CompletableFuture.completedFuture(
+                draining ? "this node is stopping" : authPending.get()));
     ready.put(
         "data_corruption", () -> holds(!reader.hasCorruptAlarm(), "alarm activated: CORRUPT"));
     ready.put("serializable_read", this::serializableRead);
@@ -125,6 +137,9 @@ final class Health {
       if (!excluded.contains(alarm.getAlarm().name())) {
         return CompletableFuture.completedFuture(unhealthy("ALARM " + alarm.getAlarm()));
       }
+    }
+    if (!authPending.get().equals(OK)) {
+      return CompletableFuture.completedFuture(unhealthy("NO ROOT USER"));
     }
     if (node.isDiskFull()) {
       return CompletableFuture.completedFuture(unhealthy("DISK FULL"));

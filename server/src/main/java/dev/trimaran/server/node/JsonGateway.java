@@ -3,6 +3,7 @@ package dev.trimaran.server.node;
 import com.google.protobuf.Message;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.server.http.HttpPostHandler;
+import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * curl). The body is the request in protobuf's JSON mapping, with bytes in base64 and 64-bit
  * integers as strings. The body of a watch or keep-alive call may contain several consecutive
  * requests.
+ *
+ * <p>The gateway calls the services directly, with the client's own token and TLS session. It has
+ * no connection and no certificate of its own that a client could borrow (CVE-2018-16886).
  */
 final class JsonGateway implements HttpPostHandler {
 
@@ -44,6 +48,9 @@ final class JsonGateway implements HttpPostHandler {
    */
   private static final Pattern METADATA_HEADER =
       Pattern.compile("grpc-metadata-([a-z0-9_.-]+)(?<!-bin)");
+
+  private static final Metadata.Key<String> AUTHORIZATION =
+      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
   /** Matches a value of the {@code grpc-timeout} header (gRPC over HTTP/2, "Requests"). */
   private static final Pattern TIMEOUT_FORMAT = Pattern.compile("([0-9]{1,8})([HMSmun])");
@@ -101,8 +108,18 @@ final class JsonGateway implements HttpPostHandler {
 
   @Override
   public void post(String path, Map<String, String> headers, byte[] body, ResponseStream response) {
+    post(path, headers, Attributes.EMPTY, body, response);
+  }
+
+  @Override
+  public void post(
+      String path,
+      Map<String, String> headers,
+      Attributes connection,
+      byte[] body,
+      ResponseStream response) {
     try {
-      call(Objects.requireNonNull(methods.get(path)), headers, body, response);
+      call(Objects.requireNonNull(methods.get(path)), headers, connection, body, response);
     } catch (StatusException e) {
       response.sendWhole(GatewayCall.errorReply(e.getStatus()));
     }
@@ -112,6 +129,7 @@ final class JsonGateway implements HttpPostHandler {
   private <Q, R> void call(
       ServerMethodDefinition<Q, R> method,
       Map<String, String> headers,
+      Attributes connection,
       byte[] body,
       ResponseStream response)
       throws StatusException {
@@ -120,7 +138,8 @@ final class JsonGateway implements HttpPostHandler {
     Requests requests = read(descriptor, body);
     Metadata metadata = metadata(headers);
     var tracer = tracers.newServerStreamTracer(descriptor.getFullMethodName(), metadata);
-    var call = new GatewayCall<>(descriptor, response, tracer, requests.trailingStatus());
+    var call =
+        new GatewayCall<>(descriptor, response, connection, tracer, requests.trailingStatus());
     ServerCall.Listener<Q> listener = method.getServerCallHandler().startCall(call, metadata);
     response.onReady(listener::onReady);
     for (Message request : requests.valid()) {
@@ -197,6 +216,8 @@ final class JsonGateway implements HttpPostHandler {
       Matcher key = METADATA_HEADER.matcher(name);
       if (key.matches()) {
         metadata.put(Metadata.Key.of(key.group(1), Metadata.ASCII_STRING_MARSHALLER), value);
+      } else if (name.equals(AUTHORIZATION.name())) {
+        metadata.put(AUTHORIZATION, value);
       }
     });
     return metadata;

@@ -1,7 +1,12 @@
 package dev.trimaran.server.node;
 
+import static io.grpc.protobuf.services.HealthStatusManager.SERVICE_NAME_ALL_SERVICES;
+
+import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.api.ApiLimits;
+import dev.trimaran.raft.kv.api.AuthConfig;
+import dev.trimaran.raft.kv.api.AuthLayer;
 import dev.trimaran.raft.kv.api.EtcdVersion;
 import dev.trimaran.raft.kv.api.KvApi;
 import dev.trimaran.raft.kv.api.KvApiConfig;
@@ -10,6 +15,7 @@ import dev.trimaran.raft.kv.machine.KvMachine;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.NodeLimits;
+import dev.trimaran.server.config.SecurityConfig;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.HttpGuard;
 import dev.trimaran.server.http.HttpPostHandler;
@@ -22,6 +28,7 @@ import dev.trimaran.server.metrics.GrpcMetrics;
 import dev.trimaran.server.metrics.KvMetrics;
 import dev.trimaran.server.metrics.RoundTripMetrics;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -83,6 +90,7 @@ public final class KvServer implements AutoCloseable {
     var commits = new CommitMetrics(machine, host.world().clock());
     this.node = host.groups().start(nodeConfig(config, host, limits), commits);
     this.roundTrips = new RoundTripMetrics(node, host.world().clock());
+    String version = config.client().etcdVersion().orElse(ETCD_VERSION);
     this.api =
         new KvApi(
             node,
@@ -93,16 +101,15 @@ public final class KvServer implements AutoCloseable {
                 topology.clusterId(),
                 topology.self(),
                 host.members(),
-                ETCD_VERSION,
+                version,
                 limits,
-                config.store().retention()));
-    this.health = new Health(node, machine.reader(), checks);
+                config.store().retention(),
+                authConfig(config)));
+    api.members().usePeerUrls(host.peerUrls());
+    this.health = new Health(node, machine.reader(), checks, api.auth()::pendingReason);
     KvMetrics metrics =
-        new KvMetrics(new KvMetrics.Sources(node, machine.reader(), api, quotaBytes), ETCD_VERSION);
-    List<ServerServiceDefinition> services = new ArrayList<>(api.services());
-    host.memberService().useClientUrls(id -> api.members().published(id).getClientURLsList());
-    services.add(host.memberService().bindService());
-    services.add(grpcHealth.getHealthService().bindService());
+        new KvMetrics(new KvMetrics.Sources(node, machine.reader(), api, quotaBytes), version);
+    List<ServerServiceDefinition> services = services(host.memberService());
     GrpcMetrics calls = new GrpcMetrics(services);
     Exposition exposition =
         new Exposition(registry -> {
@@ -115,7 +122,7 @@ public final class KvServer implements AutoCloseable {
         });
     this.gateway = new JsonGateway(services, calls, limits.maxMessageBytes());
     Map<String, HttpRoute> routes = new HashMap<>(health.routes());
-    String versions = new EtcdVersion(ETCD_VERSION).json();
+    String versions = new EtcdVersion(version).json();
     routes.put("/version", _ -> CompletableFuture.completedFuture(HttpReply.json(200, versions)));
     routes.put("/metrics", _ -> CompletableFuture.completedFuture(exposition.scrape()));
     try {
@@ -131,6 +138,36 @@ public final class KvServer implements AutoCloseable {
       throw e;
     }
     roundTrips.start();
+  }
+
+  /** Returns all gRPC services of the store's port, each behind the permission table. */
+  private List<ServerServiceDefinition> services(MemberService members) {
+    AuthLayer auth = api.auth();
+    members.useClientUrls(id -> api.members().published(id).getClientURLsList());
+    members.access().useStore(auth);
+    List<ServerServiceDefinition> services = new ArrayList<>();
+    for (ServerServiceDefinition service : api.services()) {
+      boolean changesMembers =
+          service.getServiceDescriptor().getName().equals(ClusterGrpc.SERVICE_NAME);
+      services.add(
+          changesMembers ? members.access().guard(service, MemberAccess.Port.STORE) : service);
+    }
+    services.add(auth.guard(members.on(MemberAccess.Port.STORE).bindService()));
+    services.add(auth.guard(grpcHealth.getHealthService().bindService()));
+    grpcHealth.setStatus(SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
+    var unused =
+        auth.ready()
+            .thenRun(() -> grpcHealth.setStatus(SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING));
+    return services;
+  }
+
+  private static AuthConfig authConfig(ServerConfig config) {
+    SecurityConfig.Auth auth = config.security().auth();
+    return new AuthConfig(
+        auth.tokenTtl(),
+        auth.bcryptCost(),
+        auth.certificateUsers(),
+        auth.rootPassword().map(ServerConfig.Secret::value));
   }
 
   /**
@@ -221,7 +258,7 @@ public final class KvServer implements AutoCloseable {
 
   /**
    * Publishes this node's name and addresses to the cluster. The returned future cannot complete
-   * until the cluster has a leader.
+   * until the cluster has a leader and, if an initial root password is set, a root user.
    */
   public CompletableFuture<Void> publish() {
     return api.members()
@@ -232,7 +269,8 @@ public final class KvServer implements AutoCloseable {
                 .setName(config.member().name())
                 .addAllPeerURLs(topology.selfSpec().peerUrls())
                 .addAllClientURLs(config.client().advertisedUrls())
-                .build());
+                .build())
+        .thenCompose(_ -> api.auth().ready().applyToEither(node.stopped(), done -> done));
   }
 
   /** Returns this node's member ID, as shown in response headers and the member list. */

@@ -38,7 +38,7 @@ public final class MemberPort implements AutoCloseable {
                 MAX_MESSAGE_BYTES,
                 MAX_CALLS,
                 Optional.empty()),
-            List.of(host.memberService().bindService()),
+            List.of(host.memberService().on(MemberAccess.Port.CACHE).bindService()),
             new HttpRoutes(Map.of(), HttpGuard.OPEN)));
   }
 

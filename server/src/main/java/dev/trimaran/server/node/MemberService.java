@@ -20,12 +20,16 @@ import dev.trimaran.raft.node.model.MemberStatus;
 import dev.trimaran.raft.node.model.MembershipException;
 import dev.trimaran.raft.node.model.MembershipException.Reason;
 import dev.trimaran.raft.node.model.NewMember;
+import io.grpc.BindableService;
+import io.grpc.Context;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -42,13 +46,24 @@ final class MemberService extends MembersGrpc.MembersImplBase {
 
   private final Membership membership;
   private final MemberListings listings;
+  private final MemberAccess access;
 
   /** Declares the named node's cache data lost. Null if this node is not in a cache cluster. */
   private volatile @Nullable Function<String, CompletableFuture<Void>> declareLost;
 
-  MemberService(Membership membership, MemberListings listings) {
+  MemberService(Membership membership, MemberListings listings, MemberAccess access) {
     this.membership = membership;
     this.listings = listings;
+    this.access = access;
+  }
+
+  MemberAccess access() {
+    return access;
+  }
+
+  /** Returns the service as the given port must serve it, with {@link MemberAccess} applied. */
+  BindableService on(MemberAccess.Port port) {
+    return () -> access.guard(bindService(), port);
   }
 
   /** Connects the service to the cache cluster, for requests that set {@code lost}. */
@@ -79,7 +94,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
           NewMember named =
               NewMember.of(
                   request.getName(),
-                  addresses(list, request.getPeerAddressesList()).toArray(String[]::new));
+                  listings.addresses(list, request.getPeerAddressesList()).toArray(String[]::new));
           NewMember member = request.getLearner() ? named.asLearner() : named;
           if (request.getReplaces().isEmpty()) {
             if (request.getLost()) {
@@ -135,7 +150,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
         list -> {
           NodeId id = find(list, request.getMember()).id();
           return membership
-              .update(id, addresses(list, request.getPeerAddressesList()))
+              .update(id, listings.addresses(list, request.getPeerAddressesList()))
               .thenApply(_ -> id);
         });
   }
@@ -196,26 +211,6 @@ final class MemberService extends MembersGrpc.MembersImplBase {
     return members.stream()
         .filter(member -> namesakes(list, member.name()).indexOf(member) == 0)
         .toList();
-  }
-
-  /** Converts addresses or URLs to {@code host:port}. The member list validates the result. */
-  private List<String> addresses(MemberList list, List<String> given) {
-    List<String> addresses =
-        given.stream().map(text -> text.strip().replaceFirst("^http://(.*?)/?$", "$1")).toList();
-    for (String address : addresses) {
-      if (address.contains("://")) {
-        throw invalid(
-            "'" + address + "' is not a valid peer address; write host:port, without TLS");
-      }
-      for (ClusterMember member : list.active()) {
-        if (listings.clientUrls(member).contains("http://" + address)) {
-          throw invalid(
-              "%s is the client address of %s; specify a peer address, which has port 2380 by default"
-                  .formatted(address, member.label()));
-        }
-      }
-    }
-    return addresses;
   }
 
   private static MembershipException invalid(String message) {
@@ -285,9 +280,13 @@ final class MemberService extends MembersGrpc.MembersImplBase {
   private void change(
       StreamObserver<MemberChange> observer,
       Function<MemberList, CompletableFuture<NodeId>> request) {
+    Executor asCaller = Context.current().fixedContextExecutor(Runnable::run);
     reply(
         observer,
-        ListReads.beforeChange(membership).thenCompose(request).thenApply(listings::afterChange));
+        ListReads.beforeChange(membership)
+            .thenComposeAsync(list -> MemberAccess.confirm().thenApply(_ -> list), asCaller)
+            .thenCompose(request)
+            .thenApply(listings::afterChange));
   }
 
   private static <R> void reply(StreamObserver<R> observer, CompletableFuture<R> outcome) {
@@ -309,6 +308,9 @@ final class MemberService extends MembersGrpc.MembersImplBase {
   }
 
   private static Status status(Throwable failure) {
+    if (failure instanceof StatusRuntimeException denied) {
+      return denied.getStatus();
+    }
     if (!(failure instanceof MembershipException rejected)) {
       return Status.UNAVAILABLE.withDescription(String.valueOf(failure.getMessage()));
     }

@@ -80,6 +80,7 @@ public final class RaftHost implements AutoCloseable {
 
   private final Set<ServerConfig.Role> roles;
   private final PeerUrls peerUrls;
+  private final MemberAccess memberAccess;
   private @Nullable MemberService memberService;
 
   private RaftHost(
@@ -94,6 +95,7 @@ public final class RaftHost implements AutoCloseable {
             .peers()
             .map(tls -> tls.isOptional() ? PeerUrls.TLS_OPTIONAL : PeerUrls.TLS_REQUIRED)
             .orElse(PeerUrls.CLEAR_TEXT);
+    this.memberAccess = MemberAccess.of(config);
     this.keeper = new IdentityKeeper(config.member().dataDir(), identity);
     this.topology = new Topology(keeper::identity, config);
     World real = world.world();
@@ -272,7 +274,7 @@ public final class RaftHost implements AutoCloseable {
     if (memberService == null) {
       var listings =
           new MemberListings(members(), topology.clusterId(), topology.self(), roles, peerUrls);
-      memberService = new MemberService(members(), listings);
+      memberService = new MemberService(members(), listings, memberAccess);
     }
     return memberService;
   }

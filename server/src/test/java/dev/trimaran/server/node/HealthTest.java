@@ -42,7 +42,7 @@ class HealthTest {
         node.readIndex().get(20, TimeUnit.SECONDS);
         assertThat(System.nanoTime()).isLessThan(end);
       }
-      var routes = new Health(node, machine.reader(), Map.of()).routes();
+      var routes = new Health(node, machine.reader(), Map.of(), () -> "").routes();
       HttpRoute health = Objects.requireNonNull(routes.get("/health"));
       var reply = health.handle("").toCompletableFuture().get(20, TimeUnit.SECONDS);
       assertThat(reply.status()).isEqualTo(503);

@@ -1,6 +1,9 @@
 package dev.trimaran.raft.kv.api;
 
-import com.google.protobuf.MessageLite;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import com.google.protobuf.ByteString;
 import dev.trimaran.raft.client.etcd.AuthDisableRequest;
 import dev.trimaran.raft.client.etcd.AuthDisableResponse;
 import dev.trimaran.raft.client.etcd.AuthEnableRequest;
@@ -37,158 +40,368 @@ import dev.trimaran.raft.client.etcd.AuthUserRevokeRoleResponse;
 import dev.trimaran.raft.client.etcd.AuthenticateRequest;
 import dev.trimaran.raft.client.etcd.AuthenticateResponse;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
+import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.auth.AuthChange;
+import dev.trimaran.raft.kv.auth.AuthRole;
+import dev.trimaran.raft.kv.auth.AuthState;
+import dev.trimaran.raft.kv.auth.AuthTransitions;
+import dev.trimaran.raft.kv.auth.AuthUpgrade;
+import dev.trimaran.raft.kv.auth.AuthUser;
+import dev.trimaran.raft.kv.auth.Caller;
+import dev.trimaran.raft.kv.machine.KvCommand;
+import dev.trimaran.raft.kv.machine.KvResult;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.node.Membership;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code Auth} service. Authentication is always disabled, and there are no users or roles.
- * Each call returns what etcd returns in that state, so clients that are configured with a user
- * name and password still work. Calls that would create a user or a role are not supported.
+ * The {@code Auth} service, which manages users and roles and issues tokens.
+ *
+ * <p>A change becomes an {@link AuthChange} in the Raft log, and the state machine checks the
+ * caller's permission. A password is hashed before the change is proposed, so it never reaches the
+ * log or another node (CVE-2021-28235). Queries read the auth state after the read index.
  */
 final class AuthService extends AuthGrpc.AuthImplBase {
 
-  /** The revision of etcd's user store before any change. */
-  private static final long FIRST_REVISION = 1;
+  /**
+   * How long the first change waits for the members to report their release. The wait is shorter
+   * than etcdctl's default timeout, so that etcdctl shows the reason for a failure.
+   */
+  private static final Duration UPGRADE_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final Status TWO_PASSWORDS =
+      Status.INVALID_ARGUMENT.withDescription(
+          "trimaran: the request has both password and hashedPassword; send only one of them");
 
   private final ServiceContext services;
+  private final Membership membership;
+  private final Passwords passwords;
+  private final Logins logins;
 
-  AuthService(ServiceContext services) {
+  AuthService(ServiceContext services, Membership membership, Passwords passwords, Logins logins) {
     this.services = services;
-  }
-
-  private ResponseHeader header() {
-    return services.headers().at(services.reader().revision());
-  }
-
-  private static <R extends MessageLite> void respond(StreamObserver<R> observer, R response) {
-    observer.onNext(response);
-    observer.onCompleted();
-  }
-
-  private static void reject(StreamObserver<?> observer, KvError error) {
-    observer.onError(Statuses.of(error));
-  }
-
-  /**
-   * Rejects a request to add a user or role. If the name is empty, the error is the one that etcd
-   * returns. Otherwise the error is "unimplemented".
-   */
-  private static void rejectAdd(StreamObserver<?> observer, String name, KvError emptyNameError) {
-    observer.onError(
-        name.isEmpty()
-            ? Statuses.of(emptyNameError)
-            : Statuses.unimplemented(UnsupportedCalls.AUTH));
+    this.membership = membership;
+    this.passwords = passwords;
+    this.logins = logins;
   }
 
   // ---- authentication
 
-  /**
-   * Reports that authentication is not enabled. Clients ignore this error and continue without a
-   * token.
-   */
+  /** While authentication is disabled, clients ignore the error and continue without a token. */
   @Override
   public void authenticate(
       AuthenticateRequest request, StreamObserver<AuthenticateResponse> observer) {
-    reject(observer, KvError.AUTH_NOT_ENABLED);
+    reply(
+        observer,
+        logins
+            .authenticate(request.getName(), request.getPasswordBytes(), isCancelled(observer))
+            .thenApply(token ->
+                AuthenticateResponse.newBuilder().setHeader(header()).setToken(token).build()));
   }
 
   @Override
   public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> observer) {
-    respond(
+    query(
         observer,
-        AuthStatusResponse.newBuilder()
-            .setHeader(header())
-            .setAuthRevision(FIRST_REVISION)
-            .build());
+        _ -> null,
+        state ->
+            AuthStatusResponse.newBuilder()
+                .setHeader(header())
+                .setEnabled(state.isEnabled())
+                .setAuthRevision(state.revision())
+                .build());
   }
 
   @Override
   public void authEnable(AuthEnableRequest request, StreamObserver<AuthEnableResponse> observer) {
-    reject(observer, KvError.ROOT_USER_NOT_EXIST);
+    change(
+        completedFuture(new AuthChange.Enable(Passwords.newTokenKey())),
+        observer,
+        header -> AuthEnableResponse.newBuilder().setHeader(header).build());
   }
 
   @Override
   public void authDisable(
       AuthDisableRequest request, StreamObserver<AuthDisableResponse> observer) {
-    respond(observer, AuthDisableResponse.newBuilder().setHeader(header()).build());
+    change(
+        completedFuture(new AuthChange.Disable()),
+        observer,
+        header -> AuthDisableResponse.newBuilder().setHeader(header).build());
   }
 
   // ---- users
 
+  /**
+   * As in etcd, a password in the request is not stored if the option {@code no_password} is set.
+   */
   @Override
   public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> observer) {
-    rejectAdd(observer, request.getName(), KvError.USER_EMPTY);
-  }
-
-  @Override
-  public void userList(AuthUserListRequest request, StreamObserver<AuthUserListResponse> observer) {
-    respond(observer, AuthUserListResponse.newBuilder().setHeader(header()).build());
-  }
-
-  @Override
-  public void userGet(AuthUserGetRequest request, StreamObserver<AuthUserGetResponse> observer) {
-    reject(observer, KvError.USER_NOT_FOUND);
-  }
-
-  @Override
-  public void userDelete(
-      AuthUserDeleteRequest request, StreamObserver<AuthUserDeleteResponse> observer) {
-    reject(observer, KvError.USER_NOT_FOUND);
+    CompletableFuture<String> hash =
+        request.getOptions().getNoPassword()
+            ? completedFuture("")
+            : hash(request.getPasswordBytes(), request.getHashedPassword(), observer);
+    String name = request.getName();
+    change(
+        hash.thenApply(hashed -> new AuthChange.AddUser(name, hashed)),
+        observer,
+        header -> AuthUserAddResponse.newBuilder().setHeader(header).build());
   }
 
   @Override
   public void userChangePassword(
       AuthUserChangePasswordRequest request,
       StreamObserver<AuthUserChangePasswordResponse> observer) {
-    reject(observer, KvError.USER_NOT_FOUND);
+    String name = request.getName();
+    change(
+        hash(request.getPasswordBytes(), request.getHashedPassword(), observer)
+            .thenApply(hashed -> new AuthChange.ChangePassword(name, hashed)),
+        observer,
+        header -> AuthUserChangePasswordResponse.newBuilder().setHeader(header).build());
+  }
+
+  private CompletableFuture<String> hash(
+      ByteString password, String hashedPassword, StreamObserver<?> observer) {
+    if (hashedPassword.isEmpty()) {
+      return passwords.hash(password, isCancelled(observer));
+    }
+    return password.isEmpty()
+        ? Passwords.decode(hashedPassword)
+        : failedFuture(TWO_PASSWORDS.asRuntimeException());
+  }
+
+  @Override
+  public void userDelete(
+      AuthUserDeleteRequest request, StreamObserver<AuthUserDeleteResponse> observer) {
+    change(
+        completedFuture(new AuthChange.DeleteUser(request.getName())),
+        observer,
+        header -> AuthUserDeleteResponse.newBuilder().setHeader(header).build());
   }
 
   @Override
   public void userGrantRole(
       AuthUserGrantRoleRequest request, StreamObserver<AuthUserGrantRoleResponse> observer) {
-    reject(observer, KvError.USER_NOT_FOUND);
+    change(
+        completedFuture(new AuthChange.GrantRole(request.getUser(), request.getRole())),
+        observer,
+        header -> AuthUserGrantRoleResponse.newBuilder().setHeader(header).build());
   }
 
   @Override
   public void userRevokeRole(
       AuthUserRevokeRoleRequest request, StreamObserver<AuthUserRevokeRoleResponse> observer) {
-    reject(observer, KvError.USER_NOT_FOUND);
+    change(
+        completedFuture(new AuthChange.RevokeRole(request.getName(), request.getRole())),
+        observer,
+        header -> AuthUserRevokeRoleResponse.newBuilder().setHeader(header).build());
+  }
+
+  @Override
+  public void userList(AuthUserListRequest request, StreamObserver<AuthUserListResponse> observer) {
+    query(
+        observer,
+        Access::checkRoot,
+        state ->
+            AuthUserListResponse.newBuilder()
+                .setHeader(header())
+                .addAllUsers(state.users().stream().map(AuthUser::name).toList())
+                .build());
+  }
+
+  @Override
+  public void userGet(AuthUserGetRequest request, StreamObserver<AuthUserGetResponse> observer) {
+    boolean isOwn = Authorizer.caller().user().equals(request.getName());
+    query(
+        observer,
+        isOwn ? Access::checkUser : Access::checkRoot,
+        state -> {
+          AuthUser user = state.user(request.getName());
+          if (user == null) {
+            throw Statuses.of(KvError.USER_NOT_FOUND);
+          }
+          return AuthUserGetResponse.newBuilder()
+              .setHeader(header())
+              .addAllRoles(user.roles())
+              .build();
+        });
   }
 
   // ---- roles
 
   @Override
   public void roleAdd(AuthRoleAddRequest request, StreamObserver<AuthRoleAddResponse> observer) {
-    rejectAdd(observer, request.getName(), KvError.ROLE_EMPTY);
-  }
-
-  @Override
-  public void roleList(AuthRoleListRequest request, StreamObserver<AuthRoleListResponse> observer) {
-    respond(observer, AuthRoleListResponse.newBuilder().setHeader(header()).build());
-  }
-
-  @Override
-  public void roleGet(AuthRoleGetRequest request, StreamObserver<AuthRoleGetResponse> observer) {
-    reject(observer, KvError.ROLE_NOT_FOUND);
+    change(
+        completedFuture(new AuthChange.AddRole(request.getName())),
+        observer,
+        header -> AuthRoleAddResponse.newBuilder().setHeader(header).build());
   }
 
   @Override
   public void roleDelete(
       AuthRoleDeleteRequest request, StreamObserver<AuthRoleDeleteResponse> observer) {
-    reject(observer, KvError.ROLE_NOT_FOUND);
+    change(
+        completedFuture(new AuthChange.DeleteRole(request.getRole())),
+        observer,
+        header -> AuthRoleDeleteResponse.newBuilder().setHeader(header).build());
   }
 
   @Override
   public void roleGrantPermission(
       AuthRoleGrantPermissionRequest request,
       StreamObserver<AuthRoleGrantPermissionResponse> observer) {
-    reject(observer, KvError.ROLE_NOT_FOUND);
+    change(
+        request.hasPerm()
+            ? completedFuture(new AuthChange.GrantPermission(request.getName(), request.getPerm()))
+            : failedFuture(Statuses.of(KvError.PERMISSION_NOT_GIVEN)),
+        observer,
+        header -> AuthRoleGrantPermissionResponse.newBuilder().setHeader(header).build());
   }
 
   @Override
   public void roleRevokePermission(
       AuthRoleRevokePermissionRequest request,
       StreamObserver<AuthRoleRevokePermissionResponse> observer) {
-    reject(observer, KvError.ROLE_NOT_FOUND);
+    change(
+        completedFuture(
+            new AuthChange.RevokePermission(
+                request.getRole(), request.getKey(), request.getRangeEnd())),
+        observer,
+        header -> AuthRoleRevokePermissionResponse.newBuilder().setHeader(header).build());
+  }
+
+  @Override
+  public void roleList(AuthRoleListRequest request, StreamObserver<AuthRoleListResponse> observer) {
+    query(
+        observer,
+        Access::checkRoot,
+        state ->
+            AuthRoleListResponse.newBuilder()
+                .setHeader(header())
+                .addAllRoles(state.roles().stream().map(AuthRole::name).toList())
+                .build());
+  }
+
+  @Override
+  public void roleGet(AuthRoleGetRequest request, StreamObserver<AuthRoleGetResponse> observer) {
+    String name = Authorizer.caller().user();
+    query(
+        observer,
+        access -> {
+          AuthUser user = services.reader().auth().user(name);
+          boolean isOwn = user != null && user.hasRole(request.getRole());
+          return isOwn ? access.checkUser() : access.checkRoot();
+        },
+        state -> {
+          AuthRole role = state.role(request.getRole());
+          if (role == null) {
+            throw Statuses.of(KvError.ROLE_NOT_FOUND);
+          }
+          return AuthRoleGetResponse.newBuilder()
+              .setHeader(header())
+              .addAllPerm(role.reportedPermissions())
+              .build();
+        });
+  }
+
+  // ---- shared steps
+
+  /** Answers from an auth state that is current and no newer than the one that was checked. */
+  private <R> void query(
+      StreamObserver<R> observer, Authorizer.Check check, Function<AuthState, R> response) {
+    Caller caller = Authorizer.caller();
+    reply(
+        observer,
+        services
+            .authorizer()
+            .catchUp()
+            .thenApply(_ -> {
+              AuthState state = services.reader().auth();
+              services.authorizer().require(caller, check);
+              return response.apply(state);
+            }));
+  }
+
+  private <R> void change(
+      CompletableFuture<AuthChange> change,
+      StreamObserver<R> observer,
+      Function<ResponseHeader, R> response) {
+    Caller caller = Authorizer.caller();
+    reply(
+        observer,
+        change
+            .thenCompose(next ->
+                services.reader().auth().isUsed() ? propose(caller, next) : first(caller, next))
+            .thenApply(_ -> response.apply(header())));
+  }
+
+  /**
+   * Makes a change to a store that has never had users. The first auth command in the log rules out
+   * a return to release 0.2.0, so a change that would fail or have no effect is not proposed.
+   */
+  private CompletableFuture<Void> first(Caller caller, AuthChange change) {
+    return services
+        .authorizer()
+        .catchUp()
+        .thenCompose(_ -> {
+          AuthState state = services.reader().auth();
+          if (state.isUsed()) {
+            return propose(caller, change);
+          }
+          AuthTransitions.Result result = AuthTransitions.apply(state, change);
+          return result.state().isUsed()
+              ? awaitUpgrade().thenCompose(_ -> propose(caller, change))
+              : outcome(result.error());
+        });
+  }
+
+  private CompletableFuture<Void> awaitUpgrade() {
+    return membership
+        .await(list -> AuthUpgrade.pending(services.reader().auth(), list).isEmpty())
+        .orTimeout(UPGRADE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .handle((_, _) -> AuthUpgrade.pending(services.reader().auth(), membership.list()))
+        .thenAccept(pending -> {
+          if (pending.isPresent()) {
+            throw Status.FAILED_PRECONDITION.withDescription(pending.get()).asRuntimeException();
+          }
+        });
+  }
+
+  private CompletableFuture<Void> propose(Caller caller, AuthChange change) {
+    return services
+        .proposals()
+        .propose(caller, KvCommand.auth(change))
+        .thenCompose(result -> outcome(((KvResult) result).error()));
+  }
+
+  private static CompletableFuture<Void> outcome(@Nullable KvError error) {
+    return error == null ? completedFuture(null) : failedFuture(Statuses.of(error));
+  }
+
+  private ResponseHeader header() {
+    return services.headers().at(services.reader().revision());
+  }
+
+  private static BooleanSupplier isCancelled(StreamObserver<?> observer) {
+    return ((ServerCallStreamObserver<?>) observer)::isCancelled;
+  }
+
+  private static <R> void reply(StreamObserver<R> observer, CompletableFuture<R> outcome) {
+    var unused =
+        outcome.whenComplete((response, failure) -> {
+          if (failure == null) {
+            observer.onNext(response);
+            observer.onCompleted();
+          } else {
+            observer.onError(Statuses.of(failure));
+          }
+        });
   }
 }

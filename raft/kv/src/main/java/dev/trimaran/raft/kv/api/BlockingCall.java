@@ -1,6 +1,7 @@
 package dev.trimaran.raft.kv.api;
 
 import dev.trimaran.raft.client.mvcc.Event;
+import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.kv.watch.WatchHub;
 import dev.trimaran.raft.kv.watch.WatchSink;
@@ -19,44 +20,54 @@ import java.util.function.Consumer;
  * A call to the Lock or Election service. The call runs as blocking code on a virtual thread,
  * because it sends several requests to the store and may wait between them.
  *
- * <p>A call is <em>aborted</em> when its client cancels it or when it fails. If the client set
- * etcd's require-leader option, the call is also aborted when this node loses contact with the Raft
- * leader. Any method of this class that is waiting then throws an exception. A write in progress is
- * allowed to finish, because it may create a key that the aborted call must delete.
+ * <p>A call is <em>aborted</em> when its client cancels it or when it fails, and when its caller
+ * loses a permission that was passed to {@link #require}. If the client set etcd's require-leader
+ * option, the call is also aborted when this node loses contact with the Raft leader. Any method of
+ * this class that is waiting then throws an exception. A write in progress is allowed to finish,
+ * because it may create a key that the aborted call must delete.
  */
 final class BlockingCall<R> {
 
   private final ServerCallStreamObserver<R> observer;
   private final WatchHub hub;
+  private final Authorizer authorizer;
+  private final Caller caller = Authorizer.caller();
   private final CompletableFuture<Status> aborted = new CompletableFuture<>();
 
   /** Signals {@link #await} to check its condition again. */
   private final Semaphore wakeUps = new Semaphore(0);
 
-  private BlockingCall(ServerCallStreamObserver<R> observer, WatchHub hub) {
+  /** The permission that the call needs for as long as it runs. */
+  private volatile Authorizer.Check required = _ -> null;
+
+  private BlockingCall(ServerCallStreamObserver<R> observer, WatchHub hub, Authorizer authorizer) {
+    this.authorizer = authorizer;
     this.observer = observer;
     this.hub = hub;
   }
 
   /** Starts blocking calls on one node. */
-  record Starter(WatchHub hub, LeaderMonitor leader) {
+  record Starter(WatchHub hub, LeaderMonitor leader, Authorizer authorizer) {
 
     /**
      * Starts a call that completes when {@code body} returns. Must be called on the gRPC handler's
      * thread.
      */
     <R> void start(StreamObserver<R> observer, Consumer<BlockingCall<R>> body) {
-      var call = new BlockingCall<>((ServerCallStreamObserver<R>) observer, hub);
+      var call = new BlockingCall<>((ServerCallStreamObserver<R>) observer, hub, authorizer);
       call.observer.setOnCancelHandler(() -> call.abort(Status.CANCELLED));
       call.observer.setOnReadyHandler(call::wakeUp);
       Runnable leaderLost = () -> call.abort(Statuses.asStatus(KvError.NO_LEADER));
       if (LeaderGuard.isLeaderRequired()) {
         leader.watch(leaderLost);
       }
+      Runnable authChanged = call::recheck;
+      authorizer.watch(authChanged);
       Thread.startVirtualThread(() -> {
         try {
-          call.run(body);
+          Authorizer.as(call.caller).run(() -> call.run(body));
         } finally {
+          authorizer.unwatch(authChanged);
           leader.unwatch(leaderLost);
         }
       });
@@ -77,12 +88,27 @@ final class BlockingCall<R> {
   /**
    * Converts a store error into the status that the client receives. etcd's Lock and Election
    * services report store errors as UNKNOWN with the original text. UNAVAILABLE is preserved so
-   * that clients try another node.
+   * that clients try another node, UNAUTHENTICATED so that they log in again, and PERMISSION_DENIED
+   * so that a denial looks the same as in the other services.
    */
   private static Status toClientStatus(Status status) {
-    return status.getCode() == Status.Code.UNAVAILABLE
-        ? status
-        : Status.UNKNOWN.withDescription(status.getDescription());
+    return switch (status.getCode()) {
+      case UNAVAILABLE, UNAUTHENTICATED, PERMISSION_DENIED -> status;
+      default -> Status.UNKNOWN.withDescription(status.getDescription());
+    };
+  }
+
+  /** Aborts the call as soon as its caller lacks this permission, even while the call waits. */
+  void require(Authorizer.Check check) {
+    required = check;
+    recheck();
+  }
+
+  private void recheck() {
+    KvError denied = authorizer.check(caller, required);
+    if (denied != null) {
+      abort(Statuses.asStatus(denied));
+    }
   }
 
   private void abort(Status reason) {
@@ -98,9 +124,12 @@ final class BlockingCall<R> {
 
   /**
    * Runs {@code cleanUp} on a new thread when the call is aborted, or now if it is already aborted.
+   * The cleanup runs as {@code root}, because the caller may have lost its permissions.
    */
   void onAbort(Runnable cleanUp) {
-    var unused = aborted.thenRun(() -> Thread.startVirtualThread(cleanUp));
+    var unused =
+        aborted.thenRun(
+            () -> Thread.startVirtualThread(Authorizer.as(Authorizer.ROOT).wrap(cleanUp)));
   }
 
   /** Throws if the call was aborted. */

@@ -13,6 +13,8 @@ import dev.trimaran.raft.client.etcd.MemberRemoveResponse;
 import dev.trimaran.raft.client.etcd.MemberUpdateRequest;
 import dev.trimaran.raft.client.etcd.MemberUpdateResponse;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
+import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.cluster.ListReads;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.node.Membership;
@@ -20,7 +22,6 @@ import dev.trimaran.raft.node.model.MembershipException;
 import dev.trimaran.raft.node.model.NewMember;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +80,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         observer,
         change(() -> {
           var member =
-              NewMember.of("", addresses(request.getPeerURLsList()).toArray(String[]::new));
+              NewMember.of("", members.addresses(request.getPeerURLsList()).toArray(String[]::new));
           return membership.add(request.getIsLearner() ? member.asLearner() : member);
         }),
         added ->
@@ -108,7 +109,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
       MemberUpdateRequest request, StreamObserver<MemberUpdateResponse> observer) {
     reply(
         observer,
-        change(() -> membership.update(id(request.getID()), addresses(request.getPeerURLsList()))),
+        change(() ->
+            membership.update(id(request.getID()), members.addresses(request.getPeerURLsList()))),
         _ ->
             MemberUpdateResponse.newBuilder()
                 .setHeader(header())
@@ -141,23 +143,12 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     return new NodeId(value);
   }
 
-  /** Converts peer URLs to {@code host:port}. The member list validates the result. */
-  private static List<String> addresses(List<String> urls) {
-    for (String url : urls) {
-      if (url.matches("(https|unixs?)://.*")) {
-        throw MemberErrors.unsupportedScheme(url);
-      }
-      if (!url.startsWith(EtcdMembers.SCHEME)) {
-        throw MemberErrors.badUrls();
-      }
-    }
-    return urls.stream().map(url -> url.substring(EtcdMembers.SCHEME.length())).toList();
-  }
-
   /** Starts a change. After the request timeout, the call fails but the change continues. */
   private <T> CompletableFuture<T> change(Supplier<CompletableFuture<T>> request) {
     long timeoutMs = services.limits().requestTimeout().toMillis();
+    Caller caller = Authorizer.caller();
     return ListReads.beforeChange(membership)
+        .thenCompose(_ -> services.authorizer().confirm(caller, Access::checkRoot))
         .thenCompose(_ -> request.get().orTimeout(timeoutMs, TimeUnit.MILLISECONDS));
   }
 

@@ -21,8 +21,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class EtcdMembers {
 
-  static final String SCHEME = "http://";
-
   private static final long RETRY_MS = 100;
 
   private final Membership membership;

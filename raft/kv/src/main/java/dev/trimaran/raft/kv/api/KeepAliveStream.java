@@ -3,6 +3,8 @@ package dev.trimaran.raft.kv.api;
 import dev.trimaran.raft.client.etcd.LeaseKeepAliveRequest;
 import dev.trimaran.raft.client.etcd.LeaseKeepAliveResponse;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
+import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.model.KvError;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -10,13 +12,14 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * One stream of lease renewals. Requests are answered in order, and the first failure closes the
- * stream.
+ * stream. Each renewal needs write permission for all keys of the lease.
  */
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   private final ServiceContext services;
   private final LeaderLeases leases;
   private final ServerCallStreamObserver<LeaseKeepAliveResponse> observer;
+  private final Caller caller;
 
   /**
    * Completes when all requests received so far have been answered. Completes exceptionally if the
@@ -29,10 +32,12 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   KeepAliveStream(
       ServiceContext services,
       LeaderLeases leases,
-      ServerCallStreamObserver<LeaseKeepAliveResponse> observer) {
+      ServerCallStreamObserver<LeaseKeepAliveResponse> observer,
+      Caller caller) {
     this.services = services;
     this.leases = leases;
     this.observer = observer;
+    this.caller = caller;
   }
 
   @Override
@@ -46,8 +51,10 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
    */
   private CompletableFuture<Void> renewAndRespond(LeaseKeepAliveRequest request) {
     ResponseHeader header = services.headers().at(services.reader().revision());
-    return leases
-        .renew(request.getID())
+    return services
+        .authorizer()
+        .confirmIfEnabled(caller, access -> access.checkLeaseWrite(request.getID()))
+        .thenCompose(_ -> leases.renew(request.getID()))
         .thenAccept(ttl ->
             send(
                 LeaseKeepAliveResponse.newBuilder()
@@ -72,6 +79,14 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     if (!closed) {
       closed = true;
       observer.onError(Statuses.of(failure));
+    }
+  }
+
+  /** Closes the stream if its user has been deleted, has a new password, or is now required. */
+  void recheckLogin() {
+    KvError denied = services.authorizer().check(caller, Access::checkUser);
+    if (denied != null) {
+      fail(Statuses.of(denied));
     }
   }
 

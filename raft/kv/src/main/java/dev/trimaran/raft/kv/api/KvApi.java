@@ -3,6 +3,7 @@ package dev.trimaran.raft.kv.api;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
+import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvMachine;
@@ -32,6 +33,7 @@ public final class KvApi implements AutoCloseable {
   private final EtcdMembers members;
   private final WatchService watches;
   private final WatchHub hub;
+  private final AuthLayer auth;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("kv-clock").daemon().factory());
@@ -42,9 +44,12 @@ public final class KvApi implements AutoCloseable {
     ApiLimits limits = config.limits();
     Headers headers = new Headers(config.clusterId(), config.self(), node);
     members = new EtcdMembers(config.membership(), config.self(), machine.reader());
+    KvReader reader = machine.reader();
+    Proposer proposer = new Proposer(node, reader, limits);
     ServiceContext services =
         new ServiceContext(
-            node, machine.reader(), headers, new Proposer(node, limits), limits, members);
+            node, reader, headers, proposer, limits, members, new Authorizer(node, reader));
+    auth = new AuthLayer(services, config, clock);
     hub = machine.watches();
     WatchCatchUp catchUp = new WatchCatchUp(hub);
     hub.onCatchUpWanted(catchUp::wake);
@@ -61,7 +66,7 @@ public final class KvApi implements AutoCloseable {
     KvService kv = new KvService(services, quota, physicalCompaction, new RangeStreams(replies));
     LeaseService leaseService = new LeaseService(services, leases, quota, leader, randomness);
     LocalClient store = new LocalClient(kv, leaseService);
-    BlockingCall.Starter calls = new BlockingCall.Starter(hub, leader);
+    BlockingCall.Starter calls = new BlockingCall.Starter(hub, leader, services.authorizer());
     LearnerGuard learner = new LearnerGuard(members);
 
     definitions =
@@ -71,15 +76,17 @@ public final class KvApi implements AutoCloseable {
                 leaseService,
                 new ClusterService(services, config.membership()),
                 new MaintenanceService(services, config.version()),
-                new AuthService(services),
+                auth.service(),
                 new LockService(store, calls),
                 new ElectionService(store, calls))
+            .map(service -> auth.guard(service.bindService()))
             .map(service ->
-                service == kv
+                service.getServiceDescriptor().getName().equals(KVGrpc.SERVICE_NAME)
                     ? ServerInterceptors.intercept(service, guard, replies, learner)
                     : ServerInterceptors.intercept(service, guard, learner))
             .toList();
     scheduleEvery(TICK_MS, leases::tick);
+    scheduleEvery(TICK_MS, auth::tick);
     scheduleEvery(TICK_MS, physicalCompaction::tick);
     scheduleEvery(TICK_MS, quota::tick);
     scheduleEvery(Math.min(TICK_MS, limits.progressInterval().toMillis()), watches::tick);
@@ -96,9 +103,9 @@ public final class KvApi implements AutoCloseable {
         compaction.dueRevision(now, reader.revision(), reader.compactedRevision(), isLeader);
     if (revision != AutoCompaction.NOTHING) {
       LOG.info("automatic compaction: removing history before revision {}", revision);
-      services
-          .node()
-          .propose(KvCommand.compact(CompactionRequest.newBuilder().setRevision(revision).build()));
+      byte[] compact =
+          KvCommand.compact(CompactionRequest.newBuilder().setRevision(revision).build());
+      services.node().propose(KvCommand.asSystem(reader.auth(), compact));
     }
   }
 
@@ -126,6 +133,11 @@ public final class KvApi implements AutoCloseable {
     return members;
   }
 
+  /** Returns the authentication and authorization of this node's API. */
+  public AuthLayer auth() {
+    return auth;
+  }
+
   /** Returns the number of open watch streams. */
   public int watchStreams() {
     return watches.streams();
@@ -143,5 +155,6 @@ public final class KvApi implements AutoCloseable {
   @Override
   public void close() {
     timer.shutdownNow();
+    auth.close();
   }
 }

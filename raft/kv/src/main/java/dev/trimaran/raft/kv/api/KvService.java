@@ -12,6 +12,7 @@ import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.RangeStreamResponse;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
+import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvResult;
 import dev.trimaran.raft.kv.model.KvError;
@@ -49,7 +50,8 @@ final class KvService extends KVGrpc.KVImplBase {
     if (rejectIfInvalid(RequestChecks.range(request), 0, observer)) {
       return;
     }
-    Runnable read = () -> reply(observer, () -> readRange(request));
+    Caller caller = Authorizer.caller();
+    Runnable read = () -> reply(observer, () -> readRange(caller, request));
     read(request.getSerializable(), isLong(request), read, observer);
   }
 
@@ -58,8 +60,8 @@ final class KvService extends KVGrpc.KVImplBase {
     range(request, streams.open(observer));
   }
 
-  private RangeResponse readRange(RangeRequest request) {
-    KvResult result = throwIfError(services.reader().range(request));
+  private RangeResponse readRange(Caller caller, RangeRequest request) {
+    KvResult result = throwIfError(services.reader().range(caller, request));
     return Proposer.response(result, RangeResponse.getDefaultInstance()).toBuilder()
         .setHeader(services.headers().at(result.revision()))
         .build();
@@ -163,7 +165,8 @@ final class KvService extends KVGrpc.KVImplBase {
       boolean isLong =
           request.getSuccessList().stream().anyMatch(o -> isLong(o.getRequestRange()))
               || request.getFailureList().stream().anyMatch(o -> isLong(o.getRequestRange()));
-      Runnable read = () -> reply(observer, () -> readTxn(request));
+      Caller caller = Authorizer.caller();
+      Runnable read = () -> reply(observer, () -> readTxn(caller, request));
       read(RequestChecks.isSerializable(request), isLong, read, observer);
       return;
     }
@@ -177,8 +180,8 @@ final class KvService extends KVGrpc.KVImplBase {
                 response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
   }
 
-  private TxnResponse readTxn(TxnRequest request) {
-    KvResult result = throwIfError(services.reader().readTxn(request));
+  private TxnResponse readTxn(Caller caller, TxnRequest request) {
+    KvResult result = throwIfError(services.reader().readTxn(caller, request));
     return Proposer.response(result, TxnResponse.getDefaultInstance()).toBuilder()
         .setHeader(services.headers().at(result.revision()))
         .build();

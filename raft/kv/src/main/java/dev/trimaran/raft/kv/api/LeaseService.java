@@ -1,5 +1,6 @@
 package dev.trimaran.raft.kv.api;
 
+import com.google.protobuf.ByteString;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
 import dev.trimaran.raft.client.etcd.LeaseGrantResponse;
@@ -13,10 +14,13 @@ import dev.trimaran.raft.client.etcd.LeaseRevokeResponse;
 import dev.trimaran.raft.client.etcd.LeaseStatus;
 import dev.trimaran.raft.client.etcd.LeaseTimeToLiveRequest;
 import dev.trimaran.raft.client.etcd.LeaseTimeToLiveResponse;
+import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.model.KvError;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code Lease} service. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
@@ -104,8 +108,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   @Override
   public void leaseTimeToLive(
       LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> observer) {
+    Caller caller = Authorizer.caller();
     leases
         .state(request)
+        .thenApply(state -> requireReadableKeys(caller, state))
         .whenComplete((state, failure) -> {
           if (failure != null) {
             observer.onError(Statuses.of(failure));
@@ -119,15 +125,53 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         });
   }
 
+  /**
+   * Keeps a response from revealing the names of keys that the caller may not read
+   * (CVE-2023-32082). The keys were read after the read index, so the permissions are current.
+   */
+  private LeaseTimeToLiveResponse requireReadableKeys(
+      Caller caller, LeaseTimeToLiveResponse state) {
+    Access access = services.reader().access(caller);
+    for (ByteString key : state.getKeysList()) {
+      throwIfDenied(access.checkRead(key, ByteString.EMPTY));
+    }
+    return state;
+  }
+
+  private static void throwIfDenied(@Nullable KvError denied) {
+    if (denied != null) {
+      throw Statuses.of(denied);
+    }
+  }
+
   @Override
   public void leaseLeases(
       LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> observer) {
+    Caller caller = Authorizer.caller();
+    var unused =
+        services
+            .authorizer()
+            .confirmIfEnabled(caller, Access::checkUser)
+            .thenApply(_ -> list(services.reader().access(caller)))
+            .whenComplete((response, failure) -> {
+              if (failure == null) {
+                observer.onNext(response);
+                observer.onCompleted();
+              } else {
+                observer.onError(Statuses.of(failure));
+              }
+            });
+  }
+
+  private LeaseLeasesResponse list(Access access) {
     LeaseLeasesResponse.Builder response =
         LeaseLeasesResponse.newBuilder()
             .setHeader(services.headers().at(services.reader().revision()));
-    leases.leaseIds().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
-    observer.onNext(response.build());
-    observer.onCompleted();
+    for (long id : leases.leaseIds()) {
+      throwIfDenied(access.checkLeaseRead(id));
+      response.addLeases(LeaseStatus.newBuilder().setID(id));
+    }
+    return response.build();
   }
 
   @Override
@@ -135,15 +179,18 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       StreamObserver<LeaseKeepAliveResponse> observer) {
     ServerCallStreamObserver<LeaseKeepAliveResponse> call =
         (ServerCallStreamObserver<LeaseKeepAliveResponse>) observer;
-    KeepAliveStream stream = new KeepAliveStream(services, leases, call);
+    KeepAliveStream stream = new KeepAliveStream(services, leases, call, Authorizer.caller());
+    Runnable onAuthChange = stream::recheckLogin;
     Runnable onLeaderLost = stream::closeWithNoLeader;
     Runnable onClosed =
         () -> {
           leader.unwatch(onLeaderLost);
+          services.authorizer().unwatch(onAuthChange);
           stream.markCancelled();
         };
     call.setOnCancelHandler(onClosed);
     call.setOnCloseHandler(onClosed);
+    services.authorizer().watch(onAuthChange);
     if (LeaderGuard.isLeaderRequired()) {
       leader.watch(onLeaderLost);
     }

@@ -14,8 +14,8 @@ import java.util.function.BiConsumer;
 
 /**
  * A blocking client for this node's own services. Its requests go through the same size, quota and
- * alarm checks as requests from remote clients. Errors are thrown as {@link
- * io.grpc.StatusRuntimeException}.
+ * alarm checks as requests from remote clients, and have the permissions of {@link
+ * Authorizer#caller}. Errors are thrown as {@link io.grpc.StatusRuntimeException}.
  */
 record LocalClient(KvService kv, LeaseService leases) {
 

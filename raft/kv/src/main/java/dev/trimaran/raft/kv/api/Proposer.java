@@ -1,10 +1,15 @@
 package dev.trimaran.raft.kv.api;
 
 import com.google.protobuf.MessageLite;
+import dev.trimaran.raft.kv.auth.Caller;
+import dev.trimaran.raft.kv.machine.KvCommand;
+import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.raft.kv.machine.KvResult;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.node.RaftNode;
+import dev.trimaran.raft.node.StateMachine;
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /** Proposes commands, and converts their results into replies. */
@@ -17,9 +22,11 @@ final class Proposer {
   private static final int ENVELOPE_BYTES = 18;
 
   private final RaftNode node;
+  private final KvReader reader;
   private final ApiLimits limits;
 
-  Proposer(RaftNode node, ApiLimits limits) {
+  Proposer(RaftNode node, KvReader reader, ApiLimits limits) {
+    this.reader = reader;
     this.node = node;
     this.limits = limits;
   }
@@ -30,14 +37,36 @@ final class Proposer {
   }
 
   /**
-   * Proposes a command, and replies on the thread that completes the proposal.
+   * Proposes a command on behalf of a caller, whose permissions the state machine checks.
+   *
+   * <p>Release 0.2.0 cannot read a command that names its caller, so the name is omitted until the
+   * store has users. If this node was merely behind, the state machine rejects the command without
+   * any effect, and the command is proposed again with the name.
+   */
+  CompletableFuture<StateMachine.Result> propose(Caller caller, byte[] command) {
+    if (caller.isAnonymous()) {
+      return node.propose(command);
+    }
+    if (reader.auth().isUsed()) {
+      return node.propose(KvCommand.asUser(caller, command));
+    }
+    return node.propose(command)
+        .thenCompose(result ->
+            ((KvResult) result).error() == KvError.USER_EMPTY && reader.auth().isUsed()
+                ? propose(caller, command)
+                : CompletableFuture.completedFuture(result));
+  }
+
+  /**
+   * Proposes a command on behalf of the current call's caller, and replies on the thread that
+   * completes the proposal.
    *
    * @param empty the response to use if the state machine returns no response body
    * @param reply a function that adds the header to the response
    */
   <R extends MessageLite> void propose(
       byte[] command, StreamObserver<R> observer, R empty, BiFunction<R, KvResult, R> reply) {
-    node.propose(command)
+    propose(Authorizer.caller(), command)
         .whenComplete((result, failure) -> {
           if (failure != null) {
             observer.onError(Statuses.of(failure));

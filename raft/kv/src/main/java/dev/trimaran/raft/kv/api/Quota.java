@@ -100,7 +100,7 @@ final class Quota {
             .build();
     services
         .node()
-        .propose(KvCommand.alarm(request))
+        .propose(KvCommand.asSystem(services.reader().auth(), KvCommand.alarm(request)))
         .whenComplete((_, _) -> alarmPending.set(false));
   }
 }

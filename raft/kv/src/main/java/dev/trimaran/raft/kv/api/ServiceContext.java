@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param proposals the helper that proposes commands to the Raft log
  * @param limits the request and storage limits
  * @param members the members of the cluster
+ * @param authorizer the permission checks
  */
 record ServiceContext(
     RaftNode node,
@@ -21,7 +22,8 @@ record ServiceContext(
     Headers headers,
     Proposer proposals,
     ApiLimits limits,
-    EtcdMembers members) {
+    EtcdMembers members,
+    Authorizer authorizer) {
 
   /**
    * Returns {@link KvError#CORRUPT} if the CORRUPT alarm is active, and null otherwise. Callers

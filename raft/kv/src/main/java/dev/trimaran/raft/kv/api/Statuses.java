@@ -49,11 +49,6 @@ final class Statuses {
     };
   }
 
-  /** Returns the status for an unsupported call. */
-  static StatusRuntimeException unimplemented(String text) {
-    return new Stackless(Status.UNIMPLEMENTED.withDescription(text));
-  }
-
   /**
    * Maps a Raft failure to an etcd error. A request that gave up waiting for a leader is mapped to
    * etcd's timeout error, not to "no leader". Only lease requests and clients that set etcd's

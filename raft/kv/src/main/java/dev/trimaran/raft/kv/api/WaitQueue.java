@@ -82,19 +82,20 @@ final class WaitQueue {
     long lease = requestedLease == 0 ? store.grantLease(DEFAULT_TTL_SECONDS) : requestedLease;
     ByteString key = prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, 16)));
     var put = PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease);
-    TxnResponse joined =
-        store.txn(
-            TxnRequest.newBuilder()
-                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
-                .addSuccess(read(RangeRequest.newBuilder().setKey(key).setKeysOnly(true)))
-                .addSuccess(read(first(SortOrder.ASCEND).setKeysOnly(true)))
-                .build());
+    TxnRequest join =
+        TxnRequest.newBuilder()
+            .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+            .addSuccess(read(RangeRequest.newBuilder().setKey(key).setKeysOnly(true)))
+            .addSuccess(read(first(SortOrder.ASCEND).setKeysOnly(true)))
+            .build();
+    TxnResponse joined = store.txn(join);
     KeyValue ownKey = joined.getResponses(1).getResponseRange().getKvs(0);
     boolean owns = joined.getResponses(2).getResponseRange().getKvs(0).getKey().equals(key);
     boolean wasAlreadyOwner = owns && ownKey.getVersion() > 1;
     if (!wasAlreadyOwner) {
       call.onAbort(() -> remove(ownKey));
     }
+    call.require(access -> access.checkTxn(join));
     return new Ownership(ownKey, owns ? joined.getHeader() : awaitTurn(call, ownKey));
   }
 
@@ -178,6 +179,7 @@ final class WaitQueue {
    *     considered
    */
   RangeResponse nextOwner(BlockingCall<?> call, RangeResponse seen) {
+    call.require(access -> access.checkRead(prefix, prefixEnd));
     KeySpan keys = seen.getKvsCount() == 0 ? Ranges.span(prefix, prefixEnd) : span(seen.getKvs(0));
     long next = seen.getHeader().getRevision() + 1;
     long revision = call.awaitEvent(List.of(new WatchSpec(keys, next, false, false, false)));

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.kv.api;
 
+import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.kv.model.KvCounters.Counter;
@@ -14,16 +15,42 @@ final class WatchResponder implements WatchSink {
 
   private final WatchStream stream;
   private final long id;
-  private final boolean progress;
-  private final boolean fragment;
+  private final WatchCreateRequest request;
   private volatile @Nullable Watcher handle;
   private volatile boolean idle = true;
 
-  WatchResponder(WatchStream stream, long id, boolean progress, boolean fragment) {
+  /** Whether the watch has lost its permission. Set only while the stream's lock is held. */
+  private volatile boolean revoked;
+
+  WatchResponder(WatchStream stream, long id, WatchCreateRequest request) {
     this.stream = stream;
     this.id = id;
-    this.progress = progress;
-    this.fragment = fragment;
+    this.request = request;
+  }
+
+  long id() {
+    return id;
+  }
+
+  WatchCreateRequest request() {
+    return request;
+  }
+
+  /** Sends the cancellation as the watch's last response. The stream's lock must be held. */
+  void revoke(String reason) {
+    revoked = true;
+    ServiceContext services = stream.services();
+    stream.send(
+        WatchResponse.newBuilder()
+            .setHeader(services.headers().at(services.reader().revision()))
+            .setWatchId(id)
+            .setCanceled(true)
+            .setCancelReason(reason)
+            .build());
+  }
+
+  boolean isRevoked() {
+    return revoked;
   }
 
   void registered(Watcher watch) {
@@ -47,13 +74,14 @@ final class WatchResponder implements WatchSink {
    * would claim that the watch has received all past events.
    */
   boolean wantsProgress() {
-    boolean due = progress && idle && handle != null;
+    boolean due = request.getProgressNotify() && idle && handle != null;
     idle = true;
     return due;
   }
 
   void sendProgress(long revision) {
     stream.send(
+        this,
         WatchResponse.newBuilder()
             .setHeader(stream.services().headers().at(revision))
             .setWatchId(id)
@@ -76,8 +104,8 @@ final class WatchResponder implements WatchSink {
             .addAllEvents(events)
             .build();
     int limit = stream.services().limits().maxMessageBytes();
-    if (!fragment || events.size() < 2 || response.getSerializedSize() < limit) {
-      stream.send(response);
+    if (!request.getFragment() || events.size() < 2 || response.getSerializedSize() < limit) {
+      stream.send(this, response);
     } else {
       sendInFragments(response, limit);
     }
@@ -102,7 +130,7 @@ final class WatchResponder implements WatchSink {
       }
       WatchResponse.Builder part =
           base.toBuilder().addAllEvents(response.getEventsList().subList(from, to));
-      stream.send(part.setFragment(to < response.getEventsCount()).build());
+      stream.send(this, part.setFragment(to < response.getEventsCount()).build());
       from = to;
     }
   }
@@ -110,6 +138,7 @@ final class WatchResponder implements WatchSink {
   @Override
   public void compacted(Watcher watch, long compactRevision, long revision) {
     stream.send(
+        this,
         WatchResponse.newBuilder()
             .setHeader(stream.services().headers().at(revision))
             .setWatchId(id)

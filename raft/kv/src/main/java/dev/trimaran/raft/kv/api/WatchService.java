@@ -37,13 +37,17 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     ServerCallStreamObserver<WatchResponse> call =
         (ServerCallStreamObserver<WatchResponse>) observer;
     call.setOnReadyThreshold(MAX_BUFFERED_BYTES);
-    WatchStream stream = new WatchStream(services, hub, call, clock.nanoTime());
+    WatchStream stream =
+        new WatchStream(services, hub, call, Authorizer.caller(), clock.nanoTime());
+    Runnable onAuthChange = stream::recheckPermissions;
     Runnable onLeaderLost = stream::closeWithNoLeader;
     streams.add(stream);
+    services.authorizer().watch(onAuthChange);
     call.setOnReadyHandler(hub::wake);
     Runnable onClosed =
         () -> {
           streams.remove(stream);
+          services.authorizer().unwatch(onAuthChange);
           leader.unwatch(onLeaderLost);
           stream.markCancelled();
         };

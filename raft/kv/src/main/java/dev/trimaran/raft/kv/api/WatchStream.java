@@ -5,6 +5,8 @@ import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest.FilterType;
 import dev.trimaran.raft.client.etcd.WatchRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
+import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.watch.WatchHub;
@@ -29,6 +31,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Responses are sent while holding this object's lock, which keeps them in order. To avoid
  * deadlock, a thread that needs both locks must acquire the hub's lock first.
+ *
+ * <p>A watch needs read permission for its whole range. The permission is checked under this
+ * object's lock, both when the watch is created and after each auth change, so no watch can miss a
+ * change.
  */
 final class WatchStream implements StreamObserver<WatchRequest> {
 
@@ -44,6 +50,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   private final ServiceContext services;
   private final WatchHub hub;
   private final ServerCallStreamObserver<WatchResponse> observer;
+  private final Caller caller;
   private final Map<Long, WatchResponder> watches = new HashMap<>();
   private long nextId;
   private final Set<Long> compacted = new HashSet<>();
@@ -59,10 +66,12 @@ final class WatchStream implements StreamObserver<WatchRequest> {
       ServiceContext services,
       WatchHub hub,
       ServerCallStreamObserver<WatchResponse> observer,
+      Caller caller,
       long now) {
     this.services = services;
     this.hub = hub;
     this.observer = observer;
+    this.caller = caller;
     this.lastNotified = now;
   }
 
@@ -115,13 +124,14 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         send(response.setCanceled(true).setCancelReason(rejectionReason).build());
         return;
       }
-      watch = new WatchResponder(this, id, request.getProgressNotify(), request.getFragment());
+      watch = new WatchResponder(this, id, request);
       watches.put(id, watch);
       send(response.build());
     }
     watch.registered(hub.register(spec, watch));
-    if (isClosed()) {
-      // The client disconnected between the confirmation and the registration.
+    if (isClosed() || watch.isRevoked()) {
+      // The client disconnected or lost its permission between the confirmation and the
+      // registration.
       watch.cancel(hub);
     }
   }
@@ -131,16 +141,59 @@ final class WatchStream implements StreamObserver<WatchRequest> {
    * means that there is no upper bound.
    */
   private static KeySpan span(WatchCreateRequest request) {
-    ByteString key = request.getKey().isEmpty() ? ZERO_BYTE : request.getKey();
-    return KeySpan.of(key.toByteArray(), request.getRangeEnd().toByteArray());
+    return KeySpan.of(firstKey(request).toByteArray(), request.getRangeEnd().toByteArray());
+  }
+
+  private static ByteString firstKey(WatchCreateRequest request) {
+    return request.getKey().isEmpty() ? ZERO_BYTE : request.getKey();
+  }
+
+  /**
+   * Checks the range exactly as the client sent it. etcd used to normalize an open end to an empty
+   * one first, and so checked only the first key (GHSA-xg4h-6gfc-h4m8).
+   */
+  private static @Nullable KvError checkRead(Access access, WatchCreateRequest request) {
+    return access.checkRead(firstKey(request), request.getRangeEnd());
+  }
+
+  /** Formats an error as Go's gRPC library does. etcd's clients compare the whole text. */
+  private static String cancelReason(KvError denied) {
+    String code =
+        switch (denied.code()) {
+          case UNAUTHENTICATED -> "Unauthenticated";
+          case INVALID_ARGUMENT -> "InvalidArgument";
+          default -> "PermissionDenied";
+        };
+    return "rpc error: code = " + code + " desc = " + denied.text();
+  }
+
+  /** Cancels the watches whose range the stream's user may not read. */
+  void recheckPermissions() {
+    List<WatchResponder> revoked = new ArrayList<>();
+    synchronized (this) {
+      Access access = services.reader().access(caller);
+      for (WatchResponder watch : List.copyOf(watches.values())) {
+        KvError denied = checkRead(access, watch.request());
+        if (denied != null) {
+          watches.remove(watch.id());
+          watch.revoke(cancelReason(denied));
+          revoked.add(watch);
+        }
+      }
+    }
+    revoked.forEach(watch -> watch.cancel(hub));
   }
 
   private @Nullable String rejectionReason(WatchCreateRequest request) {
+    KvError denied = checkRead(services.reader().access(caller), request);
+    if (denied != null) {
+      return cancelReason(denied);
+    }
     if (request.getStartRevision() < 0) {
       return KvError.COMPACTED.text(); // etcd returns the same error since version 3.4.38.
     }
     ByteString end = request.getRangeEnd();
-    ByteString key = request.getKey().isEmpty() ? ZERO_BYTE : request.getKey();
+    ByteString key = firstKey(request);
     if (!end.isEmpty()
         && !end.equals(ZERO_BYTE)
         && ByteString.unsignedLexicographicalComparator().compare(key, end) >= 0) {
@@ -261,6 +314,13 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   boolean ready() {
     return observer.isReady();
+  }
+
+  /** Sends a response of a watch, unless the watch has lost its permission. */
+  synchronized void send(WatchResponder watch, WatchResponse response) {
+    if (!watch.isRevoked()) {
+      send(response);
+    }
   }
 
   /**

@@ -10,9 +10,11 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.util.MutableHandlerRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.api.Assertions;
@@ -28,11 +30,20 @@ final class ApiFixture implements AutoCloseable {
   final KvMachine machine;
   final LocalNode node;
   final LocalMembership membership = new LocalMembership();
+  final MutableHandlerRegistry laterServices = new MutableHandlerRegistry();
   final KvApi api;
   final ManagedChannel channel;
   private final Server server;
 
   ApiFixture(KvLimits limits) throws IOException {
+    this(limits, Optional.empty(), new HistoryRetention.All());
+  }
+
+  ApiFixture(KvLimits limits, Optional<String> rootPassword, HistoryRetention retention)
+      throws IOException {
+    var auth =
+        new AuthConfig(
+            AuthConfig.DEFAULT.tokenTtl(), AuthConfig.MIN_BCRYPT_COST, true, rootPassword);
     machine = new KvMachine(limits);
     node = new LocalNode(machine);
     Clock clock =
@@ -44,7 +55,7 @@ final class ApiFixture implements AutoCloseable {
 
           @Override
           public long currentTimeMillis() {
-            return System.currentTimeMillis();
+            return System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(offset.get());
           }
         };
     ApiLimits api =
@@ -55,13 +66,13 @@ final class ApiFixture implements AutoCloseable {
             machine,
             clock,
             new SeededRandomness(1),
-            new KvApiConfig(
-                99, LocalNode.SELF, membership, "3.4.23", api, new HistoryRetention.All()));
+            new KvApiConfig(99, LocalNode.SELF, membership, "3.4.23", api, retention, auth));
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
             .directExecutor()
             .maxInboundMessageSize(api.maxMessageBytes())
             .addServices(this.api.services())
+            .fallbackHandlerRegistry(laterServices)
             .build()
             .start();
     channel =

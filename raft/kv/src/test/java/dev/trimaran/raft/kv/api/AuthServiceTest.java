@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
-import dev.trimaran.raft.client.etcd.AuthRoleAddRequest;
 import dev.trimaran.raft.client.etcd.AuthStatusRequest;
-import dev.trimaran.raft.client.etcd.AuthUserAddRequest;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
-import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
@@ -22,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The answers are those of etcd 3.4.23 where nobody has enabled authentication. */
+/** etcd's responses for a store that has never had users. */
 class AuthServiceTest {
 
   private static final String NO_USER = "FAILED_PRECONDITION etcdserver: user name not found";
@@ -83,17 +80,10 @@ class AuthServiceTest {
                 Map.entry("RoleList", "OK"),
                 Map.entry("RoleGet", NO_ROLE),
                 Map.entry("RoleDelete", NO_ROLE),
-                Map.entry("RoleGrantPermission", NO_ROLE),
+                Map.entry(
+                    "RoleGrantPermission", "INVALID_ARGUMENT etcdserver: permission not given"),
                 Map.entry("RoleRevokePermission", NO_ROLE)));
-  }
-
-  @Test
-  void whatCannotBeKeptIsRefused() {
-    var user = AuthUserAddRequest.newBuilder().setName("root").setPassword("secret").build();
-    var role = AuthRoleAddRequest.newBuilder().setName("reader").build();
-    String refusal = Code.UNIMPLEMENTED + " " + UnsupportedCalls.AUTH;
-    assertThat(answer(AuthGrpc.getUserAddMethod(), user)).isEqualTo(refusal);
-    assertThat(answer(AuthGrpc.getRoleAddMethod(), role)).isEqualTo(refusal);
+    assertThat(fixture.node.applied()).as("commands that release 0.2.0 cannot read").isZero();
   }
 
   @Test

@@ -110,7 +110,7 @@ class LockAndElectionTest {
     return KVGrpc.newBlockingStub(fixture.channel).range(all.build()).getKvsList();
   }
 
-  private static void await(BooleanSupplier condition) {
+  static void await(BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
       assertThat(Thread.currentThread().isInterrupted()).as("timed out").isFalse();
       LockSupport.parkNanos(1_000_000);

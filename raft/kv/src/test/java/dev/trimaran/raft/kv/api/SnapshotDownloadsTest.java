@@ -61,9 +61,10 @@ class SnapshotDownloadsTest {
             fixture.node,
             fixture.machine.reader(),
             new Headers(1, LocalNode.SELF, fixture.node),
-            new Proposer(fixture.node, limits),
+            new Proposer(fixture.node, fixture.machine.reader(), limits),
             limits,
-            fixture.api.members()),
+            fixture.api.members(),
+            new Authorizer(fixture.node, fixture.machine.reader())),
         new EtcdVersion("3.6.14"),
         stallTimeout);
   }

@@ -1,0 +1,109 @@
+package dev.trimaran.raft.kv.api;
+
+import dev.trimaran.base.port.Clock;
+import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.auth.AuthState;
+import io.grpc.Attributes;
+import io.grpc.ServerServiceDefinition;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The authentication and authorization of one node's API, as the server that hosts the API needs
+ * them. The services of {@link KvApi#services} are already guarded.
+ */
+public final class AuthLayer {
+
+  /** Expired tokens are removed and failed logins are reported once in this many ticks. */
+  private static final int TICKS_PER_CLEANUP = 50;
+
+  private final ServiceContext services;
+  private final Passwords passwords;
+  private final TokenExpiry expiry;
+  private final Logins logins;
+  private final InitialRoot initialRoot;
+  private final AuthGuard guard;
+  private final AuthService service;
+  private int ticks;
+
+  AuthLayer(ServiceContext services, KvApiConfig config, Clock clock) {
+    AuthConfig auth = config.auth();
+    this.services = services;
+    this.passwords = new Passwords(auth.bcryptCost());
+    this.expiry = new TokenExpiry(clock, auth.tokenTtl(), TokenExpiry.MAX_TOKENS);
+    this.logins = new Logins(services, passwords, clock);
+    this.initialRoot =
+        new InitialRoot(services, config.membership(), passwords, auth.initialRootPassword());
+    this.guard =
+        new AuthGuard(services, new Authenticator(expiry, auth.certificateUsers()), initialRoot);
+    this.service = new AuthService(services, config.membership(), passwords, logins);
+    services
+        .reader()
+        .onAuthChange(_ -> {
+          services.authorizer().authChanged();
+          initialRoot.authChanged();
+        });
+    initialRoot.authChanged();
+  }
+
+  /**
+   * Returns the attributes that make a call from within this process run as the user {@code root}.
+   * Whoever uses them must have authenticated the client.
+   */
+  public static Attributes rootConnection() {
+    return Attributes.newBuilder().set(Authenticator.LOCAL_CALLER, Authorizer.ROOT).build();
+  }
+
+  /**
+   * Puts another service of the same port behind the permission table. Methods that the table does
+   * not list are denied.
+   */
+  public ServerServiceDefinition guard(ServerServiceDefinition other) {
+    return guard.guard(other);
+  }
+
+  /** Returns whether this node rejects anonymous requests. The node may lag behind the cluster. */
+  public boolean isRequired() {
+    AuthState state = services.reader().auth();
+    return state.isEnabled() || initialRoot.isPending(state);
+  }
+
+  /**
+   * Checks after the read index that authentication is disabled or the current call's caller has
+   * the role {@code root}. The future fails with a {@link io.grpc.StatusRuntimeException}.
+   */
+  public CompletableFuture<Void> confirmRoot() {
+    return services
+        .authorizer()
+        .confirm(Authorizer.caller(), Access::checkRoot)
+        .exceptionally(failure -> {
+          throw Statuses.of(failure);
+        });
+  }
+
+  /** Returns why the node rejects all requests, or an empty string if it serves them. */
+  public String pendingReason() {
+    return initialRoot.isPending(services.reader().auth()) ? InitialRoot.PENDING : "";
+  }
+
+  /** Returns a future that completes when {@link #pendingReason} has become empty. */
+  public CompletableFuture<Void> ready() {
+    return initialRoot.done().copy();
+  }
+
+  AuthService service() {
+    return service;
+  }
+
+  /** Does the periodic work. Must be called from a single thread. */
+  void tick() {
+    initialRoot.tick();
+    if (++ticks % TICKS_PER_CLEANUP == 0) {
+      expiry.removeExpired();
+      logins.reportFailures();
+    }
+  }
+
+  void close() {
+    passwords.close();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.trimaran.raft.kv.api;
+
+import dev.trimaran.base.port.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Expires tokens that have not been used at this node for the TTL. The time of issue counts as a
+ * use at every node, so a new token works everywhere. Later uses are recorded only in this node's
+ * memory, which keeps requests from writing to the Raft log.
+ *
+ * <p>If a use cannot be recorded because the table is full, or is lost in a restart, the token
+ * expires earlier and the client authenticates again. A token never lives longer as a result.
+ */
+final class TokenExpiry {
+
+  /** The maximum number of tokens whose last use is recorded. Each needs about 100 bytes. */
+  static final int MAX_TOKENS = 100_000;
+
+  private final Clock clock;
+  private final Duration ttl;
+  private final int maxTokens;
+
+  /** The monotonic time of the last use, by token ID. */
+  private final Map<Long, Long> lastUse = new ConcurrentHashMap<>();
+
+  TokenExpiry(Clock clock, Duration ttl, int maxTokens) {
+    this.clock = clock;
+    this.ttl = ttl;
+    this.maxTokens = maxTokens;
+  }
+
+  /** Records a use of a verified token. Returns false if the token has expired. */
+  boolean use(Token token) {
+    long now = clock.nanoTime();
+    Long last = lastUse.get(token.id());
+    boolean isLive =
+        last == null
+            ? clock.currentTimeMillis() - token.issuedMillis() < ttl.toMillis()
+            : isRecent(last, now);
+    if (isLive && (last != null || lastUse.size() < maxTokens)) {
+      lastUse.put(token.id(), now);
+    }
+    return isLive;
+  }
+
+  private boolean isRecent(long use, long now) {
+    return Duration.ofNanos(now - use).compareTo(ttl) < 0;
+  }
+
+  /** Removes the records of expired tokens. */
+  void removeExpired() {
+    long now = clock.nanoTime();
+    lastUse.values().removeIf(last -> !isRecent(last, now));
+  }
+}
