@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -136,16 +137,31 @@ final class Purity {
         .beFinal();
   }
 
-  /** The words and ports of {@code base} start no thread and wait for none. */
+  /**
+   * The classes of {@code base} start no thread and wait for none. Its TLS package implements JDK
+   * interfaces that mention sockets and that many threads call, so it may use those types and
+   * concurrent collections, but no executor.
+   */
   static ArchRule ofBase(String base) {
+    ArchRule withoutThreads =
+        ArchRuleDefinition.noClasses()
+            .that()
+            .resideInAPackage(base + "..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(
+                "java\\.lang\\.Thread|java\\.util\\.concurrent\\.(?!ConcurrentHashMap|atomic\\.).*");
+    return CompositeArchRule.of(withoutThreads).and(withoutConcurrencyOrNetwork(base));
+  }
+
+  private static ArchRule withoutConcurrencyOrNetwork(String base) {
     return ArchRuleDefinition.noClasses()
         .that()
         .resideInAPackage(base + "..")
+        .and()
+        .resideOutsideOfPackage(base + ".tls")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("java.util.concurrent..", "java.net..", "java.nio.channels..")
-        .orShould()
-        .dependOnClassesThat()
-        .haveFullyQualifiedName("java.lang.Thread");
+        .resideInAnyPackage("java.util.concurrent..", "java.net..", "java.nio.channels..");
   }
 }

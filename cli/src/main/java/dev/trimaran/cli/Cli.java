@@ -2,6 +2,7 @@ package dev.trimaran.cli;
 
 import dev.trimaran.cli.backup.ClusterBackupCommand;
 import dev.trimaran.cli.cache.CacheSubcommands;
+import dev.trimaran.cli.cert.CertSubcommands;
 import dev.trimaran.cli.cluster.DownCommand;
 import dev.trimaran.cli.cluster.FaultCommand;
 import dev.trimaran.cli.cluster.LogsCommand;
@@ -64,6 +65,7 @@ final class Cli {
             SubscriptionSubcommands.of(console),
             ProjectionSubcommands.of(console),
             MemberSubcommands.of(console),
+            CertSubcommands.of(console),
             Subcommand.leaf(
                 "completion", () -> new CompletionCommand(console, this::withAllSubcommands)),
             Subcommand.leaf("version", () -> new VersionCommand(console)));

@@ -42,6 +42,8 @@ final class Subcommands {
       sub subs subscription subscriptions group groups consumer consumers
       proj projection projections read-model read-models
       member members
+      cert certs certificate certificates tls ssl pki
+      rotate-ca rotate
       lease leases
       get read range show cat fetch list ls scan keys
       put set write create add insert update

@@ -22,12 +22,14 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Reads certificates and private keys from PEM files (RFC 7468), as written by OpenSSL. Other types
- * of PEM block are ignored, and so is any text outside the blocks.
+ * Reads certificates, private keys and CRLs from PEM files (RFC 7468), as written by OpenSSL. Other
+ * types of PEM block are ignored, and so is any text outside the blocks and any line that starts
+ * with {@code #}.
  *
  * <p>The message of every {@link IOException} is suitable for showing to the user.
  */
@@ -35,11 +37,13 @@ public final class PemFile {
 
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*+(?:-(?!----)[^-]*+)*+)-----END \\1-----");
+  private static final Pattern FRAGMENT =
+      Pattern.compile("-----(BEGIN|END) [A-Z]|-----B[A-Z ]*\\z");
   private static final Set<String> CERTIFICATE_LABELS = Set.of("CERTIFICATE", "X509 CERTIFICATE");
 
   /**
-   * The first byte of a binary (DER) certificate or key, which is the tag of an ASN.1 sequence. A
-   * file that starts with this byte is assumed not to be PEM.
+   * The first byte of a binary (DER) certificate or key, which is the tag of an ASN.1 sequence. It
+   * is also the digit 0, so a file counts as DER only if a multi-byte length follows.
    */
   private static final int DER_SEQUENCE_TAG = 0x30;
 
@@ -56,13 +60,20 @@ public final class PemFile {
     public Identity {
       chain = List.copyOf(chain);
     }
+
+    /** Omits the private key. */
+    @Override
+    public String toString() {
+      return "Identity" + chain.stream().map(X509Certificate::getSubjectX500Principal).toList();
+    }
   }
 
   /** A PEM block: its label, and the text between the BEGIN and END lines. */
   record Block(String label, String body) {
 
     byte[] decoded() {
-      return Base64.getMimeDecoder().decode(body);
+      // Text that was copied from JSON or an environment variable has escaped line breaks.
+      return Base64.getMimeDecoder().decode(body.replace("\\r", "").replace("\\n", ""));
     }
   }
 
@@ -187,23 +198,37 @@ public final class PemFile {
   }
 
   private static boolean isDer(byte[] content) {
-    return content.length > 0 && content[0] == DER_SEQUENCE_TAG;
+    return content.length > 1 && content[0] == DER_SEQUENCE_TAG && content[1] < 0;
   }
 
   private static List<Block> blocks(Path file) throws IOException {
-    try (InputStream in = TextInput.stream(file)) {
-      if (in.read() == DER_SEQUENCE_TAG) {
-        throw new IOException(
-            "%s is binary (DER or PKCS #12), not PEM; convert it with: openssl x509 -in %1$s, or"
-                    .formatted(file)
-                + " openssl pkcs12 -nodes -in "
-                + file);
-      }
+    byte[] content = bytes(file);
+    if (isDer(content)) {
+      throw new IOException(
+          "%s is binary (DER or PKCS #12), not PEM; convert it with: openssl x509 -in %1$s, or"
+                  .formatted(file)
+              + " openssl pkcs12 -nodes -in "
+              + file);
+    }
+    String text;
+    try (TextInput input = new TextInput(new ByteArrayInputStream(content), file.toString())) {
+      // Base64 decoding skips a #, so a CA that is commented out would otherwise stay trusted.
+      text =
+          input.lines().stream()
+              .filter(line -> !line.stripLeading().startsWith("#"))
+              .collect(Collectors.joining("\n"));
     }
     List<Block> blocks = new ArrayList<>();
-    Matcher found = BLOCK.matcher(TextInput.read(file));
+    Matcher found = BLOCK.matcher(text);
     while (found.find()) {
       blocks.add(new Block(found.group(1), found.group(2)));
+    }
+    // A half-written bundle must not pass for a shorter one.
+    if (FRAGMENT.matcher(found.replaceAll("")).find()) {
+      throw new IOException(
+          file
+              + " is incomplete or damaged: its -----BEGIN and -----END lines do not match; copy"
+              + " the whole file again");
     }
     return blocks;
   }

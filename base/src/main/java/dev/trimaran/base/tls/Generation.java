@@ -113,12 +113,12 @@ record Generation(
     List<Check> checks = new ArrayList<>();
     checks.add(() -> Trust.checkValidity(leaf, name, now));
     checks.add(() -> Trust.checkUsage(List.of(leaf), side, name));
-    checks.add(() -> trust.checkRevocation(chain, name));
+    checks.add(() -> trust.checkRevocation(trust.withIssuers(List.of(leaf), chain), name));
     hosts.forEach(host -> checks.add(() -> Trust.checkHost(leaf, name, host)));
     if (sameTrust && sources.authorities().isPresent()) {
       checks.add(() -> trust.checkAllowedName(leaf, name));
       if (Trust.isValidAt(leaf, now)) {
-        checks.add(() -> trust.checkRevocation(trust.path(chain, name, now), name));
+        checks.add(() -> trust.path(chain, name, now));
       }
     }
     Set<TlsProblem> problems = new LinkedHashSet<>();

@@ -7,14 +7,18 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
 
 /** The mutable part of a {@link Tls}, whose Javadoc describes the methods of the same names. */
 final class SharedState {
@@ -33,6 +37,7 @@ final class SharedState {
 
   private final Optional<Duration> autoReload;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  private final Set<SSLSession> otherSessions = Collections.newSetFromMap(new WeakHashMap<>());
   private final Map<Kind, Instant> lastWarnings = new ConcurrentHashMap<>();
   private final AtomicReference<Instant> lastComparison;
   private final Object reloadLock = new Object();
@@ -50,7 +55,7 @@ final class SharedState {
     this.serverName = serverName;
     this.autoReload = autoReload;
     lastComparison = new AtomicReference<>(clock.instant());
-    current = Generation.load(sources, keys, verifier(Verifier.Resumption.ALLOWED));
+    current = Generation.load(sources, keys, verifier(_ -> {}));
   }
 
   /** Returns the generation in use, without looking at the files. */
@@ -64,8 +69,29 @@ final class SharedState {
     return current;
   }
 
-  Verifier verifier(Verifier.Resumption resumption) {
-    return new Verifier(this::generation, clock, serverName, resumption);
+  /** Returns a verifier for another library's context, whose session cache is out of reach. */
+  Verifier verifierForOtherContext() {
+    return verifier(session -> {
+      // The JDK derives a session from each ticket, and invalidates it together with its parent.
+      // A derived session shares its parent's values, so this value keeps the parent reachable.
+      session.putValue(SharedState.class.getName(), session);
+      synchronized (otherSessions) {
+        otherSessions.add(session);
+      }
+    });
+  }
+
+  private void invalidateOtherSessions() {
+    List<SSLSession> sessions;
+    synchronized (otherSessions) {
+      sessions = new ArrayList<>(otherSessions);
+      otherSessions.clear();
+    }
+    sessions.forEach(SSLSession::invalidate);
+  }
+
+  private Verifier verifier(Consumer<SSLSession> onSession) {
+    return new Verifier(this::generation, clock, serverName, onSession);
   }
 
   Optional<String> reloadFailure() {
@@ -86,7 +112,7 @@ final class SharedState {
           reloadFailure = Optional.empty();
           return new Reload.Unchanged();
         }
-        Generation next = Generation.load(sources, keys, verifier(Verifier.Resumption.ALLOWED));
+        Generation next = Generation.load(sources, keys, verifier(_ -> {}));
         next.checkCanReplace(current, clock.instant());
         current = next;
         reloadFailure = Optional.empty();
@@ -99,6 +125,7 @@ final class SharedState {
         return new Reload.Failed(reason, repeated);
       }
     }
+    invalidateOtherSessions();
     int closed = 0;
     for (Connection connection : connections) {
       closed += connection.closeIfUntrusted() ? 1 : 0;

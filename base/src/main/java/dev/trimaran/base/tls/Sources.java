@@ -2,6 +2,7 @@ package dev.trimaran.base.tls;
 
 import dev.trimaran.base.file.PemFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -45,6 +46,10 @@ record Sources(
     revocations.ifPresent(files::add);
     StringBuilder hashes = new StringBuilder();
     for (Path file : files) {
+      if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
+        throw new IOException(
+            file + " is a pipe or device, which cannot be read twice; use a regular file");
+      }
       try {
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(PemFile.bytes(file));
         hashes.append(HexFormat.of().formatHex(hash));

@@ -123,10 +123,11 @@ public final class Tls {
 
   /**
    * Returns a trust manager for a client library that builds its own context. It checks the host
-   * name, and prevents the resumption of sessions.
+   * name, and a reload invalidates the sessions that it has approved. A listener must use {@link
+   * #context} instead, because a reload cannot withdraw the session tickets of another context.
    */
   public X509ExtendedTrustManager trustManager() {
-    return state.verifier(Verifier.Resumption.PREVENTED);
+    return state.verifierForOtherContext();
   }
 
   /**

@@ -17,6 +17,7 @@ import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +42,7 @@ record Trust(
 
   private static final int DIGITAL_SIGNATURE_BIT = 0;
   private static final int KEY_CERT_SIGN_BIT = 5;
+  private static final String NAME_CONSTRAINTS = "2.5.29.30";
 
   /** Returns the CAs that the JVM trusts by default. */
   static List<X509Certificate> jvmAuthorities() throws IOException {
@@ -164,10 +166,10 @@ record Trust(
       } catch (GeneralSecurityException _) {
         throw diagnose(chain, name, now);
       }
+      checkNameConstraints(path.getLast(), chain.getFirst(), name);
     }
     // The path ends at the first CA of the bundle, which a higher CA may have revoked.
-    extend(path, Stream.concat(authorities.stream(), chain.stream()).toList());
-    return path;
+    return withIssuers(path, chain);
   }
 
   private PKIXCertPathBuilderResult buildPath(List<X509Certificate> chain, Instant now)
@@ -189,11 +191,34 @@ record Trust(
     return (PKIXCertPathBuilderResult) CertPathBuilder.getInstance("PKIX").build(parameters);
   }
 
+  /** PKIX enforces the name constraints of intermediate CAs, but ignores those of the anchor. */
+  private static void checkNameConstraints(
+      X509Certificate anchor, X509Certificate leaf, String name) throws Rejection {
+    byte[] extension = anchor.getExtensionValue(NAME_CONSTRAINTS);
+    if (extension == null) {
+      return;
+    }
+    int headerBytes = extension[1] < 0 ? 2 + (extension[1] & 0x7F) : 2;
+    X509CertSelector selector = new X509CertSelector();
+    boolean permitted;
+    try {
+      selector.setNameConstraints(Arrays.copyOfRange(extension, headerBytes, extension.length));
+      permitted = selector.match(leaf);
+    } catch (IOException _) {
+      permitted = false;
+    }
+    if (!permitted) {
+      throw new Rejection(
+          Kind.NAME_NOT_ALLOWED,
+          "%s violates the name constraints of its CA %s; issue it for a permitted name"
+              .formatted(name, quote(anchor.getSubjectX500Principal())));
+    }
+  }
+
   /** Finds out why there is no valid path, which the JDK's path builder does not report. */
   private Rejection diagnose(List<X509Certificate> chain, String name, Instant now)
       throws Rejection {
-    List<X509Certificate> path = new ArrayList<>(List.of(chain.getFirst()));
-    extend(path, Stream.concat(authorities.stream(), chain.stream()).toList());
+    List<X509Certificate> path = withIssuers(chain.subList(0, 1), chain);
     if (path.stream().noneMatch(authorities::contains)) {
       X500Principal issuer = path.getLast().getIssuerX500Principal();
       boolean namesake =
@@ -226,18 +251,20 @@ record Trust(
             + " violates a constraint of its CA; examine it with: openssl verify");
   }
 
-  /** Appends the issuers of the last certificate, as far as they are among the candidates. */
-  private static void extend(List<X509Certificate> path, List<X509Certificate> candidates) {
+  /** Appends the issuers of the last certificate, as far as the CAs or the chain contain them. */
+  List<X509Certificate> withIssuers(List<X509Certificate> start, List<X509Certificate> chain) {
+    List<X509Certificate> path = new ArrayList<>(start);
     while (!isIssuer(path.getLast(), path.getLast())) {
       Optional<X509Certificate> issuer =
-          candidates.stream()
+          Stream.concat(authorities.stream(), chain.stream())
               .filter(each -> !path.contains(each) && isIssuer(each, path.getLast()))
               .findFirst();
       if (issuer.isEmpty()) {
-        return;
+        break;
       }
       path.add(issuer.get());
     }
+    return path;
   }
 
   private static boolean isIssuer(X509Certificate issuer, X509Certificate certificate) {

@@ -6,6 +6,7 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -19,34 +20,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class Verifier extends X509ExtendedTrustManager {
 
-  /** Whether the sessions that this verifier approves may be resumed. */
-  enum Resumption {
-    /** The session cache belongs to one generation, and a reload discards it. */
-    ALLOWED,
-    /** The session cache belongs to another library, and a reload cannot clear it. */
-    PREVENTED
-  }
-
   private final Supplier<Generation> current;
   private final InstantSource clock;
   private final Optional<String> serverName;
-  private final Resumption resumption;
+  private final Consumer<SSLSession> onSession;
 
   Verifier(
       Supplier<Generation> current,
       InstantSource clock,
       Optional<String> serverName,
-      Resumption resumption) {
+      Consumer<SSLSession> onSession) {
     this.current = current;
     this.clock = clock;
     this.serverName = serverName;
-    this.resumption = resumption;
+    this.onSession = onSession;
   }
 
   private void check(X509Certificate[] chain, Side side, @Nullable SSLSession session)
       throws Rejection {
     Checks.argument(chain.length > 0, "the certificate chain must not be empty");
     Generation generation = current.get();
+    if (session != null) {
+      onSession.accept(session);
+    }
     generation.verify(List.of(chain), side, clock.instant());
     if (side == Side.SERVER && generation.sources().verifies()) {
       String name = Trust.describe(chain[0], side);
@@ -57,9 +53,6 @@ final class Verifier extends X509ExtendedTrustManager {
             name + " cannot be verified without a host name; create the connection with one");
       }
       Trust.checkHost(chain[0], name, host);
-    }
-    if (session != null && resumption == Resumption.PREVENTED) {
-      session.invalidate();
     }
   }
 

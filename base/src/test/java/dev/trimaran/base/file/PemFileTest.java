@@ -104,6 +104,27 @@ class PemFileTest {
         .hasMessageContaining("it is damaged");
   }
 
+  @Test
+  void aTruncatedBundleIsRejected() throws IOException {
+    String second = text("rsa-certificate.pem").strip();
+    for (int length : new int[] {7, 20, 200, second.length() - 1}) {
+      Path file = write(text("ec-certificate.pem") + second.substring(0, length));
+      assertThatThrownBy(() -> PemFile.certificates(file)).hasMessageContaining("is incomplete");
+    }
+  }
+
+  @Test
+  void aCertificateThatIsCommentedOutIsIgnored() throws IOException {
+    String comment = text("rsa-certificate.pem").replaceAll("(?m)^", "# ");
+    assertThat(PemFile.certificates(write(comment + text("ec-certificate.pem")))).hasSize(1);
+  }
+
+  @Test
+  void escapedLineBreaksAndALeadingZeroAreAccepted() throws IOException {
+    String text = "0: Certificate\n" + text("ec-certificate.pem").replace("\n", "\\n");
+    assertThat(PemFile.certificates(write(text))).hasSize(1);
+  }
+
   private Path write(String text) throws IOException {
     return Files.writeString(directory.resolve("file"), text);
   }

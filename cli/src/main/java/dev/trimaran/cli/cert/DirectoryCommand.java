@@ -1,0 +1,95 @@
+package dev.trimaran.cli.cert;
+
+import dev.trimaran.base.file.PemFile;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.Output;
+import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.pki.CertificateDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A subcommand that works on a certificate directory. */
+abstract class DirectoryCommand implements Callable<Integer> {
+
+  /** A hundred years. X.509 cannot represent a date after the year 9999. */
+  static final int MAX_DAYS = 36_500;
+
+  private final Console console;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIRECTORY",
+      defaultValue = "certs",
+      description =
+          "Directory of the CAs and certificates (default: ./certs). A cluster of up --secure keeps"
+              + " them in .trimaran/certs.")
+  Path directory = Path.of("certs");
+
+  @Mixin private final OutputOptions output = new OutputOptions();
+
+  DirectoryCommand(Console console) {
+    this.console = console;
+  }
+
+  abstract void run(CertificateDirectory certificates, Output printer) throws IOException;
+
+  /** Returns whether the CAs must exist before the subcommand runs. */
+  boolean needsAuthorities() {
+    return true;
+  }
+
+  @Override
+  public final Integer call() {
+    CertificateDirectory certificates = new CertificateDirectory(directory);
+    if (needsAuthorities() && !certificates.isInitialized()) {
+      Path missing =
+          Files.exists(certificates.authority())
+              ? certificates.peerAuthority()
+              : certificates.authority();
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "NO_CA",
+          "there is no CA in " + directory + ": " + missing + " is missing",
+          "name the right directory with --dir, or create the CAs with: " + command("init"));
+    }
+    try {
+      run(certificates, output.on(console));
+      return ExitCode.OK.number();
+    } catch (IllegalArgumentException e) {
+      throw usage(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw new CliError(ExitCode.FAILED, "BAD_FILE", Failures.describe(e), "");
+    }
+  }
+
+  /** Returns a command line for the same directory. */
+  final String command(String words) {
+    String path = directory.toString();
+    String quoted = path.matches("[\\w./@+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+    return "trimaran cert " + words + (path.equals("certs") ? "" : " --dir " + quoted);
+  }
+
+  static Duration validity(int days) {
+    if (days < 1 || days > MAX_DAYS) {
+      throw usage("--days must be between 1 and " + MAX_DAYS + ", but is " + days);
+    }
+    return Duration.ofDays(days);
+  }
+
+  static Instant expiry(Path certificate) throws IOException {
+    return PemFile.certificates(certificate).getFirst().getNotAfter().toInstant();
+  }
+
+  static CliError usage(String message) {
+    return new CliError(ExitCode.USAGE, "USAGE", message, "");
+  }
+}
