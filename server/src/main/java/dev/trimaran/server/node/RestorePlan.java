@@ -6,8 +6,10 @@ import dev.trimaran.events.client.archive.KeyExport;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.node.vault.KeyRestore;
 import dev.trimaran.events.node.vault.MasterKeys;
+import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.backup.EtcdSnapshotReader;
 import dev.trimaran.raft.kv.backup.LoadedSnapshot;
+import dev.trimaran.raft.kv.backup.UnusableAuthException;
 import dev.trimaran.raft.kv.bolt.MalformedFileException;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
@@ -161,16 +163,6 @@ final class RestorePlan implements Closeable {
 
   private void loadStore(Path file) throws IOException {
     LoadedSnapshot loaded = readSnapshot(file);
-    if (loaded.authenticationEnabled() && !options.withoutAuth()) {
-      throw new IOException(
-          file
-              + " is from an etcd that required authentication, which this store does not support."
-              + " To restore the keys anyway, with full access for every client, add"
-              + " --restore-without-auth");
-    }
-    if (loaded.usersAndRoles() > 0) {
-      notes.add("etcd's users and roles were not restored; every client has full access");
-    }
     if (!loaded.hasChecksum()) {
       notes.add(
           file
@@ -185,7 +177,21 @@ final class RestorePlan implements Closeable {
     contents.add(
         "key-value store: %s keys and %s leases at revision %s%s"
             .formatted(reader.keyCount(), reader.leases().size(), loaded.revision(), raised));
+    describeAuth(reader.auth());
     store = loaded;
+  }
+
+  private void describeAuth(AuthState auth) {
+    if (options.withoutAuth()) {
+      notes.add(
+          "the key-value store's users and roles were not restored; every client has full access"
+              + " until you enable authentication");
+    } else if (auth.isUsed()) {
+      contents.add(
+          "key-value store: %s users and %s roles; authentication is %s"
+              .formatted(
+                  auth.users().size(), auth.roles().size(), auth.isEnabled() ? "on" : "off"));
+    }
   }
 
   private LoadedSnapshot readSnapshot(Path file) throws IOException {
@@ -195,7 +201,14 @@ final class RestorePlan implements Closeable {
         new KvLimits(
             KvServer.quotaBytes(config), defaults.maxLeases(), defaults.compactedPerBatch());
     try (FileChannel channel = FileChannel.open(file)) {
-      return EtcdSnapshotReader.load(channel, limits, options.revisionBump());
+      return EtcdSnapshotReader.load(
+          channel, limits, options.revisionBump(), !options.withoutAuth());
+    } catch (UnusableAuthException e) {
+      throw new IOException(
+          ("the users and roles in %s cannot be restored: %s; use another snapshot, or discard them"
+                  + " with --restore-without-auth")
+              .formatted(file, e.getMessage()),
+          e);
     } catch (MalformedFileException e) {
       throw new IOException(
           "%s is not a valid etcd snapshot: %s; use an intact copy, or take a new snapshot"
@@ -226,7 +239,7 @@ final class RestorePlan implements Closeable {
     return Optional.ofNullable(cache);
   }
 
-  /** Returns one line for each system except the event store, whose size is not yet known. */
+  /** Returns a description of each system except the event store, whose size is not yet known. */
   List<String> contents() {
     return contents;
   }

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SnapshotIT {
 
   private static final String IDENTITY = " --name n1 --initial-cluster-token test";
+  private static final String AS_ROOT = "--user root:password ";
   private static final RangeRequest ALL_KEYS =
       RangeRequest.newBuilder().setKey(bytes("\0")).setRangeEnd(bytes("\0")).build();
 
@@ -111,6 +112,10 @@ class SnapshotIT {
     etcdctl(from, "snapshot save " + name + ".db");
     assertThat(etcdutl("snapshot status -w json " + name + ".db"))
         .contains("\"revision\":" + from.revision() + ",");
+    return startEtcdFromSnapshot(name);
+  }
+
+  private Node startEtcdFromSnapshot(String name) throws IOException {
     etcdutl(
         "snapshot restore %1$s.db --data-dir %1$s --initial-cluster n1=http://localhost:2380%2$s"
             .formatted(name, IDENTITY));
@@ -208,18 +213,61 @@ class SnapshotIT {
     }
   }
 
-  @Test
-  void authenticationIsNotDroppedSilentlyAndARaisedRevisionReachesEtcd() throws IOException {
+  /** Saves the snapshot {@code etcd.db} of an etcd that has users and requires authentication. */
+  private void saveEtcdWithUsers() throws IOException {
     try (Node etcd = start(TestProgram.etcd(), "etcd")) {
       join(etcd.client().put("secret", "1"));
       etcdctl(etcd, "user add root:password");
       etcdctl(etcd, "user grant-role root root");
+      etcdctl(etcd, "user add service --no-password");
+      addUser(etcd, "", "anna");
       etcdctl(etcd, "auth enable");
-      etcdctl(etcd, "--user root:password snapshot save etcd.db");
+      etcdctl(etcd, AS_ROOT + "snapshot save etcd.db");
     }
+  }
+
+  /** Adds a user who may use the keys that start with the user's name. */
+  private void addUser(Node node, String login, String name) throws IOException {
+    for (String command :
+        List.of(
+            "user add NAME:NAME-password",
+            "role add NAME",
+            "role grant-permission NAME readwrite NAME --prefix",
+            "user grant-role NAME NAME")) {
+      etcdctl(node, login + command.replace("NAME", name));
+    }
+  }
+
+  private void assertPermissions(Node node, String name) throws IOException {
+    List<String> client = List.of("etcdctl", "--endpoints", node.endpoint());
+    String login = "--user " + name + ":" + name + "-password ";
+    etcdctl(node, login + "put " + name + "/key value");
+    assertThat(attempt(client, login + "get secret").output()).contains("permission denied");
+    assertThat(attempt(client, "--user " + name + ":wrong get " + name).output())
+        .contains("authentication failed");
+    assertThat(attempt(client, "get secret").output()).contains("user name is empty");
+    assertThat(run(client, AS_ROOT + "user list")).contains(name, "service");
+  }
+
+  @Test
+  void usersAndRolesGoFromEtcdToTrimaranAndBack() throws IOException {
+    saveEtcdWithUsers();
     assertThat(restoreIntoTrimaran("etcd.db --data-dir ours").output())
-        .contains("required authentication");
-    assertThat(directory.resolve("ours")).doesNotExist();
+        .contains("3 users and 1 roles; authentication is on");
+    try (Node ours = start(TestProgram.trimaran(), "ours")) {
+      assertPermissions(ours, "anna");
+      addUser(ours, AS_ROOT, "bert");
+      etcdctl(ours, AS_ROOT + "snapshot save back.db");
+    }
+    try (Node etcd = startEtcdFromSnapshot("back")) {
+      assertPermissions(etcd, "anna");
+      assertPermissions(etcd, "bert");
+    }
+  }
+
+  @Test
+  void usersCanBeDiscardedAndARaisedRevisionReachesEtcd() throws IOException {
+    saveEtcdWithUsers();
     assertThat(restoreIntoTrimaran("etcd.db --data-dir ours --restore-without-auth").output())
         .contains("users and roles were not restored");
     compacted = 1_000_000_002;

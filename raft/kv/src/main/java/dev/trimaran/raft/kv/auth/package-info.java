@@ -20,7 +20,7 @@
  * walks through the ranges of the caller's roles. There is no cache for each user that could become
  * stale after a change or a snapshot, which is what went wrong in etcd#14571.
  *
- * <p>See {@code docs/internals/auth.md}.
+ * <p>See {@code docs/internals/mvcc.md}.
  */
 @NullMarked
 package dev.trimaran.raft.kv.auth;

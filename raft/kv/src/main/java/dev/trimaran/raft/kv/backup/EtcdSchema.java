@@ -28,7 +28,6 @@ final class EtcdSchema {
   static final String FINISHED_COMPACTION = "finishedCompactRev";
   static final String SCHEDULED_COMPACTION = "scheduledCompactRev";
   static final String STORAGE_VERSION = "storageVersion";
-  static final String AUTH_ENABLED = "authEnabled";
 
   /** A snapshot ends with a checksum if its length is a multiple of this size plus the checksum. */
   static final int SECTOR_BYTES = 512;

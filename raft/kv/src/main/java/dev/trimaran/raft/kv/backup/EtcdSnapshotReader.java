@@ -67,8 +67,6 @@ public final class EtcdSnapshotReader {
   private long survivorBytes;
   private long revision = MvccStore.FIRST_REVISION;
   private long compacted = -1;
-  private boolean authenticationEnabled;
-  private long usersAndRoles;
   private boolean hasCorruptAlarm;
 
   private EtcdSnapshotReader(KvLimits limits, long revisionBump) {
@@ -81,10 +79,13 @@ public final class EtcdSnapshotReader {
    *
    * @param revisionBump the amount by which to {@linkplain KvCommand#raiseRevision raise the
    *     revision}, which discards the history, or 0 to keep both
+   * @param withAuth false to discard the users and roles, which leaves authentication off
+   * @throws UnusableAuthException if the users or roles cannot be loaded
    * @throws MalformedFileException if the file is truncated, corrupt or not etcd's database
    * @throws QuotaExceededException if the data does not fit into the store
    */
-  public static LoadedSnapshot load(SeekableByteChannel file, KvLimits limits, long revisionBump)
+  public static LoadedSnapshot load(
+      SeekableByteChannel file, KvLimits limits, long revisionBump, boolean withAuth)
       throws IOException {
     Checks.argument(
         revisionBump >= 0 && revisionBump <= KvCommand.MAX_REVISION_BUMP,
@@ -92,7 +93,7 @@ public final class EtcdSnapshotReader {
     BoltReader database = new BoltReader(file);
     boolean hasChecksum = verifyChecksum(file);
     try {
-      return new EtcdSnapshotReader(limits, revisionBump).load(database, hasChecksum);
+      return new EtcdSnapshotReader(limits, revisionBump).load(database, hasChecksum, withAuth);
     } catch (InvalidProtocolBufferException e) {
       throw new MalformedFileException("it contains a corrupt record: " + e.getMessage());
     }
@@ -118,14 +119,13 @@ public final class EtcdSnapshotReader {
     return true;
   }
 
-  private LoadedSnapshot load(BoltReader database, boolean hasChecksum) throws IOException {
+  private LoadedSnapshot load(BoltReader database, boolean hasChecksum, boolean withAuth)
+      throws IOException {
     if (!database.hasBucket(EtcdSchema.KEYS) || !database.hasBucket(EtcdSchema.META)) {
       throw new MalformedFileException("it is the bbolt database of another program than etcd");
     }
     database.forEach(EtcdSchema.META, this::readMeta);
-    database.forEach(EtcdSchema.AUTH, this::readAuth);
-    database.forEach(EtcdSchema.USERS, (_, _) -> usersAndRoles++);
-    database.forEach(EtcdSchema.ROLES, (_, _) -> usersAndRoles++);
+    AuthState auth = withAuth ? EtcdAuth.read(database) : AuthState.UNUSED;
     database.forEach(
         EtcdSchema.ALARMS,
         (alarm, _) ->
@@ -141,12 +141,7 @@ public final class EtcdSnapshotReader {
     long raised = revision + revisionBump;
     store.finishRestore(raised, revisionBump > 0 ? raised : compacted);
     return new LoadedSnapshot(
-        new KvMachine(limits, store, leases, AuthState.UNUSED),
-        revision,
-        hasChecksum,
-        authenticationEnabled,
-        usersAndRoles,
-        hasCorruptAlarm);
+        new KvMachine(limits, store, leases, auth), revision, hasChecksum, hasCorruptAlarm);
   }
 
   private void readMeta(byte[] key, byte[] value) throws IOException {
@@ -161,12 +156,6 @@ public final class EtcdSnapshotReader {
         }
       }
       default -> {} // The other keys describe the Raft log of the old cluster.
-    }
-  }
-
-  private void readAuth(byte[] key, byte[] value) {
-    if (new String(key, US_ASCII).equals(EtcdSchema.AUTH_ENABLED)) {
-      authenticationEnabled = !Arrays.equals(value, new byte[] {0});
     }
   }
 

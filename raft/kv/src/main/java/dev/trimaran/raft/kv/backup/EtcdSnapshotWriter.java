@@ -32,6 +32,7 @@ public final class EtcdSnapshotWriter {
     buckets.put(EtcdSchema.KEYS, new Changes(capture));
     buckets.put(EtcdSchema.LEASES, leases(capture.leases()));
     buckets.put(EtcdSchema.META, meta(capture.compactedRevision()));
+    buckets.putAll(EtcdAuth.buckets(capture.auth()));
     database = new BoltWriter(buckets);
   }
 

@@ -12,10 +12,14 @@
  *   meta       scheduledCompactRev,                revision
  *              finishedCompactRev
  *   auth       authEnabled                         1 if clients must authenticate
+ *              authRevision                        the auth revision, in 8 bytes
+ *   authUsers  name                                bcrypt hash and roles (authpb.User)
+ *   authRoles  name                                permissions (authpb.Role)
  * </pre>
  *
  * <p>The current revision is not stored. It is the highest revision in the {@code key} and {@code
- * meta} buckets. Members and alarms are not transferred, because a restore creates a new cluster.
+ * meta} buckets. Members, alarms and the key that signs tokens are not transferred, because a
+ * restore creates a new cluster.
  */
 @NullMarked
 package dev.trimaran.raft.kv.backup;

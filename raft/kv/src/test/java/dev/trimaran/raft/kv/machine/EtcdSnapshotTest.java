@@ -51,7 +51,7 @@ class EtcdSnapshotTest {
 
   private LoadedSnapshot load(byte[] file, KvLimits limits, long bump) throws IOException {
     try (FileChannel channel = FileChannel.open(Files.write(directory.resolve("db"), file))) {
-      return EtcdSnapshotReader.load(channel, limits, bump);
+      return EtcdSnapshotReader.load(channel, limits, bump, true);
     }
   }
 
