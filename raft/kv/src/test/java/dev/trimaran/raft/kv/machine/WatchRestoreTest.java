@@ -77,10 +77,15 @@ class WatchRestoreTest {
         new ByteArrayInputStream(snapshot(filled(AFTER))) {
           @Override
           public synchronized int read(byte[] into, int offset, int length) {
+            if (pos == 0) {
+              // The format and the auth state are read before the store is locked.
+              return super.read(into, offset, Integer.BYTES);
+            }
             if (!sink.ready) {
               sink.ready = true;
               catchingUp.start();
               while (catchingUp.getState() != Thread.State.WAITING) { // for the store
+                assertThat(catchingUp.isAlive()).as("the watch must wait for the restore").isTrue();
                 Thread.onSpinWait();
               }
             }
