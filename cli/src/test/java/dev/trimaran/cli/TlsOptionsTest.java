@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.events.client.operations.OperationsGrpc;
 import dev.trimaran.events.client.operations.ScavengeResp;
 import dev.trimaran.events.client.operations.StartScavengeReq;
+import dev.trimaran.pki.CertificateRequest;
+import dev.trimaran.pki.Credential;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
@@ -27,13 +30,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,55 +41,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Verbs that speak to an event store whose certificate no public authority has signed. */
 class TlsOptionsTest {
 
-  private static final String PASSWORD = "password";
-
   @TempDir private static Path directory = Path.of("");
 
   private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
   /** One certificate, for 127.0.0.1 alone. */
   @BeforeAll
-  static void certify() throws IOException, GeneralSecurityException {
-    String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-    Path store = directory.resolve("node.p12");
-    Process process =
-        new ProcessBuilder(
-                List.of(
-                    keytool,
-                    "-genkeypair",
-                    "-alias",
-                    "node",
-                    "-dname",
-                    "CN=node",
-                    "-keyalg",
-                    "EC",
-                    "-groupname",
-                    "secp256r1",
-                    "-ext",
-                    "san=ip:127.0.0.1",
-                    "-keystore",
-                    store.toString(),
-                    "-storetype",
-                    "PKCS12",
-                    "-storepass",
-                    PASSWORD))
-            .redirectErrorStream(true)
-            .start();
-    String told = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.onExit().join().exitValue()).as(told).isZero();
-    KeyStore keys = keys();
-    pem("CERTIFICATE", keys.getCertificate("node").getEncoded());
-    pem("PRIVATE KEY", keys.getKey("node", PASSWORD.toCharArray()).getEncoded());
-  }
-
-  private static KeyStore keys() throws IOException, GeneralSecurityException {
-    return KeyStore.getInstance(directory.resolve("node.p12").toFile(), PASSWORD.toCharArray());
-  }
-
-  private static void pem(String what, byte[] bytes) throws IOException {
-    String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes);
-    Files.writeString(
-        file(what), "-----BEGIN " + what + "-----\n" + text + "\n-----END " + what + "-----\n");
+  static void certify() throws IOException {
+    Credential.selfSigned(CertificateRequest.server("node", "127.0.0.1"))
+        .write(file("CERTIFICATE"), file("PRIVATE KEY"));
   }
 
   private static Path file(String what) {
@@ -177,18 +136,13 @@ class TlsOptionsTest {
     assertThat(speak(encrypted(), "127.0.0.1", "--tls-ca", key + "x")).isEqualTo(2);
   }
 
-  private static SSLContext context() throws IOException, GeneralSecurityException {
-    KeyManagerFactory managers =
-        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    managers.init(keys(), PASSWORD.toCharArray());
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(managers.getKeyManagers(), null, null);
-    return context;
+  private static SSLContext context() throws IOException {
+    return Tls.builder().identity(file("CERTIFICATE"), file("PRIVATE KEY")).load().context();
   }
 
   /** Answers the commands of one connection. */
   private static void serveCache(ServerSocket cache) {
-    try (Socket client = cache.accept();
+    try (Socket client = context().getSocketFactory().createSocket(cache.accept(), null, true);
         var lines = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         if (line.startsWith("*")) { // the length of a command; that of its name and the name follow
@@ -203,11 +157,8 @@ class TlsOptionsTest {
     }
   }
 
-  private int speakToCache(String... flags) throws IOException, GeneralSecurityException {
-    try (ServerSocket cache =
-        context()
-            .getServerSocketFactory()
-            .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+  private int speakToCache(String... flags) throws IOException {
+    try (ServerSocket cache = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Thread.ofVirtual().start(() -> serveCache(cache));
       List<String> words = new ArrayList<>(List.of("cache", "set", "k", "v"));
       words.addAll(List.of("--endpoint", "127.0.0.1:" + cache.getLocalPort()));
@@ -217,7 +168,7 @@ class TlsOptionsTest {
   }
 
   @Test
-  void aCacheIsTrustedByItsCertificateToo() throws IOException, GeneralSecurityException {
+  void aCacheIsTrustedByItsCertificateToo() throws IOException {
     int exit = speakToCache("--tls-ca", file("CERTIFICATE").toString());
     assertThat(exit).as(said()).isZero();
     assertThat(said()).contains("OK");
@@ -226,8 +177,7 @@ class TlsOptionsTest {
   }
 
   @Test
-  void theStatusOfALocalClusterIsAskedAsItWasStarted()
-      throws IOException, GeneralSecurityException {
+  void theStatusOfALocalClusterIsAskedAsItWasStarted() throws IOException {
     HttpsServer node =
         HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     node.setHttpsConfigurator(new HttpsConfigurator(context()));

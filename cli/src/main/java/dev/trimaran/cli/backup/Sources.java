@@ -73,6 +73,9 @@ final class Sources {
     if (noEvents && eventsEndpoints != null) {
       throw usage("--no-events contradicts --events-endpoints", "remove one of the two options");
     }
+    if (cache().isEmpty() && store.hasCacheOption()) {
+      throw usage("an option for the cache is given without --cache", "add --cache");
+    }
     store.select(store().isPresent(), events().isPresent(), cache().isPresent());
     Optional<Boolean> storeIsGiven = store().map(StoreConnection::hasExplicitEndpoints);
     Optional<Boolean> eventsAreGiven = events().map(EventOptions::hasExplicitEndpoints);

@@ -94,9 +94,13 @@ public final class ClusterOptions extends StoreConnection {
     usesEvents = events;
     rejectUnless(store, Service.KV, kvLogin().isGiven() || kvAuthority != null);
     rejectUnless(events, Service.EVENTS, eventsTls || eventsAuthority != null);
-    rejectUnless(
-        cache, Service.CACHE, cacheLogin().isGiven() || cacheTls || cacheAuthority != null);
+    rejectUnless(cache, Service.CACHE, hasCacheOption());
     rejectUnless(events || store && !kvLogin().isGiven(), Service.EVENTS, sharedLogin().isGiven());
+  }
+
+  /** Returns whether an option is given that applies only to the cache. */
+  public boolean hasCacheOption() {
+    return cacheLogin().isGiven() || cacheTls || cacheAuthority != null;
   }
 
   private static void rejectUnless(boolean isUsed, Service service, boolean hasOption) {

@@ -136,8 +136,16 @@ final class DatabaseOptions {
               ExitCode.UNREACHABLE,
               "UNREACHABLE",
               message,
-              "start a cluster with trimaran up, or select another cluster with --endpoints");
-      case DENIED -> new CliError(ExitCode.DENIED, "DENIED", message, "specify a user with --user");
+              message.contains("TLS handshake")
+                  ? "check --tls-ca, --tls-cert and --tls-key"
+                  : "start a cluster with trimaran up, or select another cluster with --endpoints; if the"
+                      + " event store uses TLS, add --tls-ca FILE");
+      case DENIED ->
+          new CliError(
+              ExitCode.DENIED,
+              "DENIED",
+              message,
+              "check --user, its password (TRIMARAN_EVENTS_PASSWORD or --password-file) and its permissions");
       case INDEFINITE, INVALID -> new CliError(ExitCode.FAILED, "FAILED", message, "");
     };
   }

@@ -4,6 +4,7 @@ import dev.trimaran.events.embedded.EmbeddedEvents;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.events.toolkit.remote.TlsFiles;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -45,16 +46,46 @@ final class EventLogs {
       return RemoteEventLog.connect(withTls(config, properties));
     }
 
-    private static RemoteConfig withTls(RemoteConfig config, EventStoreProperties properties) {
+    /** Adds one property at a time, so that an unusable file is reported under its own property. */
+    private static RemoteConfig withTls(RemoteConfig plain, EventStoreProperties properties) {
+      RemoteConfig config = properties.tls() ? plain.withTls() : plain;
+      TlsFiles files = TlsFiles.trustingJvm();
       Path authorities = properties.tlsCa();
-      if (authorities == null) {
-        return properties.tls() ? config.withTls() : config;
+      if (authorities != null) {
+        files = TlsFiles.trusting(authorities);
+        config = load(plain, files, "tls-ca", authorities);
       }
+      Path revocations = properties.tlsCrl();
+      if (revocations != null) {
+        files = files.withRevocationList(revocations);
+        config = load(plain, files, "tls-crl", revocations);
+      }
+      Path certificate = properties.tlsCert();
+      Path key = properties.tlsKey();
+      if (certificate != null && key != null) {
+        return load(plain, files.withCertificate(certificate, key), "tls-cert", certificate);
+      }
+      if (certificate != null) {
+        throw invalid("tls-cert", certificate, missing("tls-key"));
+      }
+      if (key != null) {
+        throw invalid("tls-key", key, missing("tls-cert"));
+      }
+      return config;
+    }
+
+    private static RemoteConfig load(
+        RemoteConfig config, TlsFiles files, String property, Path value) {
       try {
-        return config.withTls(authorities);
+        return config.withTlsFiles(files);
       } catch (IOException | IllegalArgumentException e) {
-        throw invalid("tls-ca", authorities, e);
+        throw invalid(property, value, e);
       }
+    }
+
+    private static Exception missing(String property) {
+      return new IllegalArgumentException(
+          "a client certificate and its key must be set together; set " + PREFIX + property);
     }
   }
 

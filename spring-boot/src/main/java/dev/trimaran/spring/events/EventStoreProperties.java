@@ -19,6 +19,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param tls Whether to connect to the cluster with TLS.
  * @param tlsCa PEM file with the CA certificates used to verify the nodes. Defaults to the JVM's
  *     trust store.
+ * @param tlsCert PEM file with the client certificate, if the cluster requires one. Enables TLS.
+ * @param tlsKey PEM file with the unencrypted private key of the client certificate.
+ * @param tlsCrl PEM file with a revocation list. Nodes whose certificates it names are rejected.
+ *     Enables TLS.
  * @param timeout Total timeout of a call to the cluster, including all retries.
  * @param inMemory Whether to keep events in memory, in a store private to this application context.
  *     Overrides endpoints and directory. Intended for tests.
@@ -32,6 +36,9 @@ record EventStoreProperties(
     @DefaultValue("") String password,
     @DefaultValue("false") boolean tls,
     @Nullable Path tlsCa,
+    @Nullable Path tlsCert,
+    @Nullable Path tlsKey,
+    @Nullable Path tlsCrl,
     @DefaultValue("10s") Duration timeout,
     @DefaultValue("false") boolean inMemory,
     @DefaultValue("true") boolean autoStart) {

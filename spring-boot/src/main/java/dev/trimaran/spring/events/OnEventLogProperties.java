@@ -41,7 +41,15 @@ final class OnEventLogProperties extends SpringBootCondition {
     public ConditionOutcome getMatchOutcome(
         ConditionContext context, AnnotatedTypeMetadata metadata) {
       Binder binder = Binder.get(context.getEnvironment());
-      return Stream.of("username", "password", "tls", "tls-ca", "in-memory")
+      return Stream.of(
+              "username",
+              "password",
+              "tls",
+              "tls-ca",
+              "tls-cert",
+              "tls-key",
+              "tls-crl",
+              "in-memory")
           .map(name -> "trimaran.events." + name)
           .filter(name -> binder.bind(name, String.class).isBound())
           .findFirst()

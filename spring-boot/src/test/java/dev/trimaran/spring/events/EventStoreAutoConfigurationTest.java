@@ -129,7 +129,7 @@ class EventStoreAutoConfigurationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"username=ann", "tls=true", "in-memory=false"})
+  @CsvSource({"username=ann", "tls=true", "tls-cert=app.crt", "in-memory=false"})
   void anIncompleteConfigurationDoesNotFallBackToMemory(String property) {
     runner
         .withPropertyValues("trimaran.events." + property)
@@ -141,6 +141,9 @@ class EventStoreAutoConfigurationTest {
     "endpoints=db, a node address must be host:port",
     "timeout=0s, the timeout must be positive",
     "tls-ca=nowhere.pem, nowhere.pem",
+    "tls-crl=nowhere.crl, nowhere.crl",
+    "tls-cert=app.crt, set trimaran.events.tls-key",
+    "tls-key=app.key, set trimaran.events.tls-cert",
   })
   void aWrongValueIsNamed(String property, String reason) {
     runner
