@@ -26,7 +26,12 @@ abstract class WithLocalCluster {
 
   @BeforeEach
   void startServersFromTheClassPath() throws IOException {
-    Path launcher = temporary.resolve("launcher");
+    installLauncher(temporary);
+  }
+
+  /** Makes the command start servers from the test's class path. */
+  static void installLauncher(Path directory) throws IOException {
+    Path launcher = directory.resolve("launcher");
     Files.writeString(
         launcher,
         """

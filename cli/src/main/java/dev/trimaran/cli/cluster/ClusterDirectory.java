@@ -7,6 +7,8 @@ import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.Transport;
 import java.io.IOException;
 import java.io.StringReader;
@@ -38,6 +40,8 @@ import java.util.stream.Stream;
  * <pre>
  *   D/cluster.properties   the layout: number of nodes, address and TCP ports
  *   D/cache-secret         secret that authenticates cache nodes; readable only by its owner
+ *   D/certs/               CAs and certificates of a secure cluster, as trimaran cert writes them
+ *   D/passwords/           passwords of a secure cluster, one in each file
  *   D/unfinished-restore   path of the backup being restored; deleted when the restore completes
  *   D/server-flags         flags after -- at the last start of all nodes; new nodes inherit them
  *   D/chaos                server flags, one per line; exists only if fault injection is enabled
@@ -65,6 +69,12 @@ final class ClusterDirectory {
    * releases reject this version, because they would start the founding nodes.
    */
   private static final int MEMBERS_FORMAT_VERSION = 3;
+
+  /**
+   * Format version of cluster.properties if the cluster is secure. Older releases reject this
+   * version, because they would start the nodes without TLS and logins.
+   */
+  private static final int SECURE_FORMAT_VERSION = 3;
 
   private static final FileAttribute<?> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -275,15 +285,21 @@ final class ClusterDirectory {
 
   /** Returns the file with the cluster secret, creating it if necessary. */
   Path secret() throws IOException {
-    if (!Files.exists(secretFile())) {
+    return createSecret(secretFile());
+  }
+
+  /** Writes a random secret that only the owner can read, unless the file exists. */
+  static Path createSecret(Path file) throws IOException {
+    if (!Files.exists(file)) {
       byte[] secret = new byte[SECRET_BYTES];
       new SecureRandom().nextBytes(secret);
-      Path temporary = Files.createTempFile(path, "cache-secret", ".new", OWNER_ONLY);
+      Path temporary =
+          Files.createTempFile(file.toAbsolutePath().getParent(), "secret", ".new", OWNER_ONLY);
       Files.writeString(
           temporary, HexFormat.of().formatHex(secret) + "\n", StandardOpenOption.SYNC);
-      Files.move(temporary, secretFile(), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
-    return secretFile();
+    return file;
   }
 
   /** Prevents other commands from starting nodes in this directory until the channel is closed. */
@@ -344,8 +360,8 @@ final class ClusterDirectory {
   }
 
   /**
-   * Returns how clients connect to the event store: with TLS if the nodes were started with TLS,
-   * and in plaintext otherwise.
+   * Returns how clients connect to the event store of a cluster that is not secure: with TLS if the
+   * nodes were started with {@code --events-tls-cert}, and in plaintext otherwise.
    */
   Transport eventsTransport() {
     String file =
@@ -358,6 +374,14 @@ final class ClusterDirectory {
     return Files.isRegularFile(layoutFile()) && properties().containsKey(SECURE)
         ? Optional.of(new LocalCredentials(path))
         : Optional.empty();
+  }
+
+  /** Returns the TLS settings and the login with which the CLI connects to a system. */
+  Credentials credentials(Service service) {
+    return credentials()
+        .map(files -> files.credentials(service))
+        .orElseGet(
+            () -> service == Service.EVENTS ? Credentials.of(eventsTransport()) : Credentials.NONE);
   }
 
   private int number(Properties properties, String key) {
@@ -475,12 +499,21 @@ final class ClusterDirectory {
                 "start one with: trimaran up " + dirOption() + "   (or select another --dir)"));
   }
 
-  void write(Layout layout, Transport events) throws IOException {
+  /** Writes a changed layout, and keeps the cluster's security settings. */
+  void write(Layout layout) throws IOException {
+    write(layout, eventsTransport(), credentials().isPresent());
+  }
+
+  void write(Layout layout, Transport events, boolean isSecure) throws IOException {
     Properties properties = new Properties();
     int format = layout.hasRing() ? RING_FORMAT_VERSION : FORMAT_VERSION;
     if (layout.hasChangedMembers()) {
       format = MEMBERS_FORMAT_VERSION;
       properties.setProperty(MEMBERS, joined(layout.raftNodes()));
+    }
+    if (isSecure) {
+      format = SECURE_FORMAT_VERSION;
+      properties.setProperty(SECURE, "true");
     }
     properties.setProperty(FORMAT, Integer.toString(format));
     properties.setProperty(NODES, Integer.toString(layout.nodes()));

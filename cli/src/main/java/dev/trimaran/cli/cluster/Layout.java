@@ -170,7 +170,7 @@ record Layout(
 
   /**
    * Returns the dashboard address. It is always a loopback address, because the dashboard has no
-   * password.
+   * password unless the cluster is secure.
    */
   String dashboard(Member member) {
     return "127.0.0.1:" + dashboardPort(member);

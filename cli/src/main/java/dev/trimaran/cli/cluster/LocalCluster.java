@@ -4,7 +4,6 @@ import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.etcd.EndpointStatus;
 import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -65,8 +65,10 @@ public final class LocalCluster {
 
   /** Returns the URL of the first node's dashboard. */
   public static String dashboard(Path directory) {
-    Layout layout = new ClusterDirectory(directory).requireMembers();
-    return "http://" + layout.dashboard(layout.raftMembers().getFirst());
+    ClusterDirectory cluster = new ClusterDirectory(directory);
+    Layout layout = cluster.requireMembers();
+    return (cluster.credentials().isPresent() ? "https://" : "http://")
+        + layout.dashboard(layout.raftMembers().getFirst());
   }
 
   /** Returns a supplier of the names of the nodes that are running at the time of each call. */
@@ -89,15 +91,17 @@ public final class LocalCluster {
   }
 
   static Optional<String> leader(Path directory, Duration timeout) {
-    List<Member> raftMembers = new ClusterDirectory(directory).requireMembers().raftMembers();
+    ClusterDirectory cluster = new ClusterDirectory(directory);
+    List<Member> raftMembers = cluster.requireMembers().raftMembers();
+    Credentials credentials = cluster.credentials(Service.KV);
     KvClientConfig all = KvClientConfig.of(raftMembers.stream().map(Member::client).toList());
-    Map<String, EndpointStatus> statuses = EndpointStatus.ofEach(all.withTimeout(timeout));
+    Map<String, EndpointStatus> statuses =
+        EndpointStatus.ofEach(all.withTimeout(timeout), credentials);
     TreeMap<Long, String> leaders = new TreeMap<>();
     for (Member member : raftMembers) {
-      if (statuses.get(member.client()) instanceof EndpointStatus.Answer response
-          && response.isLeader()) {
-        leaders.put(response.status().number("raftTerm"), member.name());
-      }
+      EndpointStatus status = Objects.requireNonNull(statuses.get(member.client()));
+      StoreLeader.term(member, status, credentials, timeout)
+          .ifPresent(term -> leaders.put(term, member.name()));
     }
     return Optional.ofNullable(leaders.lastEntry()).map(Map.Entry::getValue);
   }
@@ -119,29 +123,9 @@ public final class LocalCluster {
     ClusterDirectory.clear(directory);
   }
 
-  /** Returns the transport for connecting to the cluster's event store. */
-  public static Transport eventsTransport(Path directory) {
-    return new ClusterDirectory(directory).eventsTransport();
-  }
-
   /** Returns the TLS settings and the login for one system of the cluster in a directory. */
   public static Credentials credentials(Path directory, Service service) {
-    LocalCredentials secure = LocalCredentials.in(directory).orElse(null);
-    if (secure == null) {
-      return service == Service.EVENTS
-          ? Credentials.of(eventsTransport(directory))
-          : Credentials.NONE;
-    }
-    Credentials certified =
-        Credentials.of(new Transport.CustomTls(secure.authority()))
-            .withCertificate(secure.certificate(), secure.key());
-    return switch (service) {
-      case KV -> certified;
-      case CACHE -> certified.withLogin("", secure.read(LocalCredentials.Password.CACHE));
-      case EVENTS ->
-          certified.withLogin(
-              LocalCredentials.EVENTS_USER, secure.read(LocalCredentials.Password.EVENTS));
-    };
+    return new ClusterDirectory(directory).credentials(service);
   }
 
   /** Like {@link #endpoints}, but throws an error if the directory contains no cluster. */

@@ -1,11 +1,16 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.Service;
+import dev.trimaran.cli.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -30,6 +35,8 @@ public final class LocalCredentials {
     KV("kv-root"),
     /** The password of the event store user {@code admin}. */
     EVENTS("events-admin"),
+    /** The password of the event store user {@code ops}. */
+    EVENTS_OPS("events-ops"),
     /** The password of the cache's default user. */
     CACHE("cache"),
     /** The dashboard's password. */
@@ -77,6 +84,46 @@ public final class LocalCredentials {
   /** Returns the PEM file of the client certificate's private key. */
   public Path key() {
     return certificates().resolve("root.key");
+  }
+
+  /**
+   * Returns the client certificate without a login.
+   *
+   * @throws CliError if the certificate has expired
+   */
+  Credentials certificateOnly() {
+    requireUnexpired();
+    return Credentials.of(new Transport.CustomTls(authority()))
+        .withCertificate(certificate(), key());
+  }
+
+  /** Returns the client certificate, and the login that a system needs in addition. */
+  Credentials credentials(Service service) {
+    return switch (service) {
+      case KV -> certificateOnly();
+      case CACHE -> certificateOnly().withLogin("", read(Password.CACHE));
+      case EVENTS -> certificateOnly().withLogin(EVENTS_USER, read(Password.EVENTS));
+    };
+  }
+
+  /** A failed handshake would name the cause, but not the remedy that a local cluster has. */
+  private void requireUnexpired() {
+    String problem;
+    try {
+      Instant expiry = PemFile.certificates(certificate()).getFirst().getNotAfter().toInstant();
+      if (expiry.isAfter(Instant.now())) {
+        return;
+      }
+      problem = "the certificate " + certificate() + " expired at " + expiry;
+    } catch (IOException e) {
+      problem = Failures.describe(e);
+    }
+    throw new CliError(
+        ExitCode.DENIED,
+        "BAD_CERTIFICATES",
+        problem,
+        "renew the cluster's certificates, as the user who created it, with: trimaran up "
+            + new ClusterDirectory(directory).dirOption());
   }
 
   /** Returns the file whose first line is the password. */

@@ -123,7 +123,7 @@ public final class LocalMembers {
             .map(added -> MemberChange.newBuilder().setMember(added).setListing(listing).build())
             .orElseGet(() -> client.change(stub -> stub.add(complete)));
     cluster.resetMarks(member);
-    cluster.write(layout, cluster.eventsTransport());
+    cluster.write(layout);
     List<String> flags = serverFlags.isEmpty() ? cluster.serverFlags() : serverFlags;
     return new NewNode(cluster, change, member, new Spawner(cluster, layout, flags).start(member));
   }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Creates a local cluster from a backup. The cluster is left stopped. */
 final class LocalRestore {
@@ -22,11 +23,28 @@ final class LocalRestore {
   private final int portBase;
   private final Output printer;
 
+  /** The certificates and passwords that the restored cluster gets, if it is to be secure. */
+  private @Nullable LocalCredentials credentials;
+
   LocalRestore(ClusterDirectory cluster, Path backup, int portBase, Output printer) {
     this.cluster = cluster;
     this.backup = backup.toAbsolutePath().normalize();
     this.portBase = portBase;
     this.printer = printer;
+  }
+
+  /** Makes the restored cluster secure, with the files of the secure cluster in a directory. */
+  void copyCredentialsFrom(Path directory) {
+    credentials =
+        LocalCredentials.in(directory)
+            .orElseThrow(() ->
+                new CliError(
+                    ExitCode.NOT_FOUND,
+                    "NO_CREDENTIALS",
+                    "there is no secure cluster in " + directory,
+                    "name the directory of the cluster that was backed up, or omit"
+                        + " --credentials-from and start the restored cluster with trimaran up"
+                        + " --secure"));
   }
 
   /** Restores the same event log on each of the nodes. */
@@ -112,7 +130,10 @@ final class LocalRestore {
   }
 
   private void finish(Layout layout, String restored, String upFlags) throws IOException {
-    cluster.write(layout, new Transport.Plaintext());
+    if (credentials != null) {
+      new LocalSecurity(cluster).copyFrom(credentials);
+    }
+    cluster.write(layout, new Transport.Plaintext(), credentials != null);
     cluster.endRestore();
     String start = "trimaran up " + cluster.dirOption() + upFlags;
     printer.result(

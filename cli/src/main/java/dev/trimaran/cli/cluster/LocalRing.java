@@ -97,6 +97,7 @@ public final class LocalRing {
    */
   public Runnable start(String name, List<String> serverFlags) throws IOException {
     Spawner.requireFlags(serverFlags, "put server flags after --");
+    cluster.credentials().ifPresent(_ -> LocalSecurity.requireNoReservedFlag(serverFlags));
     try (FileChannel _ = cluster.lock()) {
       Layout before = cluster.requireLayout();
       int number = Integer.parseInt(name.substring(1));
@@ -105,7 +106,7 @@ public final class LocalRing {
               Stream.concat(before.ring().added().stream(), Stream.of(number)).toList());
       Member member = layout.member(number);
       PortCheck.requireFree(layout, List.of(member));
-      cluster.write(layout, cluster.eventsTransport());
+      cluster.write(layout);
       cluster.setLeaving(member, false);
       Process process = new Spawner(cluster, layout, serverFlags).start(member);
       boolean isNew = !layout.equals(before);

@@ -3,17 +3,20 @@ package dev.trimaran.cli.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cli.cluster.Layout.Member;
+import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Json;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.HttpsURLConnection;
 
 /**
  * Instructs the nodes of a local cluster to drop or delay the messages that they send to each
@@ -67,14 +70,17 @@ record NetworkFaults(ClusterDirectory cluster) {
             "delay", link.delayMs(),
             "seconds", link.seconds());
     try {
-      URI uri = URI.create("http://" + cluster.requireLayout().dashboard(sender) + "/api/links");
+      Credentials credentials = credentials();
+      String scheme = credentials.usesTls() ? "https://" : "http://";
+      URI uri = URI.create(scheme + cluster.requireLayout().dashboard(sender) + "/api/links");
       var call = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+      if (call instanceof HttpsURLConnection encrypted) {
+        encrypted.setSSLSocketFactory(ClientConfigs.sslContext(credentials).getSocketFactory());
+      }
       call.setConnectTimeout(TIMEOUT_MS);
       call.setReadTimeout(TIMEOUT_MS);
       call.setDoOutput(true);
-      String password = ":" + System.getenv().getOrDefault("TRIMARAN_DASHBOARD_PASSWORD", "");
-      call.setRequestProperty(
-          "Authorization", "Basic " + Base64.getEncoder().encodeToString(password.getBytes(UTF_8)));
+      call.setRequestProperty("Authorization", credentials.basicAuthorization());
       call.getOutputStream().write(Json.write(request).getBytes(UTF_8));
       if (call.getResponseCode() != HttpURLConnection.HTTP_OK) {
         throw new CliError(
@@ -88,5 +94,13 @@ record NetworkFaults(ClusterDirectory cluster) {
     } catch (IOException _) {
       return false;
     }
+  }
+
+  private Credentials credentials() {
+    String variable = System.getenv().getOrDefault("TRIMARAN_DASHBOARD_PASSWORD", "");
+    return cluster
+        .credentials()
+        .map(files -> files.certificateOnly().withLogin("", files.read(Password.DASHBOARD)))
+        .orElse(Credentials.NONE.withLogin("", variable));
   }
 }

@@ -10,8 +10,9 @@ import dev.trimaran.cli.etcd.EtcdMessage;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
+import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.EventHttpClient;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * Waits until every node of a local cluster is ready. A node is ready when its key-value store and
@@ -46,20 +48,20 @@ final class Readiness {
   private final ClusterDirectory cluster;
   private final Layout layout;
   private final Map<Member, Process> started;
-  private final Transport events;
+  private final Credentials store;
+  private final Credentials events;
 
   /**
    * Creates a readiness check.
    *
    * @param started the newly started processes; waiting fails if one of them exits
-   * @param events the transport for connecting to the event store
    */
-  Readiness(
-      ClusterDirectory cluster, Layout layout, Map<Member, Process> started, Transport events) {
+  Readiness(ClusterDirectory cluster, Layout layout, Map<Member, Process> started) {
     this.cluster = cluster;
     this.layout = layout;
     this.started = started;
-    this.events = events;
+    this.store = cluster.credentials(Service.KV);
+    this.events = cluster.credentials(Service.EVENTS).withoutLogin();
   }
 
   /**
@@ -68,7 +70,8 @@ final class Readiness {
    */
   Leader await(Duration limit) throws InterruptedException, IOException {
     long deadline = System.nanoTime() + limit.toNanos();
-    List<Probe> probes = layout.raftMembers().stream().map(Probe::of).toList();
+    List<Probe> probes =
+        layout.raftMembers().stream().map(member -> Probe.of(member, store)).toList();
     for (Probe probe : probes) {
       awaitRead(probe, deadline);
     }
@@ -76,16 +79,15 @@ final class Readiness {
       if (member.eventsPort() != 0) {
         await(
             member,
-            new EventHttpClient(member.events(), events, "", ATTEMPT_TIMEOUT),
+            new EventHttpClient(member.events(), events, ATTEMPT_TIMEOUT),
             READY_PATH,
             deadline);
       }
     }
     for (Member member : layout.members()) {
       if (layout.hasRing() && !cluster.isLeaving(member)) {
-        // Health probes need neither the cache's password nor its certificates.
-        var http =
-            new EventHttpClient(member.client(), new Transport.Plaintext(), "", ATTEMPT_TIMEOUT);
+        // The probe is on the store's port, so it needs no credentials of the cache.
+        var http = new EventHttpClient(member.client(), store, ATTEMPT_TIMEOUT);
         await(member, http, member.isAdded() ? "/readyz" : "/readyz/cache", deadline);
       }
     }
@@ -95,20 +97,26 @@ final class Readiness {
   /** A member, with a client that connects only to that member. */
   private record Probe(Member member, EtcdClient client) {
 
-    static Probe of(Member member) {
+    static Probe of(Member member, Credentials credentials) {
       List<String> endpoint = List.of(member.client());
       return new Probe(
           member,
           new EtcdClient(
-              KvClientConfig.of(endpoint).withTimeout(ATTEMPT_TIMEOUT).withoutWaiting()));
+              KvClientConfig.of(endpoint).withTimeout(ATTEMPT_TIMEOUT).withoutWaiting(),
+              credentials));
+    }
+
+    EndpointStatus status() {
+      try {
+        return new EndpointStatus.Answer(client.call(EtcdCall.STATUS, new EtcdMessage()));
+      } catch (KvException e) {
+        return new EndpointStatus.NoAnswer(e);
+      }
     }
 
     boolean isLearner() {
-      try {
-        return client.call(EtcdCall.STATUS, new EtcdMessage()).flag("isLearner");
-      } catch (KvException _) {
-        return false;
-      }
+      return status() instanceof EndpointStatus.Answer(EtcdMessage answer)
+          && answer.flag("isLearner");
     }
   }
 
@@ -118,6 +126,9 @@ final class Readiness {
         probe.client().call(EtcdCall.RANGE, new EtcdMessage().with("key", PROBE_KEY));
         return;
       } catch (KvException e) {
+        if (e.kind() == KvException.Kind.DENIED) {
+          return; // A node checks permissions only once it is up to date.
+        }
         if (probe.isLearner()) {
           return; // A learner serves no linearizable reads.
         }
@@ -158,7 +169,7 @@ final class Readiness {
    * environment variable has enabled TLS.
    */
   private boolean mayUseTls(IOException failure) {
-    return events instanceof Transport.Plaintext && TransportErrors.isHangUp(failure);
+    return !events.usesTls() && TransportErrors.isHangUp(failure);
   }
 
   /** Waits until a member reports itself as the leader. */
@@ -166,15 +177,14 @@ final class Readiness {
       throws InterruptedException, IOException {
     while (true) {
       for (Probe probe : probes) {
-        try {
-          EtcdMessage status = probe.client().call(EtcdCall.STATUS, new EtcdMessage());
-          if (new EndpointStatus.Answer(status).isLeader()) {
-            return new Leader(probe.member().name(), status.number("raftTerm"));
-          }
-        } catch (KvException e) {
-          if (!cluster.isRemoved(probe.member())) {
-            checkAndSleep(probe.member(), e.text(), deadline);
-          }
+        EndpointStatus status = probe.status();
+        OptionalLong term = StoreLeader.term(probe.member(), status, store, ATTEMPT_TIMEOUT);
+        if (term.isPresent()) {
+          return new Leader(probe.member().name(), term.getAsLong());
+        }
+        if (status instanceof EndpointStatus.NoAnswer(KvException e)
+            && !cluster.isRemoved(probe.member())) {
+          checkAndSleep(probe.member(), e.text(), deadline);
         }
       }
       checkAndSleep(layout.members().getFirst(), "no leader", deadline);

@@ -7,7 +7,8 @@ import dev.trimaran.cli.membership.Listings;
 import dev.trimaran.cli.membership.MemberClient;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.Service;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
@@ -29,6 +30,7 @@ import java.util.function.Consumer;
 final class Resize {
 
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+  private static final String ROOT_PASSWORD_VARIABLE = "TRIMARAN_KV_PASSWORD";
 
   private final ClusterDirectory cluster;
   private final Consumer<String> progress;
@@ -68,7 +70,7 @@ final class Resize {
       throws IOException, InterruptedException {
     List<Member> members = cluster.requireMembers().raftMembers();
     List<String> endpoints = members.stream().map(Member::client).toList();
-    try (var client = new MemberClient(endpoints, new Transport.Plaintext(), "", REQUEST_TIMEOUT)) {
+    try (var client = new MemberClient(endpoints, credentials(), REQUEST_TIMEOUT)) {
       if (size < members.size()) {
         for (Member member : members.subList(size, members.size()).reversed()) {
           remove(client, member);
@@ -76,7 +78,28 @@ final class Resize {
         return Map.of();
       }
       return grow(client, size - members.size(), serverFlags);
+    } catch (CliError e) {
+      if (e.exit() != ExitCode.DENIED || cluster.credentials().isPresent()) {
+        throw e;
+      }
+      throw new CliError(
+          e.exit(),
+          e.code(),
+          e.message(),
+          "set "
+              + ROOT_PASSWORD_VARIABLE
+              + " to the password of the key-value store's user root, or stop the cluster and"
+              + " start it with trimaran up --secure");
     }
+  }
+
+  /** A cluster that is not secure may still have users, for example after a restore. */
+  private Credentials credentials() {
+    Credentials own = cluster.credentials(Service.KV);
+    String password = System.getenv().getOrDefault(ROOT_PASSWORD_VARIABLE, "");
+    return own.usesTls() || password.isEmpty()
+        ? own
+        : own.withLogin(LocalCredentials.KV_USER, password);
   }
 
   private Map<Member, Process> grow(MemberClient client, int count, List<String> serverFlags)
@@ -113,7 +136,7 @@ final class Resize {
     new ChangeMonitor(client, progress, timeout).awaitRemoval(listing, listed.getId());
     local.removed(listed);
     if (cluster.process(member).running().isEmpty()) {
-      cluster.write(cluster.requireLayout(), cluster.eventsTransport());
+      cluster.write(cluster.requireLayout());
       cluster.clear(member);
       progress.accept("removed " + member.name() + " and deleted " + cluster.data(member));
     } else {

@@ -79,9 +79,17 @@ public final class RestoreClusterCommand implements Callable<Integer> {
   @Option(
       names = "--restore-without-auth",
       description =
-          "Restore an etcd snapshot that has authentication enabled, although every client will"
-              + " have full access to its keys.")
+          "Discard the key-value store's users and roles and turn its authentication off. Every"
+              + " client then has full access to its keys.")
   boolean withoutAuth;
+
+  @Option(
+      names = "--credentials-from",
+      paramLabel = "D",
+      description =
+          "Directory of the secure local cluster that was backed up. The restored cluster is secure"
+              + " too, and gets copies of that cluster's certificates and passwords.")
+  @Nullable Path credentials;
 
   public RestoreClusterCommand(Console console) {
     this.console = console;
@@ -100,8 +108,11 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     if (withoutAuth) {
       flags.add("--restore-without-auth");
     }
-    new LocalRestore(directory.open(), backup, portBase, output.on(console))
-        .everything(SUGGESTED_NODES, flags, serverFlags);
+    LocalRestore restore = new LocalRestore(directory.open(), backup, portBase, output.on(console));
+    if (credentials != null) {
+      restore.copyCredentialsFrom(credentials);
+    }
+    restore.everything(SUGGESTED_NODES, flags, serverFlags);
     return ExitCode.OK.number();
   }
 }

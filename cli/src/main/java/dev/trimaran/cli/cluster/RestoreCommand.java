@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,6 +55,14 @@ public final class RestoreCommand implements Callable<Integer> {
               + " (default: 2379).")
   int portBase = Layout.DEFAULT_PORT_BASE;
 
+  @Option(
+      names = "--credentials-from",
+      paramLabel = "D",
+      description =
+          "Directory of the secure local cluster that was backed up. The restored cluster is secure"
+              + " too, and gets copies of that cluster's certificates and passwords.")
+  @Nullable Path credentials;
+
   public RestoreCommand(Console console) {
     this.console = console;
   }
@@ -61,6 +70,9 @@ public final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     LocalRestore restore = new LocalRestore(directory.open(), backup, portBase, output.on(console));
+    if (credentials != null) {
+      restore.copyCredentialsFrom(credentials);
+    }
     if (ClusterBackup.existsIn(backup)) {
       restore.everything(nodes, List.of(), List.of());
     } else {

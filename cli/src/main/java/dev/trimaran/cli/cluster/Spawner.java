@@ -64,19 +64,33 @@ final class Spawner {
     command.add("server");
     command.addAll(flags(member));
     command.addAll(dashboardFlags(member));
+    boolean isSecure = cluster.credentials().isPresent();
+    if (isSecure) {
+      command.addAll(new LocalSecurity(cluster).flags(member));
+    } else if (!InetAddress.getByName(member.host()).isLoopbackAddress()) {
+      command.add("--insecure-bind");
+    }
     command.addAll(serverFlags);
-    return startDetached(command, cluster.log(member));
+    ProcessBuilder builder = detached(command, cluster.log(member));
+    if (isSecure) {
+      LocalSecurity.RESERVED_VARIABLES.forEach(builder.environment()::remove);
+    }
+    return builder.start();
   }
 
   /** Starts a command with no input, and appends its output to a log file. */
   static Process startDetached(List<String> command, Path log) throws IOException {
+    return detached(command, log).start();
+  }
+
+  private static ProcessBuilder detached(List<String> command, Path log) {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("TRIMARAN_NO_BUILD", "1");
     builder.environment().remove("TRIMARAN_CACHE_CLUSTER_SECRET"); // Use the directory's secret.
     builder.redirectErrorStream(true);
     builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    return builder.start();
+    return builder;
   }
 
   private List<String> flags(Member member) throws IOException {
@@ -116,9 +130,6 @@ final class Spawner {
       }
     }
     flags.addAll(List.of("--roles", String.join(",", roles)));
-    if (!InetAddress.getByName(member.host()).isLoopbackAddress()) {
-      flags.add("--insecure-bind");
-    }
     return flags;
   }
 
@@ -171,7 +182,7 @@ final class Spawner {
     return layout.raftMembers().stream().map(formatter).collect(Collectors.joining(","));
   }
 
-  private static String absolute(Path path) {
+  static String absolute(Path path) {
     return path.toAbsolutePath().normalize().toString();
   }
 

@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  trimaran up",
+      "  trimaran up --secure",
       "  trimaran up --nodes 5",
       "  trimaran up --nodes 5 --cache-vnodes 256 --dir ./five --port-base 12379",
       "  trimaran up -- --election-timeout-ms 500"
@@ -52,6 +53,7 @@ public final class UpCommand implements Callable<Integer> {
 
   @Mixin private final DirectoryOption directory = new DirectoryOption();
   @Mixin private final RingOptions ring = new RingOptions();
+  @Mixin private final SecureOption secure = new SecureOption();
   @Mixin private final Confirmation confirmation = new Confirmation();
   @Mixin private final OutputOptions output = new OutputOptions();
 
@@ -110,8 +112,8 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--insecure",
       description =
-          "Allow a --host address that other machines can reach. Connections are neither encrypted"
-              + " nor authenticated, so use this only on a trusted network.")
+          "Allow a --host address that other machines can reach, without --secure. Connections are"
+              + " neither encrypted nor authenticated, so use this only on a trusted network.")
   boolean insecure;
 
   @Option(
@@ -160,6 +162,9 @@ public final class UpCommand implements Callable<Integer> {
     Output printer = output.on(console);
     ClusterDirectory cluster = directory.open();
     cluster.requireRestored();
+    if (secure.appliesTo(cluster)) {
+      secure.check(insecure, authority != null, serverFlags);
+    }
     try (FileChannel _ = cluster.lock()) {
       start(cluster, printer);
     }
@@ -172,11 +177,14 @@ public final class UpCommand implements Callable<Integer> {
     Optional<Layout> existing = cluster.layout().map(_ -> cluster.requireMembers());
     Layout stored = layout(existing);
     int size = nodes == null ? stored.raftNodes().size() : nodes;
+    secure.requireConvertible(cluster, isDown(cluster, stored));
+    boolean isConverted =
+        secure.isRequested && existing.isPresent() && cluster.credentials().isEmpty();
     confirmRemovals(stored, size);
     if (size > 1 && stored.hasLoneStandaloneCache() && isRunning(cluster, stored.member(1))) {
       stopToShareCache(cluster, stored, printer);
     }
-    boolean isDown = stored.members().stream().noneMatch(member -> isRunning(cluster, member));
+    boolean isDown = isDown(cluster, stored);
     Layout layout = ring.applyTo(stored, isDown, size);
     List<Member> stopped =
         layout.members().stream().filter(member -> !isRunning(cluster, member)).toList();
@@ -189,19 +197,11 @@ public final class UpCommand implements Callable<Integer> {
           "trimaran: all nodes are already running, so the flags after -- were not applied;"
               + " run trimaran down first");
     }
-    Transport events = events(cluster, isDown);
     List<Member> newMembers =
         layout.members().stream()
             .filter(member -> existing.isEmpty() && !Files.exists(cluster.data(member)))
             .toList();
-    if (chaos && !isDown) {
-      requireChaos(cluster);
-    }
-    cluster.write(layout, events);
-    if (isDown) {
-      cluster.setChaosAllowed(chaos, serverFlags);
-      cluster.setServerFlags(serverFlags);
-    }
+    configure(cluster, layout, isDown, printer);
     Member first = layout.members().getFirst();
     boolean hasDashboard = stopped.contains(first) == PortCheck.isFree(layout.dashboardPort(first));
     Spawner spawner = new Spawner(cluster, layout, serverFlags);
@@ -213,7 +213,7 @@ public final class UpCommand implements Callable<Integer> {
 
     Readiness.Leader leader;
     try {
-      leader = new Readiness(cluster, layout, started, events).await(timeout);
+      leader = new Readiness(cluster, layout, started).await(timeout);
     } catch (CliError e) {
       if (existing.isEmpty() && e.code().equals(Readiness.NODE_EXITED)) {
         rollBack(cluster, started, newMembers);
@@ -222,12 +222,30 @@ public final class UpCommand implements Callable<Integer> {
     }
     if (nodes != null && size != cluster.requireLayout().raftNodes().size()) {
       started.putAll(resize(cluster, size, printer));
-      leader = new Readiness(cluster, cluster.requireLayout(), started, events).await(timeout);
+      leader = new Readiness(cluster, cluster.requireLayout(), started).await(timeout);
     }
+    secure.complete(cluster, isConverted, timeout, printer);
     double seconds = (System.nanoTime() - begin) / 1e9;
     List<String> names = started.keySet().stream().map(Member::name).toList();
     new UpSummary(cluster, cluster.requireMembers(), names, leader, seconds, hasDashboard)
         .report(printer);
+  }
+
+  /** Writes the files of the cluster directory from which the nodes are started. */
+  private void configure(ClusterDirectory cluster, Layout layout, boolean isDown, Output printer)
+      throws IOException {
+    if (chaos && !isDown) {
+      requireChaos(cluster);
+    }
+    boolean isSecure = secure.appliesTo(cluster);
+    if (isSecure) {
+      secure.prepare(cluster, layout, isDown, printer);
+    }
+    cluster.write(layout, events(cluster, isDown), isSecure);
+    if (isDown) {
+      cluster.setChaosAllowed(chaos, serverFlags);
+      cluster.setServerFlags(serverFlags);
+    }
   }
 
   /**
@@ -276,6 +294,10 @@ public final class UpCommand implements Callable<Integer> {
           "nodes of this cluster are already running without --chaos",
           "stop the nodes with trimaran down, then run this command again");
     }
+  }
+
+  private static boolean isDown(ClusterDirectory cluster, Layout layout) {
+    return layout.members().stream().noneMatch(member -> isRunning(cluster, member));
   }
 
   private static boolean isRunning(ClusterDirectory cluster, Member member) {
@@ -360,14 +382,15 @@ public final class UpCommand implements Callable<Integer> {
 
   private void requireLoopback(Layout layout) {
     try {
-      if (!insecure && !InetAddress.getByName(layout.host()).isLoopbackAddress()) {
+      boolean isLoopback = InetAddress.getByName(layout.host()).isLoopbackAddress();
+      if (!isLoopback && !insecure && !secure.isRequested) {
         throw new CliError(
             ExitCode.USAGE,
             "NOT_LOOPBACK",
             "--host "
                 + layout.host()
                 + " would allow other machines to connect without encryption or authentication",
-            "omit --host, or add --insecure if the network is private and trusted");
+            "add --secure, omit --host, or add --insecure if the network is private and trusted");
       }
     } catch (IOException e) {
       throw new CliError(

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -47,12 +48,23 @@ record UpSummary(
     if (hasDashboard) {
       data.put("dashboard", LocalCluster.dashboard(cluster.path()));
     }
+    cluster.credentials().ifPresent(files -> data.put("secure", files(files)));
     data.put("started", started);
     data.put("leader", leader.name());
     data.put("term", leader.term());
     data.put("seconds", Math.round(seconds * 1000) / 1000.0);
     data.put("directory", cluster.path().toString());
     return data;
+  }
+
+  /** Returns the paths of the files that clients need. */
+  private static Map<String, Object> files(LocalCredentials files) {
+    Map<String, Object> paths = new LinkedHashMap<>();
+    paths.put("ca", files.authority().toString());
+    paths.put("cert", files.certificate().toString());
+    paths.put("key", files.key().toString());
+    paths.put("passwords", files.passwords().toString());
+    return paths;
   }
 
   private static String join(List<Member> members, Function<Member, String> address) {
@@ -62,7 +74,9 @@ record UpSummary(
   private void print(PrintStream out) {
     List<Member> members = layout.members();
     String nodes = members.size() == 1 ? "1 node" : members.size() + " nodes";
-    String endpoints = join(layout.raftMembers(), Member::client);
+    Optional<LocalCredentials> secure = cluster.credentials();
+    String scheme = secure.isPresent() ? "https://" : "";
+    String endpoints = join(layout.raftMembers(), member -> scheme + member.client());
     String flag =
         cluster.path().equals(LocalCluster.DEFAULT_DIRECTORY) ? "" : " " + cluster.dirOption();
     out.printf(
@@ -96,20 +110,26 @@ record UpSummary(
       String tls =
           cluster.eventsTransport() instanceof Transport.CustomTls(Path authority)
               ? "true&tlsCaFile=" + authority
-              : "false";
+              : Boolean.toString(secure.isPresent());
       out.printf("  KurrentDB esdb://%s?tls=%s%n", events, tls);
     }
+    secure.ifPresent(files ->
+        out.printf(
+            "  Security  every port requires TLS; certificates are in %s, passwords in %s%n",
+            files.certificates(), files.passwords()));
     String command =
         ClusterDirectory.shellQuote(System.getProperty("trimaran.command", "./trimaran"));
     out.printf("  Try:  %s kv put hello world%s   |   %s status%s%n", command, flag, command, flag);
-    out.printf("        etcdctl --endpoints %s get hello%n", endpoints);
-    if (first.cachePort() != 0) {
-      out.printf(
-          Locale.ROOT,
-          "        redis-cli -h %s -p %d set hello world%n",
-          first.host(),
-          first.cachePort());
-    }
+    secure
+        .map(files -> new ClientExamples(files, layout).lines())
+        .orElseGet(() -> clearTextExamples(endpoints, first))
+        .forEach(line -> out.printf("        %s%n", line));
     out.printf("  Stop: %s down%s%n", command, flag);
+  }
+
+  private static List<String> clearTextExamples(String endpoints, Member first) {
+    String etcdctl = "etcdctl --endpoints " + endpoints + " get hello";
+    String redis = "redis-cli -h " + first.host() + " -p " + first.cachePort() + " set hello world";
+    return first.cachePort() == 0 ? List.of(etcdctl) : List.of(etcdctl, redis);
   }
 }

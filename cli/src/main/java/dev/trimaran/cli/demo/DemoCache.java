@@ -2,6 +2,8 @@ package dev.trimaran.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -9,7 +11,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
@@ -21,17 +22,19 @@ final class DemoCache implements RecordedLoad.Target {
   private static final int BATCH_SIZE = 1_000;
 
   private final List<String> endpoints;
+  private final Credentials credentials;
   private int node;
   private @Nullable Connection client;
 
-  DemoCache(List<String> endpoints) {
+  DemoCache(List<String> endpoints, Credentials credentials) {
+    this.credentials = credentials;
     this.endpoints = endpoints;
   }
 
   private Connection connect() {
     return new Connection(
         HostAndPort.from(endpoints.get(node++ % endpoints.size())),
-        DefaultJedisClientConfig.builder().resp2().timeoutMillis(TIMEOUT_MS).build());
+        ClientConfigs.jedis(credentials).timeoutMillis(TIMEOUT_MS).build());
   }
 
   private synchronized Object send(Protocol.Command command, String... words) {

@@ -11,8 +11,10 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.JsonReader;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.Service;
 import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.io.ByteArrayOutputStream;
@@ -90,6 +92,13 @@ public final class DemoCommand implements Callable<Integer> {
               + " derived from it. Ports that are in use are replaced by free ones.")
   int portBase = 2379;
 
+  @Option(
+      names = "--secure",
+      description =
+          "Require TLS, a client certificate and a login on every port, as trimaran up --secure"
+              + " does. The browser then needs the client certificate to open the dashboard.")
+  boolean isSecure;
+
   /**
    * Creates the command.
    *
@@ -142,6 +151,9 @@ public final class DemoCommand implements Callable<Integer> {
           new ArrayList<>(
               List.of("up", "--chaos", "--cache-vnodes=256", "--timeout=1h", "--output=json"));
       words.addAll(ports.options());
+      if (isSecure) {
+        words.add("--secure");
+      }
       var out = new ByteArrayOutputStream();
       var err = new ByteArrayOutputStream();
       var captured =
@@ -182,7 +194,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   private int run() throws IOException, InterruptedException {
     var events =
-        RemoteConfig.of(String.join(",", LocalCluster.eventsEndpoints(cluster)))
+        ClientConfigs.remote(LocalCluster.eventsEndpoints(cluster), credentials(Service.EVENTS))
             .withAttemptTimeout(TIMEOUT);
     try (Keyboard keyboard = new Keyboard(console.in())) {
       log = RemoteEventLog.connect(events);
@@ -202,6 +214,10 @@ public final class DemoCommand implements Callable<Integer> {
     return (isStopping ? ExitCode.INTERRUPTED : ExitCode.OK).number();
   }
 
+  private Credentials credentials(Service service) {
+    return LocalCluster.credentials(cluster, service);
+  }
+
   private void printSummary(double seconds, String leader, List<Integer> taken) {
     String command = System.getProperty("trimaran.command", "./trimaran");
 
@@ -218,6 +234,9 @@ public final class DemoCommand implements Callable<Integer> {
           "  Ports in use by another program, replaced by free ones: "
               + taken.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     }
+    if (isSecure) {
+      printLine("  Security   every port requires TLS; see certs and passwords in " + cluster);
+    }
     printLine("  Try:  " + command + " fault slow n2 --dir " + cluster);
     printLine("  " + KEY_HELP);
   }
@@ -226,8 +245,11 @@ public final class DemoCommand implements Callable<Integer> {
     var keys = KvClientConfig.of(LocalCluster.endpoints(cluster)).withTimeout(TIMEOUT);
     List<RecordedLoad> loads =
         List.of(
-            new RecordedLoad(new DemoKeys(new EtcdClient(keys)), STORE_PAUSE),
-            new RecordedLoad(new DemoCache(LocalCluster.cacheEndpoints(cluster)), CACHE_PAUSE),
+            new RecordedLoad(
+                new DemoKeys(new EtcdClient(keys, credentials(Service.KV))), STORE_PAUSE),
+            new RecordedLoad(
+                new DemoCache(LocalCluster.cacheEndpoints(cluster), credentials(Service.CACHE)),
+                CACHE_PAUSE),
             new RecordedLoad(new DemoOrders(log), STORE_PAUSE));
     loads.forEach(load -> startInBackground(load::run));
     startInBackground(this::createGroup);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ class MemberLayoutTest {
 
   private ClusterDirectory write(Layout layout) throws IOException {
     ClusterDirectory cluster = new ClusterDirectory(directory);
-    cluster.write(layout, new Transport.Plaintext());
+    cluster.write(layout);
     return cluster;
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +67,7 @@ class RingLayoutTest {
   void aRemovedNodeIsGoneOnceItsProcessHasEndedByItself() throws IOException {
     ClusterDirectory cluster = new ClusterDirectory(temporary);
     Layout layout = THREE.with(new Layout.Ring(256, 7001, List.of(4, 5)));
-    cluster.write(layout, new Transport.Plaintext());
+    cluster.write(layout);
     assertThat(temporary.resolve("cluster.properties")).content().contains("format=2");
     Files.createDirectories(temporary.resolve("n4"));
     LocalRing ring = LocalRing.in(temporary).orElseThrow();
