@@ -3,8 +3,10 @@ package dev.trimaran.server.dashboard;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cache.node.model.CacheConfig;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import dev.trimaran.server.node.CacheServer;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * The dashboard's HTTP handlers for the cache. The handlers connect to this node's cache as an
- * ordinary Redis client. The cache forwards commands within its cluster, so the handlers can also
- * access keys that are stored on other nodes.
+ * ordinary Redis client, on a local connection that needs no certificate. The cache forwards
+ * commands within its cluster, so the handlers can also access keys that are stored on other nodes.
  */
 final class CacheRoutes {
 
@@ -36,15 +38,11 @@ final class CacheRoutes {
           "string", "STRLEN", "list", "LLEN", "hash", "HLEN", "set", "SCARD", "zset", "ZCARD",
           "stream", "XLEN");
 
-  private final InetSocketAddress address;
+  private final CacheServer cache;
   private final CacheConfig config;
 
-  CacheRoutes(InetSocketAddress listen, CacheConfig config) {
-    boolean isWildcard = listen.getAddress().isAnyLocalAddress();
-    this.address =
-        isWildcard
-            ? new InetSocketAddress(InetAddress.getLoopbackAddress(), listen.getPort())
-            : listen;
+  CacheRoutes(CacheServer cache, CacheConfig config) {
+    this.cache = cache;
     this.config = config;
   }
 
@@ -87,22 +85,27 @@ final class CacheRoutes {
 
   /** Runs a command and returns its reply as strings, numbers and lists. */
   Object execute(String command, String... arguments) throws RejectedRequestException {
-    if (config.listeners().tls().isPresent()) {
-      throw new RejectedRequestException(
-          501, "the dashboard cannot read a cache that has TLS enabled");
-    }
     var client =
         DefaultJedisClientConfig.builder()
             .resp2()
             .timeoutMillis(TIMEOUT_MS)
             .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
             .password(config.password().orElse(null));
-    var at = new HostAndPort(address.getAddress().getHostAddress(), address.getPort());
-    try (var connection = new Connection(at, client.build())) {
+    try (var connection = new Connection(this::connect, client.build())) {
       connection.sendCommand(() -> command.getBytes(UTF_8), arguments);
       return decodeReply(connection.getOne());
     } catch (JedisException e) {
       throw new RejectedRequestException(503, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Socket connect() {
+    try {
+      Socket socket = cache.connectLocally(Duration.ofMillis(TIMEOUT_MS));
+      socket.setSoTimeout(TIMEOUT_MS);
+      return socket;
+    } catch (IOException e) {
+      throw new JedisConnectionException(e.getMessage(), e);
     }
   }
 

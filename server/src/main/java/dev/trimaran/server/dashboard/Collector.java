@@ -5,15 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.raft.node.trace.FlightRecorder;
 import dev.trimaran.raft.node.trace.TraceLine;
 import dev.trimaran.server.config.HostPort;
-import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.node.Instruments;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.NoRouteToHostException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
@@ -38,27 +35,27 @@ import tools.jackson.databind.JsonNode;
 final class Collector {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final Duration TIMEOUT = Duration.ofMillis(700);
   private static final long RETAINED_TRACE_BYTES = 16 << 20;
-
-  /**
-   * The timeout for reading a whole response. It is longer than the timeout for the headers,
-   * because a node's first response contains its entire trace.
-   */
-  private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
   /** The number of batches sent to a browser for each batch that includes metrics. */
   private static final int BATCHES_PER_METRICS_UPDATE = 3;
 
-  private final ServerConfig.Dashboard config;
+  /** Reads the local node's {@code /api/node} without a request, which could need a certificate. */
+  @FunctionalInterface
+  interface LocalNode {
+    void write(OutputStream out, String incarnation, long offset) throws IOException;
+  }
+
+  private final DashboardDialer dialer;
+  private final LocalNode local;
   private final FlightRecorder lines = new FlightRecorder(RETAINED_TRACE_BYTES);
   private final DashboardNodes nodes;
   private final Map<String, Source> byName = new LinkedHashMap<>();
   private final AtomicInteger connectedBrowsers = new AtomicInteger();
-  private @Nullable HttpClient client;
 
-  Collector(ServerConfig.Dashboard config, DashboardNodes nodes) {
-    this.config = config;
+  Collector(DashboardDialer dialer, DashboardNodes nodes, LocalNode local) {
+    this.dialer = dialer;
+    this.local = local;
     this.nodes = nodes;
   }
 
@@ -82,8 +79,11 @@ final class Collector {
    * <p>Each batch ends with a <em>checkpoint</em>, which is an event that contains the current time
    * and the time of the last contact with each node. The checkpoint lets the browser determine the
    * age of its data even if it reads the events slowly.
+   *
+   * @param isEncrypted whether the browser has connected with TLS
    */
-  void feed(OutputStream out, Map<String, Object> hello) throws IOException, InterruptedException {
+  void feed(OutputStream out, Map<String, Object> hello, boolean isEncrypted)
+      throws IOException, InterruptedException {
     connectedBrowsers.incrementAndGet();
     try {
       List<Source> sources = List.of();
@@ -92,8 +92,8 @@ final class Collector {
         List<Source> current = sources();
         if (!current.equals(sources)) {
           sources = current;
-          sources.forEach(source -> source.start(client()));
-          writeEvent(out, hello(hello, sources));
+          sources.forEach(Source::start);
+          writeEvent(out, hello(hello, sources, isEncrypted));
         }
         // Create the checkpoint before reading the trace lines. Otherwise it could report a contact
         // with a node whose lines are not in this batch.
@@ -114,9 +114,10 @@ final class Collector {
     }
   }
 
-  private static String hello(Map<String, Object> fields, List<Source> sources) {
+  private static String hello(
+      Map<String, Object> fields, List<Source> sources, boolean isEncrypted) {
     Map<String, String> urls = new LinkedHashMap<>();
-    sources.forEach(source -> urls.put(source.name, source.address.url()));
+    sources.forEach(source -> urls.put(source.name, WebServer.url(source.address, isEncrypted)));
     Map<String, Object> event = new HashMap<>(fields);
     event.putAll(Map.of("nodes", urls, "now", millis()));
     return Request.JSON.writeValueAsString(event);
@@ -146,17 +147,6 @@ final class Collector {
    *     has succeeded
    */
   record Contact(String health, @Nullable Long asked, @Nullable Long answered) {}
-
-  private synchronized HttpClient client() {
-    if (client == null) {
-      client =
-          HttpClient.newBuilder()
-              .version(HttpClient.Version.HTTP_1_1)
-              .proxy(HttpClient.Builder.NO_PROXY)
-              .build();
-    }
-    return client;
-  }
 
   private static long writeEvents(OutputStream out, FlightRecorder from, long offset) {
     FlightRecorder.Part part = from.from(offset);
@@ -201,18 +191,18 @@ final class Collector {
      * Starts a polling thread. If a thread is already polling, the new thread waits for that thread
      * to exit, and then continues polling if a browser is still connected.
      */
-    void start(HttpClient http) {
+    void start() {
       if (!polling.hasQueuedThreads()) {
-        Thread.startVirtualThread(() -> pollLoop(http));
+        Thread.startVirtualThread(this::pollLoop);
       }
     }
 
-    private void pollLoop(HttpClient http) {
+    private void pollLoop() {
       polling.lock();
       try {
         lastResponseMicros = Instruments.micros();
         while (connectedBrowsers.get() > 0 && !isRetired) {
-          poll(http);
+          poll();
           Thread.sleep(POLL_INTERVAL);
         }
         if (isRetired) {
@@ -225,18 +215,17 @@ final class Collector {
       }
     }
 
-    private void poll(HttpClient http) throws InterruptedException {
-      URI uri = URI.create(address.url() + "/api/node?run=" + incarnation + "&after=" + offset);
-      HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(TIMEOUT);
-      config
-          .password()
-          .ifPresent(
-              password -> request.header("Authorization", WebServer.authorizationHeader(password)));
+    private void poll() throws InterruptedException {
       long asked = millis();
-      var pending = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
+      if (nodes.isSelf(name)) {
+        processResponse(readLocalNode().lines().toList());
+        contact = new Contact("alive", asked, asked);
+        return;
+      }
       String failure;
       try {
-        HttpResponse<String> response = pending.get(BODY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        HttpResponse<String> response =
+            dialer.get(address, "/api/node?run=" + incarnation + "&after=" + offset);
         if (response.statusCode() == 200) {
           processResponse(response.body().lines().toList());
           contact = new Contact("alive", asked, asked);
@@ -244,13 +233,22 @@ final class Collector {
         }
         failure = response.statusCode() == 503 ? "starting" : "refuses";
       } catch (TimeoutException _) {
-        pending.cancel(true);
         failure = "silent";
       } catch (ExecutionException e) {
         failure = healthAfter(e);
       }
       recordHealth(failure, "");
       contact = new Contact(failure, asked, contact.answered());
+    }
+
+    private String readLocalNode() {
+      var out = new ByteArrayOutputStream();
+      try {
+        local.write(out, incarnation, offset);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      return out.toString(UTF_8);
     }
 
     /**
@@ -269,7 +267,7 @@ final class Collector {
           return "unreachable";
         }
       }
-      return "dead";
+      return DashboardDialer.isTlsFailure(failure) ? "refuses" : "dead";
     }
 
     /** Processes a response, which consists of trace lines followed by one line of metrics. */

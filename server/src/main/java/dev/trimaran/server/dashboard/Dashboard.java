@@ -3,17 +3,22 @@ package dev.trimaran.server.dashboard;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.trace.FlightRecorder;
+import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.config.TlsConfig;
+import dev.trimaran.server.http.PortTls;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
 import dev.trimaran.server.node.Instruments;
 import dev.trimaran.server.node.KvServer;
 import dev.trimaran.server.node.StartupProbes;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -62,14 +67,20 @@ public final class Dashboard implements AutoCloseable {
     ServerConfig.Dashboard given = config.inspection().dashboard().orElse(null);
     if (given != null) {
       var nodes = new DashboardNodes(given, config.member().name(), membership);
-      Map<String, Route> routes = routes(given, nodes, systems);
+      ServerTls certificates = ServerTls.of(config);
+      var tls = new PortTls(certificates.dashboard());
+      var dialer = new DashboardDialer(given.password(), tls, certificates.dashboardDialer());
+      Map<String, Route> routes = routes(given, nodes, systems, dialer);
       StartupProbes.release(given.listen());
-      server = new WebServer(given, nodes, routes);
+      server = new WebServer(given, tls, nodes, routes);
     }
   }
 
   private Map<String, Route> routes(
-      ServerConfig.Dashboard dashboardConfig, DashboardNodes nodes, Systems systems) {
+      ServerConfig.Dashboard dashboardConfig,
+      DashboardNodes nodes,
+      Systems systems,
+      DashboardDialer dialer) {
     Map<String, Route> routes = new HashMap<>();
     boolean hasPassword = dashboardConfig.password().isPresent();
     addKeys(routes, systems.store(), hasPassword);
@@ -78,13 +89,20 @@ public final class Dashboard implements AutoCloseable {
             systems,
             addCache(routes, systems.cache(), hasPassword),
             addEvents(routes, systems.events(), hasPassword));
-    var collector = new Collector(dashboardConfig, nodes);
+    var collector =
+        new Collector(dialer, nodes, (out, run, after) -> writeNode(out, run, after, report));
     routes.put("GET /api/members", _ -> nodes.members());
-    routes.put("GET /api/node", request -> node(request, report));
+    routes.put(
+        "GET /api/node",
+        request -> {
+          long after = request.number("after", 0);
+          writeNode(request.stream("application/x-ndjson"), request.text("run"), after, report);
+          return null;
+        });
     routes.put(
         "GET /api/feed",
         request -> {
-          collector.feed(request.stream("text/event-stream"), hello());
+          collector.feed(request.stream("text/event-stream"), hello(), request.isEncrypted());
           return null;
         });
     routes.put(
@@ -103,12 +121,11 @@ public final class Dashboard implements AutoCloseable {
     return routes;
   }
 
-  private static void addKeys(
-      Map<String, Route> routes, @Nullable KvServer store, boolean hasPassword) {
+  private void addKeys(Map<String, Route> routes, @Nullable KvServer store, boolean hasPassword) {
     if (store != null) {
       var keys = new KeyRoutes(store.gateway(), hasPassword);
-      routes.put("GET /api/keys", keys::list);
-      routes.put("POST /api/keys", keys::put);
+      boolean isOpen = hasPassword || !bypassesCertificates(config.security().clients());
+      add(routes, isOpen, Map.of("GET /api/keys", keys::list, "POST /api/keys", keys::put));
     }
   }
 
@@ -117,9 +134,12 @@ public final class Dashboard implements AutoCloseable {
     if (cache == null) {
       return null;
     }
-    var keys = new CacheRoutes(cache.addresses().getFirst(), config.cache().config());
+    var keys = new CacheRoutes(cache, config.cache().config());
     boolean isInRing = config.cache().ring().isPresent();
-    boolean isOpen = hasPassword || config.cache().config().password().isEmpty();
+    boolean isOpen =
+        hasPassword
+            || (config.cache().config().password().isEmpty()
+                && !bypassesCertificates(config.security().cache()));
     add(routes, isOpen, Map.of("GET /api/ring", keys::ring, "POST /api/cache", keys::set));
     add(routes, isOpen, Map.of("GET /api/cache", request -> keys.lookUp(request, isInRing)));
     return isOpen ? keys : null;
@@ -131,7 +151,10 @@ public final class Dashboard implements AutoCloseable {
       return null;
     }
     var streams = new StreamRoutes(events.parts());
-    boolean isOpen = hasPassword || !config.events().authentication();
+    boolean isOpen =
+        hasPassword
+            || (!config.events().authentication()
+                && !bypassesCertificates(config.security().events()));
     add(
         routes,
         isOpen,
@@ -145,9 +168,19 @@ public final class Dashboard implements AutoCloseable {
   }
 
   /**
-   * Adds the routes of one system (the cache or the event store). {@code isOpen} is false if that
-   * system requires authentication but the dashboard has no password. The routes then reject all
-   * requests, so that the dashboard cannot be used to bypass the authentication.
+   * Returns whether a system requires a client certificate that the dashboard's port does not
+   * require, because that port accepts clear text or trusts other CAs.
+   */
+  private boolean bypassesCertificates(Optional<TlsConfig> system) {
+    HostPort listen = config.inspection().dashboard().orElseThrow().listen();
+    return system.filter(TlsConfig::authenticates).isPresent()
+        && !system.equals(config.security().clients().filter(own -> own.isEnforcedOn(listen)));
+  }
+
+  /**
+   * Adds the routes of one system. {@code isOpen} is false if that system requires authentication
+   * but the dashboard has no password. The routes then reject all requests, so that the dashboard
+   * cannot be used to bypass the authentication.
    */
   private static void add(Map<String, Route> routes, boolean isOpen, Map<String, Route> more) {
     Route closed =
@@ -174,11 +207,15 @@ public final class Dashboard implements AutoCloseable {
         config.runsRaftGroup());
   }
 
-  /** Sends the trace lines that the caller has not seen yet, followed by one line of metrics. */
-  private @Nullable Object node(Request request, NodeReport report)
-      throws IOException, RejectedRequestException {
-    long after = request.text("run").equals(incarnation) ? request.number("after", 0) : 0;
-    OutputStream out = request.stream("application/x-ndjson");
+  /**
+   * Writes the trace lines that the caller has not seen yet, followed by one line of metrics.
+   *
+   * @param offset the position in the trace of the incarnation {@code run} up to which the caller
+   *     has read
+   */
+  private void writeNode(OutputStream out, String run, long offset, NodeReport report)
+      throws IOException {
+    long after = run.equals(incarnation) ? offset : 0;
     long next = recorder == null ? 0 : recorder.writeTo(out, after);
     StringJoiner links = new StringJoiner(",");
     faults.activeFaults().forEach((peer, faultName) -> links.add(peer + "=" + faultName));
@@ -186,7 +223,6 @@ public final class Dashboard implements AutoCloseable {
     metrics.putAll(Map.of("kind", "figures", "node", config.member().name(), "run", incarnation));
     metrics.putAll(Map.of("next", next, "links", links.toString(), "t", Instruments.micros()));
     out.write(Request.JSON.writeValueAsBytes(metrics));
-    return null;
   }
 
   @Override

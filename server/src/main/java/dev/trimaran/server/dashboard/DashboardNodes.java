@@ -47,6 +47,10 @@ final class DashboardNodes {
     }
   }
 
+  boolean isSelf(String name) {
+    return name.equals(self);
+  }
+
   /** Returns the address of each node's dashboard. */
   synchronized SequencedMap<String, HostPort> addresses() {
     refresh();

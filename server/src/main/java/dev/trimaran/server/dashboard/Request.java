@@ -2,7 +2,7 @@ package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
+import dev.trimaran.server.http.BlockingExchange;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLDecoder;
@@ -28,20 +28,21 @@ final class Request {
   /** The maximum number of bytes of a value that the dashboard displays. */
   static final int MAX_DISPLAYED_BYTES = 8 << 10;
 
-  private static final int MAX_BODY_BYTES = 1 << 20;
+  static final int MAX_BODY_BYTES = 1 << 20;
+
   private static final long TIMEOUT_SECONDS = 10;
 
-  private final HttpExchange exchange;
+  private final BlockingExchange exchange;
   private final Map<String, String> fields = new HashMap<>();
 
   /** Reads the request's fields from its query string or its JSON body. */
-  Request(HttpExchange exchange) throws IOException, RejectedRequestException {
+  Request(BlockingExchange exchange) throws RejectedRequestException {
     this.exchange = exchange;
     try {
-      if (exchange.getRequestMethod().equals("POST")) {
+      if (exchange.method().equals("POST")) {
         readBody();
-      } else if (exchange.getRequestURI().getRawQuery() != null) {
-        for (String pair : exchange.getRequestURI().getRawQuery().split("&", -1)) {
+      } else if (!exchange.query().isEmpty()) {
+        for (String pair : exchange.query().split("&", -1)) {
           String[] parts = pair.split("=", 2);
           fields.put(parts[0], parts.length == 2 ? URLDecoder.decode(parts[1], UTF_8) : "");
         }
@@ -51,8 +52,8 @@ final class Request {
     }
   }
 
-  private void readBody() throws IOException, RejectedRequestException {
-    byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+  private void readBody() throws RejectedRequestException {
+    byte[] body = exchange.body();
     if (body.length > MAX_BODY_BYTES) {
       throw new RejectedRequestException(
           413, "the dashboard accepts at most 1 MiB; use the trimaran CLI for larger values");
@@ -82,16 +83,12 @@ final class Request {
 
   /** Starts a response of unknown length. */
   OutputStream stream(String contentType) throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", contentType);
-    exchange.sendResponseHeaders(200, 0);
-    return exchange.getResponseBody();
+    return exchange.stream(contentType);
   }
 
-  static void respond(HttpExchange exchange, int status, String contentType, byte[] body)
-      throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", contentType);
-    exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
-    exchange.getResponseBody().write(body);
+  /** Returns whether the request arrived over TLS. */
+  boolean isEncrypted() {
+    return exchange.isEncrypted();
   }
 
   /**

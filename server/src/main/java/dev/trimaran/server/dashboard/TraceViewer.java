@@ -4,6 +4,7 @@ import dev.trimaran.base.file.TextInput;
 import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.http.PortTls;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -132,6 +133,9 @@ public final class TraceViewer {
     var listen = new HostPort("127.0.0.1", port);
     var config = new ServerConfig.Dashboard(listen, new LinkedHashMap<>(), Optional.empty());
     return new WebServer(
-        config, new DashboardNodes(config, "viewer", null), Map.of("GET /api/feed", feed));
+        config,
+        PortTls.NONE,
+        new DashboardNodes(config, "viewer", null),
+        Map.of("GET /api/feed", feed));
   }
 }

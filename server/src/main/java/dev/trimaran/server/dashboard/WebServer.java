@@ -2,18 +2,19 @@ package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.http.BlockingExchange;
+import dev.trimaran.server.http.BlockingHttpPort;
+import dev.trimaran.server.http.HttpLimits;
+import dev.trimaran.server.http.PortTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,8 +26,9 @@ import org.slf4j.LoggerFactory;
  * one is set.
  *
  * <p>Any website that a user visits can make the browser send requests to this server. Cross-origin
- * requests are therefore accepted only from the cluster's own dashboards. If no password is set,
- * the {@code Host} header must also be a loopback address, which prevents DNS rebinding attacks.
+ * requests are therefore accepted only from the cluster's own dashboards. If no password is set, a
+ * request without a client certificate must also have a loopback address as its {@code Host}
+ * header, which prevents DNS rebinding attacks.
  */
 final class WebServer implements AutoCloseable {
 
@@ -38,7 +40,21 @@ final class WebServer implements AutoCloseable {
       Map.of(
           "html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
 
-  private final HttpServer server;
+  /**
+   * The maximum number of connections, so that idle clients cannot exhaust the file descriptors.
+   */
+  private static final int MAX_CONNECTIONS = 256;
+
+  private static final HttpLimits LIMITS =
+      new HttpLimits(
+          Duration.ofSeconds(10),
+          Duration.ofSeconds(30),
+          256 << 10,
+          64 << 10,
+          Request.MAX_BODY_BYTES);
+
+  private final BlockingHttpPort server;
+  private final PortTls tls;
   private final DashboardNodes nodes;
   private final Optional<ServerConfig.Secret> password;
   private final Map<String, Route> routes;
@@ -48,62 +64,53 @@ final class WebServer implements AutoCloseable {
    *
    * @param routes the handlers, keyed by method and path, such as {@code GET /api/feed}
    */
-  WebServer(ServerConfig.Dashboard config, DashboardNodes nodes, Map<String, Route> routes)
+  WebServer(
+      ServerConfig.Dashboard config, PortTls tls, DashboardNodes nodes, Map<String, Route> routes)
       throws IOException {
     this.password = config.password();
     this.routes = Map.copyOf(routes);
     this.nodes = nodes;
-    // Limit the connections, so that idle clients cannot exhaust the file descriptors. The JDK's
-    // server reads its limits from system properties.
-    System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "256");
-    System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "30");
-    System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+    this.tls = tls;
     try {
-      server = HttpServer.create(config.listen().resolve(), 0);
+      server =
+          new BlockingHttpPort(
+              config.listen().resolve(), tls, LIMITS, MAX_CONNECTIONS, this::serve);
     } catch (IOException e) {
       throw new IOException(
           "cannot listen for the dashboard on %s: %s; choose another address with --dashboard-listen"
               .formatted(config.listen(), e.getMessage()),
           e);
     }
-    server.createContext("/", this::serve);
-    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.start();
   }
 
   int port() {
-    return server.getAddress().getPort();
+    return server.address().getPort();
   }
 
-  private void serve(HttpExchange exchange) {
-    try (exchange) {
-      Headers headers = exchange.getResponseHeaders();
-      headers.set("Content-Security-Policy", contentSecurityPolicy());
-      headers.set("X-Content-Type-Options", "nosniff");
-      headers.set("Cache-Control", "no-store");
-      try {
-        respond(exchange);
-      } catch (RejectedRequestException e) {
-        sendJson(exchange, e.status(), Map.of("error", String.valueOf(e.getMessage())));
-      } catch (RuntimeException e) {
-        LOG.error("a dashboard request failed", e);
-        sendJson(exchange, 500, Map.of("error", "internal error; see the log of this node"));
-      }
-    } catch (IOException | InterruptedException e) {
-      LOG.debug("a dashboard request was aborted: {}", e.toString());
+  private void serve(BlockingExchange exchange) throws IOException, InterruptedException {
+    exchange.setHeader("Content-Security-Policy", contentSecurityPolicy(exchange.isEncrypted()));
+    exchange.setHeader("X-Content-Type-Options", "nosniff");
+    exchange.setHeader("Cache-Control", "no-store");
+    try {
+      respond(exchange);
+    } catch (RejectedRequestException e) {
+      sendJson(exchange, e.status(), Map.of("error", String.valueOf(e.getMessage())));
+    } catch (RuntimeException e) {
+      LOG.error("a dashboard request failed", e);
+      sendJson(exchange, 500, Map.of("error", "internal error; see the log of this node"));
     }
   }
 
-  private void respond(HttpExchange exchange)
+  private void respond(BlockingExchange exchange)
       throws IOException, InterruptedException, RejectedRequestException {
     checkSite(exchange);
-    String method = exchange.getRequestMethod();
-    String path = exchange.getRequestURI().getRawPath();
+    String method = exchange.method();
+    String path = exchange.path();
     Route route = routes.get(method + " " + path);
     if (method.equals("OPTIONS")) {
-      exchange.sendResponseHeaders(204, -1);
+      exchange.respond(204, "text/plain", new byte[0]);
     } else if (route == null) {
-      serveFile(exchange, "/".equals(path) ? "/index.html" : String.valueOf(path));
+      serveFile(exchange, "/".equals(path) ? "/index.html" : path);
     } else {
       checkPassword(exchange);
       Object result = route.handle(new Request(exchange));
@@ -113,37 +120,61 @@ final class WebServer implements AutoCloseable {
     }
   }
 
-  private void checkSite(HttpExchange exchange) throws RejectedRequestException {
-    String host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
-    if (password.isEmpty() && !LOOPBACK.matcher(host).matches()) {
+  private void checkSite(BlockingExchange exchange) throws RejectedRequestException {
+    String host = String.valueOf(exchange.header("Host"));
+    if (password.isEmpty()
+        && !exchange.hasClientCertificate()
+        && !LOOPBACK.matcher(host).matches()) {
       throw new RejectedRequestException(
           403, "a dashboard without a password accepts only requests addressed to localhost");
     }
-    String origin = exchange.getRequestHeaders().getFirst("Origin");
-    if (origin == null || origin.equals("http://" + host) || origin.equals("https://" + host)) {
+    String origin = exchange.header("Origin");
+    if (origin == null || isOriginOf(origin, host)) {
       return;
     }
     if (nodes.addresses().values().stream().noneMatch(node -> isOriginOf(origin, node))) {
       throw new RejectedRequestException(
           403, "cross-origin requests from other sites are not allowed");
     }
-    exchange.getResponseHeaders().set("Access-Control-Allow-Origin", origin);
-    exchange.getResponseHeaders().set("Access-Control-Allow-Headers", "Authorization");
+    exchange.setHeader("Access-Control-Allow-Origin", origin);
+    exchange.setHeader("Access-Control-Allow-Headers", "Authorization");
   }
 
-  private static boolean isOriginOf(String origin, HostPort node) {
-    return origin.equals(node.url())
-        || (node.isLoopback() && origin.equals("http://localhost:" + node.port()));
+  private boolean isOriginOf(String origin, HostPort node) {
+    return isOriginOf(origin, node.toString())
+        || (node.isLoopback() && isOriginOf(origin, "localhost:" + node.port()));
   }
 
-  private String contentSecurityPolicy() {
+  /**
+   * A port that requires TLS does not trust a page that was loaded without TLS. An attacker on the
+   * network could have replaced that page, and the browser would add the user's client certificate
+   * to the page's requests.
+   */
+  private boolean isOriginOf(String origin, String authority) {
+    return origin.equals("https://" + authority)
+        || (tls.acceptsClearText() && origin.equals("http://" + authority));
+  }
+
+  /**
+   * Returns the URL under which a browser reaches a node. An address without a scheme gets that of
+   * the page, because a browser does not let a page that was loaded with TLS connect without TLS.
+   */
+  static String url(HostPort node, boolean isEncrypted) {
+    return node.scheme() != HostPort.Scheme.NONE
+        ? node.url()
+        : (isEncrypted ? "https://" : "http://") + node;
+  }
+
+  private String contentSecurityPolicy(boolean isEncrypted) {
     return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none';"
         + " form-action 'none'; frame-ancestors 'none'; connect-src 'self' "
-        + nodes.addresses().values().stream().map(HostPort::url).collect(Collectors.joining(" "));
+        + nodes.addresses().values().stream()
+            .map(node -> url(node, isEncrypted))
+            .collect(Collectors.joining(" "));
   }
 
-  private void checkPassword(HttpExchange exchange) throws RejectedRequestException {
-    String given = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
+  private void checkPassword(BlockingExchange exchange) throws RejectedRequestException {
+    String given = String.valueOf(exchange.header("Authorization"));
     if (password.isPresent()
         && !MessageDigest.isEqual(
             given.getBytes(UTF_8), authorizationHeader(password.get()).getBytes(UTF_8))) {
@@ -158,25 +189,26 @@ final class WebServer implements AutoCloseable {
     return "Basic " + Base64.getEncoder().encodeToString((":" + password.value()).getBytes(UTF_8));
   }
 
-  private static void serveFile(HttpExchange exchange, String path)
+  private static void serveFile(BlockingExchange exchange, String path)
       throws IOException, RejectedRequestException {
     Matcher name = STATIC_FILE_PATH.matcher(path);
     try (InputStream in =
         name.matches() ? WebServer.class.getResourceAsStream("page" + path) : null) {
-      if (in == null || !exchange.getRequestMethod().equals("GET")) {
+      if (in == null || !exchange.method().equals("GET")) {
         throw new RejectedRequestException(404, "not found on this node");
       }
       String type = CONTENT_TYPES.get(name.group(1)) + "; charset=utf-8";
-      Request.respond(exchange, 200, type, in.readAllBytes());
+      exchange.respond(200, type, in.readAllBytes());
     }
   }
 
-  private static void sendJson(HttpExchange exchange, int status, Object body) throws IOException {
-    Request.respond(exchange, status, "application/json", Request.JSON.writeValueAsBytes(body));
+  private static void sendJson(BlockingExchange exchange, int status, Object body)
+      throws IOException {
+    exchange.respond(status, "application/json", Request.JSON.writeValueAsBytes(body));
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

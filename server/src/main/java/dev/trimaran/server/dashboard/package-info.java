@@ -12,9 +12,9 @@
  *   NodeReport (metrics) ------------+
  * </pre>
  *
- * <p>The dashboard has its own TCP port, served by the JDK's HTTP server with one virtual thread
- * per request. The dashboard's code may therefore block without delaying client requests to the
- * node. See {@code docs/dashboard.md}.
+ * <p>The dashboard has its own TCP port, which handles each request on a virtual thread. The
+ * dashboard's code may therefore block without delaying client requests to the node. See {@code
+ * docs/dashboard.md}.
  */
 @NullMarked
 package dev.trimaran.server.dashboard;

@@ -1,46 +1,75 @@
 package dev.trimaran.server.http;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.HttpConversionUtil;
+import io.netty.util.AsciiString;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
 
 /**
- * Serves plain HTTP requests that arrive on a gRPC server's HTTP/2 connection. A gRPC call is
- * always a POST (gRPC over HTTP/2, "Requests"), so a request with any other method is a plain HTTP
- * request.
+ * Serves plain HTTP requests that arrive on a gRPC server's HTTP/2 connection. A gRPC call is a
+ * POST with the content type {@code application/grpc} (gRPC over HTTP/2, "Requests"). Requests with
+ * any other method are plain HTTP, and so are other POST requests to the paths of an {@link
+ * HttpPostHandler}.
  */
 final class Http2Requests extends Http2FrameListenerDecorator {
 
+  private static final AsciiString GRPC = AsciiString.cached("application/grpc");
+
   private final Http2ConnectionHandler connection;
   private final HttpRoutes routes;
+  private final HttpLimits limits;
+
+  /** The open plain POST requests, by stream ID. */
+  private final IntObjectMap<Http2Post> posts = new IntObjectHashMap<>();
 
   private Http2Requests(
-      Http2FrameListener calls, Http2ConnectionHandler connection, HttpRoutes routes) {
+      Http2FrameListener calls,
+      Http2ConnectionHandler connection,
+      HttpRoutes routes,
+      HttpLimits limits) {
     super(calls);
     this.connection = connection;
     this.routes = routes;
+    this.limits = limits;
+    connection
+        .connection()
+        .addListener(
+            new Http2ConnectionAdapter() {
+              @Override
+              public void onStreamClosed(Http2Stream stream) {
+                Http2Post post = posts.isEmpty() ? null : posts.remove(stream.id());
+                if (post != null) {
+                  post.closed();
+                }
+              }
+            });
   }
 
   /** Installs this listener in front of the gRPC server's frame listener. */
-  static void listen(GrpcHttp2ConnectionHandler connection, HttpRoutes routes) {
+  static void listen(GrpcHttp2ConnectionHandler connection, HttpRoutes routes, HttpLimits limits) {
     Http2FrameListener calls = connection.decoder().frameListener();
-    connection.decoder().frameListener(new Http2Requests(calls, connection, routes));
+    connection.decoder().frameListener(new Http2Requests(calls, connection, routes, limits));
   }
 
   @Override
   public void onHeadersRead(
       ChannelHandlerContext ctx, int stream, Http2Headers headers, int padding, boolean end)
       throws Http2Exception {
-    if (!tryServe(ctx, stream, headers)) {
+    if (!tryServe(ctx, stream, headers, end)) {
       super.onHeadersRead(ctx, stream, headers, padding, end);
     }
   }
@@ -56,16 +85,39 @@ final class Http2Requests extends Http2FrameListenerDecorator {
       int padding,
       boolean end)
       throws Http2Exception {
-    if (!tryServe(ctx, stream, headers)) {
+    if (!tryServe(ctx, stream, headers, end)) {
       super.onHeadersRead(ctx, stream, headers, dependency, weight, exclusive, padding, end);
     }
   }
 
-  private boolean tryServe(ChannelHandlerContext ctx, int stream, Http2Headers headers) {
+  @Override
+  public int onDataRead(
+      ChannelHandlerContext ctx, int stream, ByteBuf data, int padding, boolean end)
+      throws Http2Exception {
+    Http2Post post = posts.isEmpty() ? null : posts.get(stream);
+    if (post == null) {
+      return super.onDataRead(ctx, stream, data, padding, end);
+    }
+    post.append(data, limits.bodyBytes());
+    if (end) {
+      post.handle(routes.posts());
+    }
+    return data.readableBytes() + padding;
+  }
+
+  private boolean tryServe(
+      ChannelHandlerContext ctx, int stream, Http2Headers headers, boolean end) {
     CharSequence method = headers.method();
     CharSequence path = headers.path();
-    if (method == null || path == null || HttpMethod.POST.asciiName().contentEquals(method)) {
-      return false;
+    if (method == null || path == null) {
+      Http2Post post = posts.get(stream);
+      if (post != null) {
+        post.handle(routes.posts()); // These are the request's trailers.
+      }
+      return post != null;
+    }
+    if (HttpMethod.POST.asciiName().contentEquals(method)) {
+      return !isGrpc(headers) && tryPost(ctx, stream, headers, end);
     }
     CharSequence authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
     boolean head = HttpMethod.HEAD.asciiName().contentEquals(method);
@@ -76,11 +128,35 @@ final class Http2Requests extends Http2FrameListenerDecorator {
                 path.toString(),
                 authorization == null ? "" : authorization.toString())
             .thenAcceptAsync(
-                reply -> write(ctx, stream, HttpHandler.response(reply, head)), ctx.executor());
+                reply -> write(ctx, connection, stream, HttpHandler.response(reply, head)),
+                ctx.executor());
     return true;
   }
 
-  private void write(ChannelHandlerContext ctx, int id, FullHttpResponse response) {
+  private static boolean isGrpc(Http2Headers headers) {
+    CharSequence type = headers.get(HttpHeaderNames.CONTENT_TYPE);
+    return type != null && AsciiString.regionMatchesAscii(type, false, 0, GRPC, 0, GRPC.length());
+  }
+
+  private boolean tryPost(
+      ChannelHandlerContext ctx, int stream, Http2Headers headers, boolean end) {
+    String path = RequestTarget.parse(headers.path().toString()).path();
+    if (!routes.posts().serves(path)) {
+      return false;
+    }
+    var post = new Http2Post(ctx, connection, stream, path, headers);
+    // A second set of request headers on one stream must not start a second request.
+    if (posts.putIfAbsent(stream, post) == null && end) {
+      post.handle(routes.posts());
+    }
+    return true;
+  }
+
+  static void write(
+      ChannelHandlerContext ctx,
+      Http2ConnectionHandler connection,
+      int id,
+      FullHttpResponse response) {
     if (connection.connection().stream(id) == null) {
       response.release();
       return; // The client has canceled the request.

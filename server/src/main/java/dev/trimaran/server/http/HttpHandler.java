@@ -3,6 +3,7 @@ package dev.trimaran.server.http;
 import static io.netty.handler.codec.http.HttpHeaderNames.CONNECTION;
 
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -35,6 +36,8 @@ import org.slf4j.LoggerFactory;
  * response, so that pipelined responses are never reordered.
  */
 final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
+
+  static final HttpReply TOO_LONG = HttpReply.text(413, "the request is too long\n");
 
   private static final Logger LOG = LoggerFactory.getLogger(HttpHandler.class);
 
@@ -80,11 +83,6 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
             });
   }
 
-  /**
-   * Handles a POST request. Requests that a browser sends on behalf of a web page have an {@code
-   * Origin} header and are rejected. Otherwise any page that a user visits could write to a store
-   * on that user's machine.
-   */
   private void post(ChannelHandlerContext ctx, FullHttpRequest request, String path) {
     byte[] body = ByteBufUtil.getBytes(request.content());
     Map<String, String> headers = new HashMap<>();
@@ -96,23 +94,36 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         last.thenCompose(
                 _ -> {
                   answer = next;
-                  try {
-                    if (!ctx.channel().isActive()) {
-                      return CompletableFuture.completedFuture(null); // The client is gone.
-                    } else if (headers.containsKey("origin")) {
-                      next.sendWhole(
-                          HttpReply.text(403, "requests from web pages are not allowed\n"));
-                    } else {
-                      routes
-                          .posts()
-                          .post(path, headers, ConnectionAttributes.of(ctx.channel()), body, next);
-                    }
-                  } catch (RuntimeException e) {
-                    next.sendWhole(internalErrorReply(e));
+                  if (!ctx.channel().isActive()) {
+                    return CompletableFuture.completedFuture(null); // The client is gone.
                   }
+                  post(routes.posts(), path, headers, ctx.channel(), body, next);
                   return next.done();
                 })
             .thenRun(() -> backpressure.requestFinished(ctx));
+  }
+
+  /**
+   * Handles a POST request of either HTTP version. Requests that a browser sends on behalf of a web
+   * page have an {@code Origin} header and are rejected. Otherwise any page that a user visits
+   * could write to a store on that user's machine.
+   */
+  static void post(
+      HttpPostHandler handler,
+      String path,
+      Map<String, String> headers,
+      Channel channel,
+      byte[] body,
+      HttpPostHandler.ResponseStream response) {
+    try {
+      if (headers.containsKey("origin")) {
+        response.sendWhole(HttpReply.text(403, "requests from web pages are not allowed\n"));
+      } else {
+        handler.post(path, headers, ConnectionAttributes.of(channel), body, response);
+      }
+    } catch (RuntimeException e) {
+      response.sendWhole(internalErrorReply(e));
+    }
   }
 
   /**
@@ -164,11 +175,11 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     return HttpReply.text(500, "internal error; see the log of this node\n");
   }
 
-  private static HttpReply malformedRequestReply(Throwable cause) {
+  static HttpReply malformedRequestReply(Throwable cause) {
     return switch (cause) {
       case TooLongHttpLineException _ -> HttpReply.text(414, "the request line is too long\n");
       case TooLongHttpHeaderException _ -> HttpReply.text(431, "the headers are too long\n");
-      case TooLongFrameException _ -> HttpReply.text(413, "the request is too long\n");
+      case TooLongFrameException _ -> TOO_LONG;
       default -> HttpReply.text(400, "malformed HTTP/1.1 request\n");
     };
   }

@@ -26,13 +26,14 @@ public final class HttpPort implements AutoCloseable {
       EventLoopGroup loops,
       Class<? extends ServerChannel> type,
       InetSocketAddress address,
+      PortTls tls,
       HttpRoutes routes)
       throws IOException {
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)
             .channel(type)
-            .childHandler(new HttpPipeline(routes, HttpLimits.DEFAULT).initializer())
+            .childHandler(new HttpPipeline(routes, HttpLimits.DEFAULT).initializer(tls))
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param routes the handler for each path
  * @param guard authorizes each request
- * @param posts handles POST requests over HTTP/1.1
+ * @param posts handles POST requests that are not gRPC calls
  */
 public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPostHandler posts) {
 

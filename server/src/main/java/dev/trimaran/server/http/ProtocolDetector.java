@@ -8,7 +8,6 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.ssl.SslContext;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -26,7 +25,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
    */
   private static final byte[] PREFACE = {'P', 'R', 'I', ' '};
 
-  private final @Nullable SslContext tls;
+  private final PortTls tls;
   private final Supplier<ChannelHandler> grpc;
   private final HttpPipeline http;
   private final HttpLimits limits;
@@ -35,7 +34,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
   private boolean decided;
 
   ProtocolDetector(
-      @Nullable SslContext tls,
+      PortTls tls,
       Supplier<ChannelHandler> grpc,
       HttpPipeline http,
       HttpLimits limits,
@@ -54,9 +53,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
       return;
     }
     open.add(ctx.channel());
-    if (tls != null) {
-      ctx.pipeline().addBefore(ctx.name(), null, tls.newHandler(ctx.alloc()));
-    }
+    tls.installWithHttp2(ctx.channel(), limits);
     ctx.executor()
         .schedule(
             () -> {

@@ -1,6 +1,5 @@
 package dev.trimaran.server.http;
 
-import dev.trimaran.base.file.PemFile;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalNettyServerCredentials;
@@ -10,18 +9,8 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.handler.codec.http2.Http2SecurityUtil;
-import io.netty.handler.ssl.ApplicationProtocolConfig;
-import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /** Lets a gRPC server's TCP port also serve plain HTTP/1.1 and HTTP/2 requests. */
 public final class SharedPort implements AutoCloseable {
@@ -38,12 +27,14 @@ public final class SharedPort implements AutoCloseable {
     this.limits = limits;
   }
 
-  /**
-   * Returns server credentials for an unencrypted port. Pass them to the gRPC server's builder to
-   * enable port sharing.
-   */
+  /** Returns server credentials for a port without TLS. See {@link #credentials}. */
   public ServerCredentials plaintext() {
-    return InternalNettyServerCredentials.create(new Negotiator(null));
+    return credentials(PortTls.NONE);
+  }
+
+  /** Returns server credentials. Pass them to the gRPC server's builder to enable port sharing. */
+  public ServerCredentials credentials(PortTls tls) {
+    return InternalNettyServerCredentials.create(new Negotiator(tls));
   }
 
   /**
@@ -64,51 +55,25 @@ public final class SharedPort implements AutoCloseable {
             }));
   }
 
-  /**
-   * Returns server credentials for a port with TLS. Pass them to the gRPC server's builder to
-   * enable port sharing.
-   *
-   * @param certificate the PEM file with the certificate chain
-   * @param key the PEM file with the private key
-   * @throws IOException if a file is unreadable or invalid
-   */
-  public ServerCredentials tls(Path certificate, Path key) throws IOException {
-    PemFile.Identity identity = PemFile.identity(certificate, key);
-    SslContext context =
-        SslContextBuilder.forServer(identity.key(), identity.chain())
-            .sslProvider(SslProvider.JDK)
-            .protocols("TLSv1.3", "TLSv1.2")
-            .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
-            .applicationProtocolConfig(
-                new ApplicationProtocolConfig(
-                    ApplicationProtocolConfig.Protocol.ALPN,
-                    ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                    ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                    ApplicationProtocolNames.HTTP_2,
-                    ApplicationProtocolNames.HTTP_1_1))
-            .build();
-    return InternalNettyServerCredentials.create(new Negotiator(context));
-  }
-
   private final class Negotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
 
     private final InternalProtocolNegotiator.ProtocolNegotiator grpc =
         InternalProtocolNegotiators.serverPlaintext();
     private final HttpPipeline http = new HttpPipeline(routes, limits);
-    private final @Nullable SslContext tls;
+    private final PortTls tls;
 
-    Negotiator(@Nullable SslContext tls) {
+    Negotiator(PortTls tls) {
       this.tls = tls;
     }
 
     @Override
     public AsciiString scheme() {
-      return tls == null ? grpc.scheme() : HTTPS;
+      return tls.acceptsClearText() ? grpc.scheme() : HTTPS;
     }
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
-      Http2Requests.listen(connection, routes);
+      Http2Requests.listen(connection, routes, limits);
       return new ProtocolDetector(tls, () -> grpc.newHandler(connection), http, limits, open);
     }
 

@@ -2,27 +2,31 @@ package dev.trimaran.server.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.trimaran.base.file.PemFile;
+import dev.trimaran.base.tls.ListenerTls;
+import dev.trimaran.base.tls.Tls;
+import dev.trimaran.base.tls.TlsProblem;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A temporary server that answers HTTP/1.1 requests, such as health probes, until the real server
- * is ready to bind the address. This class uses the JDK's sockets and no logger, because loading
- * Netty and Logback takes about a second.
+ * is ready to bind the address. This class uses the JDK's sockets, and creates a logger only for a
+ * failed handshake, because loading Netty and Logback takes about a second.
  *
  * <p>An HTTP/2 connection is closed before its handshake completes. A gRPC client therefore never
  * considers this node connected, and sends its calls to the other nodes.
@@ -41,13 +45,15 @@ public final class StartupPort implements AutoCloseable {
   }
 
   private final ServerSocket listener;
+  private final PortTls tls;
   private final HttpLimits limits;
   private final Responder responder;
   private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
   private final Thread acceptor =
       Thread.ofPlatform().daemon().name("startup-probes").unstarted(this::accept);
 
-  private StartupPort(ServerSocket listener, HttpLimits limits, Responder responder) {
+  private StartupPort(ServerSocket listener, PortTls tls, HttpLimits limits, Responder responder) {
+    this.tls = tls;
     this.listener = listener;
     this.limits = limits;
     this.responder = responder;
@@ -56,43 +62,21 @@ public final class StartupPort implements AutoCloseable {
   /**
    * Binds the address and starts serving.
    *
-   * @param identity the certificate and key for TLS, or null for plain text
    * @throws IOException if the address cannot be bound
    */
   public static StartupPort open(
-      InetSocketAddress address,
-      PemFile.@Nullable Identity identity,
-      HttpLimits limits,
-      Responder responder)
+      InetSocketAddress address, PortTls tls, HttpLimits limits, Responder responder)
       throws IOException {
-    ServerSocket listener = identity == null ? new ServerSocket() : createTlsSocket(identity);
+    ServerSocket listener = new ServerSocket();
     try {
       listener.bind(address, 2 * MAX_CONNECTIONS);
     } catch (IOException e) {
       listener.close();
       throw e;
     }
-    var port = new StartupPort(listener, limits, responder);
+    var port = new StartupPort(listener, tls, limits, responder);
     port.acceptor.start();
     return port;
-  }
-
-  private static ServerSocket createTlsSocket(PemFile.Identity identity) throws IOException {
-    try {
-      char[] noPassword = {};
-      // Use JKS, because PKCS12 performs a slow key derivation.
-      KeyStore store = KeyStore.getInstance("JKS");
-      store.load(null, null);
-      store.setKeyEntry(
-          "node", identity.key(), noPassword, identity.chain().toArray(Certificate[]::new));
-      var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(store, noPassword);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keys.getKeyManagers(), null, null);
-      return context.getServerSocketFactory().createServerSocket();
-    } catch (GeneralSecurityException e) {
-      throw new IOException(e);
-    }
   }
 
   private void accept() {
@@ -115,31 +99,110 @@ public final class StartupPort implements AutoCloseable {
    * a pool.
    */
   private void serve(Socket socket) {
-    try (socket) {
-      socket.setSoTimeout((int) limits.firstBytes().toMillis());
-      InputStream in = new BufferedInputStream(socket.getInputStream());
-      String head = head(in);
-      String[] request = head.lines().findFirst().orElse("").split(" ", 3);
-      boolean isHttp1 = request.length == 3 && request[2].startsWith("HTTP/1.");
-      HttpReply reply = isHttp1 ? responder.respond(request[0], request[1]) : null;
-      if (reply == null) {
-        return;
+    // The deadline covers the whole connection, so that sending slowly does not extend it.
+    var finished = new CompletableFuture<Void>();
+    var unused =
+        finished
+            .orTimeout(limits.firstBytes().toMillis(), TimeUnit.MILLISECONDS)
+            .whenComplete((_, _) -> closeQuietly(socket));
+    try {
+      if (tls.listener().isEmpty()) {
+        answer(socket, socket.getInputStream());
+      } else {
+        serveTlsPort(socket, tls.listener().get());
       }
-      OutputStream out = socket.getOutputStream();
-      if (head.toLowerCase(Locale.ROOT).contains("\nexpect: 100-continue")) {
-        out.write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(ISO_8859_1));
-        in.skipNBytes(1);
-      }
-      write(out, reply, request[0].equals("HEAD"));
-      socket.shutdownOutput();
-      // Drain the input. Closing a socket that has unread input resets the connection, and the
-      // client could lose the reply.
-      in.skipNBytes(limits.bodyBytes());
     } catch (IOException _) {
-      // The client has closed the connection, or was silent for too long.
+      // The client has closed the connection, or was too slow.
     } finally {
+      finished.complete(null);
       connections.release();
     }
+  }
+
+  private static void closeQuietly(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException _) {
+      // Nothing more can be done for this connection.
+    }
+  }
+
+  private void serveTlsPort(Socket socket, ListenerTls settings) throws IOException {
+    byte[] first = socket.getInputStream().readNBytes(1);
+    if (first.length == 0) {
+      return;
+    }
+    var consumed = new ByteArrayInputStream(first);
+    var all = new SequenceInputStream(consumed, socket.getInputStream());
+    if (Tls.startsTls(first[0])) {
+      var secure =
+          (SSLSocket)
+              settings.tls().context().getSocketFactory().createSocket(socket, consumed, false);
+      serveTls(socket, secure, settings);
+    } else if (settings.acceptsClearText()) {
+      answer(socket, all);
+    } else {
+      report(socket, settings.tls(), Tls.CLEAR_TEXT_RECEIVED);
+      String reply = PortTls.replyToClearText(new String(all.readNBytes(4), ISO_8859_1));
+      socket.getOutputStream().write(reply.getBytes(ISO_8859_1));
+      finish(socket, all);
+    }
+  }
+
+  private void serveTls(Socket socket, SSLSocket secure, ListenerTls settings) throws IOException {
+    switch (settings.clientAuth()) {
+      case NONE -> secure.setWantClientAuth(false);
+      case OPTIONAL -> secure.setWantClientAuth(true);
+      case REQUIRED -> secure.setNeedClientAuth(true);
+    }
+    try {
+      secure.startHandshake();
+    } catch (SSLException e) {
+      report(socket, settings.tls(), settings.tls().explainAsServer(e));
+      finish(socket, socket.getInputStream());
+      return;
+    }
+    try (var _ = settings.tls().register(secure.getSession(), false, _ -> closeQuietly(socket))) {
+      answer(secure, secure.getInputStream());
+    }
+  }
+
+  private static void report(Socket socket, Tls tls, TlsProblem problem) {
+    if (tls.recordFailure(problem)) {
+      LoggerFactory.getLogger(StartupPort.class)
+          .warn(
+              "rejected a connection from {} to the TLS port {}: {}",
+              socket.getRemoteSocketAddress(),
+              socket.getLocalSocketAddress(),
+              problem);
+    }
+  }
+
+  private void answer(Socket socket, InputStream input) throws IOException {
+    InputStream in = new BufferedInputStream(input);
+    String head = head(in);
+    String[] request = head.lines().findFirst().orElse("").split(" ", 3);
+    boolean isHttp1 = request.length == 3 && request[2].startsWith("HTTP/1.");
+    HttpReply reply = isHttp1 ? responder.respond(request[0], request[1]) : null;
+    if (reply == null) {
+      return;
+    }
+    OutputStream out = socket.getOutputStream();
+    if (head.toLowerCase(Locale.ROOT).contains("\nexpect: 100-continue")) {
+      out.write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(ISO_8859_1));
+      in.skipNBytes(1);
+    }
+    write(out, reply, request[0].equals("HEAD"));
+    finish(socket, in);
+  }
+
+  /**
+   * Ends the output and drains the input. Closing a socket that has unread input resets the
+   * connection, and the client could lose the reply.
+   */
+  private void finish(Socket socket, InputStream in) throws IOException {
+    socket.shutdownOutput();
+    in.skipNBytes(limits.bodyBytes());
   }
 
   /**

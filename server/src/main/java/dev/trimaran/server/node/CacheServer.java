@@ -1,6 +1,9 @@
 package dev.trimaran.server.node;
 
 import dev.trimaran.base.port.LinkFaults;
+import dev.trimaran.base.tls.ClientAuth;
+import dev.trimaran.base.tls.ListenerTls;
+import dev.trimaran.base.tls.TlsMode;
 import dev.trimaran.cache.node.CacheNode;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
@@ -14,8 +17,10 @@ import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.HttpReply;
 import dev.trimaran.server.http.HttpRoutes;
+import dev.trimaran.server.http.PortTls;
 import dev.trimaran.server.metrics.CacheMetrics;
 import dev.trimaran.server.metrics.Exposition;
+import dev.trimaran.server.tls.ServerTls;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -23,6 +28,8 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +71,7 @@ public final class CacheServer implements AutoCloseable {
   private static final int POLLS_PER_WARNING = 500;
 
   private final FileDisk disk;
+  private final ServerTls tls;
   private final CacheNode node;
   private final @Nullable RaftTable table;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -72,8 +80,9 @@ public final class CacheServer implements AutoCloseable {
   private volatile boolean isLeaving;
 
   private CacheServer(
-      FileDisk disk, CacheNode node, @Nullable RaftTable table, boolean isOnlyRole) {
+      FileDisk disk, ServerTls tls, CacheNode node, @Nullable RaftTable table, boolean isOnlyRole) {
     this.disk = disk;
+    this.tls = tls;
     this.node = node;
     this.table = table;
     var unusedNode = node.stopped().whenComplete((_, fault) -> onNodeStopped(fault, isOnlyRole));
@@ -129,12 +138,18 @@ public final class CacheServer implements AutoCloseable {
     long heap = Runtime.getRuntime().maxMemory();
     long share = isOnlyRole ? heap : heap / HEAP_PARTS * 2;
     ServerConfig.Ring ring = config.cache().ring().orElse(null);
+    ServerTls tls = ServerTls.of(config);
+    var encryption = new CacheNode.Encryption(tls.cache().orElse(null), busTls(tls));
     FileDisk disk = FileDisk.open(config.cache().directory(), "cache");
     try {
       var outside = new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk);
       if (ring == null) {
         return new CacheServer(
-            disk, CacheNode.start(config.cache().config(), outside, share), null, isOnlyRole);
+            disk,
+            tls,
+            CacheNode.start(config.cache().config(), outside, share, null, encryption),
+            null,
+            isOnlyRole);
       }
       var started = new AtomicReference<@Nullable CacheServer>();
       if (host != null) {
@@ -157,7 +172,8 @@ public final class CacheServer implements AutoCloseable {
       CacheServer server =
           new CacheServer(
               disk,
-              CacheNode.start(config.cache().config(), outside, share, setup),
+              tls,
+              CacheNode.start(config.cache().config(), outside, share, setup, encryption),
               table,
               isOnlyRole);
       started.set(server);
@@ -169,6 +185,17 @@ public final class CacheServer implements AutoCloseable {
       disk.close();
       throw e;
     }
+  }
+
+  private static @Nullable ListenerTls busTls(ServerTls tls) {
+    return tls.peers()
+        .map(peers ->
+            new ListenerTls(
+                peers,
+                ClientAuth.REQUIRED,
+                peers.mode() == TlsMode.OPTIONAL,
+                tls.clearConnections(ServerTls.Port.PEER)))
+        .orElse(null);
   }
 
   /**
@@ -203,7 +230,8 @@ public final class CacheServer implements AutoCloseable {
                 "/livez", _ -> CompletableFuture.completedFuture(liveness()),
                 "/readyz", _ -> CompletableFuture.completedFuture(readiness()),
                 "/metrics", _ -> CompletableFuture.completedFuture(metrics.scrape())));
-    Ports.openMetrics(loop, NioServerSocketChannel.class, address, routes);
+    var port = new Ports.Address(address, new PortTls(tls.metrics(address)));
+    Ports.openMetrics(loop, NioServerSocketChannel.class, port, routes);
   }
 
   private HttpReply liveness() {
@@ -283,6 +311,15 @@ public final class CacheServer implements AutoCloseable {
   /** Returns the addresses that Redis clients connect to. */
   public List<InetSocketAddress> addresses() {
     return node.addresses();
+  }
+
+  /**
+   * Connects to the cache as an ordinary client, but without TLS.
+   *
+   * @throws IOException if the cache has not accepted the connection within the timeout
+   */
+  public Socket connectLocally(Duration timeout) throws IOException {
+    return node.connectLocally(timeout);
   }
 
   /**

@@ -36,9 +36,11 @@ import dev.trimaran.server.http.HttpReply;
 import dev.trimaran.server.http.HttpRoute;
 import dev.trimaran.server.http.HttpRoutes;
 import dev.trimaran.server.http.MessageSplitter;
+import dev.trimaran.server.http.PortTls;
 import dev.trimaran.server.metrics.EventMetrics;
 import dev.trimaran.server.metrics.Exposition;
 import dev.trimaran.server.metrics.KurrentMetrics;
+import dev.trimaran.server.tls.ServerTls;
 import io.grpc.BindableService;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -112,6 +114,7 @@ public final class EventServer implements AutoCloseable {
       Map<String, Supplier<String>> checks)
       throws IOException {
     this.config = config.events();
+    PortTls tls = new PortTls(ServerTls.of(config).events());
     HostPort advertised = config.events().advertise();
     this.node =
         EventNode.start(
@@ -152,9 +155,8 @@ public final class EventServer implements AutoCloseable {
               loops,
               new Ports.PortOptions(
                   "--events-listen",
-                  List.of(config.events().listen()),
-                  ownsMetricsPort ? config.client().metricsListen() : Optional.empty(),
-                  config.events().tls(),
+                  List.of(new Ports.Address(config.events().listen(), tls)),
+                  ownsMetricsPort ? Ports.Address.ofMetrics(config) : Optional.empty(),
                   config.events().authentication() || vault != null,
                   config.events().limits().appendBytes() + MESSAGE_MARGIN_BYTES,
                   MAX_CALLS,

@@ -26,13 +26,13 @@ public final class MemberPort implements AutoCloseable {
    * @throws IOException if a TCP port cannot be bound; the message suggests a remedy
    */
   public static MemberPort open(RaftHost host, ServerConfig config) throws IOException {
+    List<Ports.Address> addresses = Ports.Address.ofClients(config);
     return new MemberPort(
         Ports.open(
             ClientLoops.start(),
             new Ports.PortOptions(
                 "--listen-client",
-                config.client().listen(),
-                Optional.empty(),
+                addresses,
                 Optional.empty(),
                 false,
                 MAX_MESSAGE_BYTES,

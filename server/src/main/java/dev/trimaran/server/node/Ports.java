@@ -6,9 +6,10 @@ import dev.trimaran.server.http.HttpLimits;
 import dev.trimaran.server.http.HttpPort;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpRoutes;
+import dev.trimaran.server.http.PortTls;
 import dev.trimaran.server.http.SharedPort;
+import dev.trimaran.server.tls.ServerTls;
 import io.grpc.Server;
-import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
@@ -18,6 +19,7 @@ import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -43,20 +45,44 @@ final class Ports implements AutoCloseable {
   private final ClientLoops loops;
   private final SharedPort shared;
   private final OpenStreams streams;
-  private final Server grpc;
+
+  /** One gRPC server for each address, because the addresses can differ in their TLS. */
+  private final List<Server> servers;
+
   private final @Nullable HttpPort metrics;
 
   private Ports(
       ClientLoops loops,
       SharedPort shared,
       OpenStreams streams,
-      Server grpc,
+      List<Server> servers,
       @Nullable HttpPort metrics) {
     this.loops = loops;
     this.shared = shared;
     this.streams = streams;
-    this.grpc = grpc;
+    this.servers = servers;
     this.metrics = metrics;
+  }
+
+  /** An address to listen on, and its TLS. */
+  record Address(HostPort hostPort, PortTls tls) {
+
+    /** Returns the addresses of {@code client.listen}. */
+    static List<Address> ofClients(ServerConfig config) throws IOException {
+      ServerTls tls = ServerTls.of(config);
+      return config.client().listen().stream()
+          .map(each -> new Address(each, new PortTls(tls.client(each))))
+          .toList();
+    }
+
+    /** Returns the address of {@code metrics.listen}, if there is one. */
+    static Optional<Address> ofMetrics(ServerConfig config) throws IOException {
+      ServerTls tls = ServerTls.of(config);
+      return config
+          .client()
+          .metricsListen()
+          .map(each -> new Address(each, new PortTls(tls.metrics(each))));
+    }
   }
 
   /**
@@ -65,7 +91,6 @@ final class Ports implements AutoCloseable {
    * @param flag the flag that sets the addresses, for error messages
    * @param listen one or more addresses to listen on
    * @param metrics an additional address that serves only HTTP
-   * @param tls the certificate and key; if empty, connections are unencrypted
    * @param blocking whether calls may block, in which case each runs on a virtual thread
    * @param maxMessageBytes the maximum size of a request
    * @param maxCalls the maximum number of concurrent calls on one connection
@@ -74,35 +99,45 @@ final class Ports implements AutoCloseable {
    */
   record PortOptions(
       String flag,
-      List<HostPort> listen,
-      Optional<HostPort> metrics,
-      Optional<ServerConfig.Tls> tls,
+      List<Address> listen,
+      Optional<Address> metrics,
       boolean blocking,
       int maxMessageBytes,
       int maxCalls,
       Optional<ServerStreamTracer.Factory> tracers,
       Duration keepAliveTime) {
 
-    /** Creates options with etcd's keepalive interval of two hours. */
+    /** Creates options for addresses without TLS. */
     PortOptions(
         String flag,
         List<HostPort> listen,
         Optional<HostPort> metrics,
-        Optional<ServerConfig.Tls> tls,
+        Optional<Void> tls,
         boolean blocking,
         int maxMessageBytes,
         int maxCalls,
         Optional<ServerStreamTracer.Factory> tracers) {
       this(
           flag,
-          listen,
-          metrics,
-          tls,
+          listen.stream().map(each -> new Address(each, PortTls.NONE)).toList(),
+          metrics.map(each -> new Address(each, PortTls.NONE)),
           blocking,
           maxMessageBytes,
           maxCalls,
-          tracers,
-          Duration.ofHours(2));
+          tracers);
+    }
+
+    /** Creates options with etcd's keepalive interval of two hours. */
+    PortOptions(
+        String flag,
+        List<Address> listen,
+        Optional<Address> metrics,
+        boolean blocking,
+        int maxMessageBytes,
+        int maxCalls,
+        Optional<ServerStreamTracer.Factory> tracers) {
+      this(
+          flag, listen, metrics, blocking, maxMessageBytes, maxCalls, tracers, Duration.ofHours(2));
     }
   }
 
@@ -138,64 +173,71 @@ final class Ports implements AutoCloseable {
             // Allow larger bodies for JSON requests, because base64 makes data a third larger.
             : HttpLimits.DEFAULT.withMaxBodyBytes(2 * options.maxMessageBytes());
     SharedPort shared = new SharedPort(routes, limits);
-    ServerCredentials credentials = credentials(options, shared);
     OpenStreams streams = new OpenStreams();
-    Server grpc;
+    List<ServerServiceDefinition> intercepted =
+        services.stream().map(each -> ServerInterceptors.intercept(each, streams)).toList();
+    List<Server> servers = new ArrayList<>();
     try {
-      NettyServerBuilder builder =
-          NettyServerBuilder.forAddress(options.listen().getFirst().resolve(), credentials)
-              .bossEventLoopGroup(loops.group())
-              .workerEventLoopGroup(loops.group())
-              .channelType(loops.type())
-              .handshakeTimeout(HANDSHAKE_TIMEOUT_DAYS, TimeUnit.DAYS)
-              .keepAliveTime(options.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
-              .permitKeepAliveTime(MIN_PING_INTERVAL_SECONDS, TimeUnit.SECONDS)
-              .permitKeepAliveWithoutCalls(true)
-              .maxInboundMessageSize(options.maxMessageBytes())
-              .maxConcurrentCallsPerConnection(options.maxCalls())
-              .addServices(
-                  services.stream().map(s -> ServerInterceptors.intercept(s, streams)).toList());
-      loops.keepAlive().forEach(builder::withChildOption);
-      options.tracers().ifPresent(builder::addStreamTracerFactory);
-      if (options.blocking()) {
-        builder.executor(Executors.newVirtualThreadPerTaskExecutor());
-      } else {
-        builder.directExecutor();
+      for (Address address : options.listen()) {
+        NettyServerBuilder builder =
+            NettyServerBuilder.forAddress(
+                address.hostPort().resolve(), shared.credentials(address.tls()));
+        configure(builder, loops, options);
+        servers.add(start(builder.addServices(intercepted).build(), address, options.flag()));
       }
-      options.listen().stream().skip(1).forEach(a -> builder.addListenAddress(a.resolve()));
-      grpc = builder.build();
-      options.listen().forEach(StartupProbes::release);
-      grpc.start();
-    } catch (IOException e) {
-      throw new IOException(
-          "cannot listen for clients on %s: %s; is another server running there? %s"
-              .formatted(
-                  options.listen(), reason(e), "Choose another address with " + options.flag()),
-          e);
-    }
-    try {
-      HostPort address = options.metrics().orElse(null);
+      Address address = options.metrics().orElse(null);
       HttpPort metrics =
           address == null
               ? null
               : openMetrics(loops.group(), loops.type(), address, routes.unguarded());
-      return new Ports(loops, shared, streams, grpc, metrics);
+      return new Ports(loops, shared, streams, servers, metrics);
     } catch (IOException e) {
-      grpc.shutdownNow();
+      servers.forEach(Server::shutdownNow);
       throw e;
+    }
+  }
+
+  private static void configure(
+      NettyServerBuilder builder, ClientLoops loops, PortOptions options) {
+    builder
+        .bossEventLoopGroup(loops.group())
+        .workerEventLoopGroup(loops.group())
+        .channelType(loops.type())
+        .handshakeTimeout(HANDSHAKE_TIMEOUT_DAYS, TimeUnit.DAYS)
+        .keepAliveTime(options.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
+        .permitKeepAliveTime(MIN_PING_INTERVAL_SECONDS, TimeUnit.SECONDS)
+        .permitKeepAliveWithoutCalls(true)
+        .maxInboundMessageSize(options.maxMessageBytes())
+        .maxConcurrentCallsPerConnection(options.maxCalls());
+    loops.keepAlive().forEach(builder::withChildOption);
+    options.tracers().ifPresent(builder::addStreamTracerFactory);
+    if (options.blocking()) {
+      builder.executor(Executors.newVirtualThreadPerTaskExecutor());
+    } else {
+      builder.directExecutor();
+    }
+  }
+
+  private static Server start(Server server, Address address, String flag) throws IOException {
+    StartupProbes.release(address.hostPort());
+    try {
+      return server.start();
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot listen for clients on %s: %s; is another server running there? %s"
+              .formatted(address.hostPort(), reason(e), "Choose another address with " + flag),
+          e);
     }
   }
 
   /** Listens on the address for metrics and health probes. */
   static HttpPort openMetrics(
-      EventLoopGroup loops,
-      Class<? extends ServerChannel> type,
-      HostPort address,
-      HttpRoutes routes)
+      EventLoopGroup loops, Class<? extends ServerChannel> type, Address metrics, HttpRoutes routes)
       throws IOException {
+    HostPort address = metrics.hostPort();
     StartupProbes.release(address);
     try {
-      return HttpPort.open(loops, type, address.resolve(), routes);
+      return HttpPort.open(loops, type, address.resolve(), metrics.tls(), routes);
     } catch (IOException e) {
       throw new IOException(
           "cannot listen for metrics on %s: %s; is another server running there? %s"
@@ -204,32 +246,27 @@ final class Ports implements AutoCloseable {
     }
   }
 
-  private static ServerCredentials credentials(PortOptions options, SharedPort shared)
-      throws IOException {
-    ServerConfig.Tls tls = options.tls().orElse(null);
-    return tls == null ? shared.plaintext() : shared.tls(tls.certificate(), tls.key());
-  }
-
   private static String reason(IOException e) {
     return String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
   }
 
   List<Integer> clientPorts() {
-    return grpc.getListenSockets().stream()
+    return servers.stream()
+        .flatMap(server -> server.getListenSockets().stream())
         .map(address -> ((InetSocketAddress) address).getPort())
         .toList();
   }
 
   /** Stops accepting new calls, and closes the open streams. */
   void drain() {
-    grpc.shutdown();
+    servers.forEach(Server::shutdown);
     streams.end();
   }
 
   @Override
   public void close() {
     shared.close();
-    grpc.shutdownNow();
+    servers.forEach(Server::shutdownNow);
     if (metrics != null) {
       metrics.close();
     }

@@ -1,15 +1,18 @@
 package dev.trimaran.server.node;
 
-import dev.trimaran.base.file.PemFile;
+import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.http.HttpLimits;
 import dev.trimaran.server.http.HttpReply;
+import dev.trimaran.server.http.PortTls;
 import dev.trimaran.server.http.StartupPort;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -52,24 +55,33 @@ public final class StartupProbes implements AutoCloseable {
   /** Starts answering probes on the addresses of this node's roles. */
   public static StartupProbes open(ServerConfig config) {
     var probes = new StartupProbes(config);
+    try {
+      probes.listenOnAll(config, ServerTls.of(config));
+    } catch (IOException _) {
+      // A certificate is unusable. The roles will fail for the same reason, and report it.
+    }
+    return probes;
+  }
+
+  private void listenOnAll(ServerConfig config, ServerTls tls) {
     boolean hasKv = config.roles().contains(Role.KV);
     boolean hasEvents = config.roles().contains(Role.EVENTS);
     StartupPort.Responder onMetrics =
         hasEvents && !hasKv ? StartupProbes::asEventStore : StartupProbes::asEtcd;
-    config.client().metricsListen().ifPresent(address -> probes.listenOn(address, null, onMetrics));
+    config.client().metricsListen().ifPresent(each -> listenOn(each, tls.metrics(each), onMetrics));
     if (hasKv) {
-      config.client().listen().forEach(each -> probes.listenOn(each, null, StartupProbes::asEtcd));
+      config
+          .client()
+          .listen()
+          .forEach(each -> listenOn(each, tls.client(each), StartupProbes::asEtcd));
     }
     if (hasEvents) {
-      ServerConfig.Events events = config.events();
-      probes.listenOn(events.listen(), events.tls().orElse(null), StartupProbes::asEventStore);
+      listenOn(config.events().listen(), tls.events(), StartupProbes::asEventStore);
     }
     config
         .inspection()
         .dashboard()
-        .ifPresent(
-            dashboard -> probes.listenOn(dashboard.listen(), null, StartupProbes::asDashboard));
-    return probes;
+        .ifPresent(each -> listenOn(each.listen(), tls.dashboard(), StartupProbes::asDashboard));
   }
 
   /**
@@ -82,14 +94,12 @@ public final class StartupProbes implements AutoCloseable {
   }
 
   private void listenOn(
-      HostPort address, ServerConfig.@Nullable Tls tls, StartupPort.Responder responder) {
+      HostPort address, Optional<ListenerTls> tls, StartupPort.Responder responder) {
     if (address.port() == 0) {
       return; // Port 0 stands for a free port that is chosen later, so probes cannot target it.
     }
     try {
-      PemFile.Identity identity =
-          tls == null ? null : PemFile.identity(tls.certificate(), tls.key());
-      StartupPort port = StartupPort.open(address.resolve(), identity, limits, responder);
+      StartupPort port = StartupPort.open(address.resolve(), new PortTls(tls), limits, responder);
       openedPorts.put(address, port);
       OPEN_PORTS.put(address, port);
     } catch (IOException _) {

@@ -40,7 +40,8 @@ class HttpBackpressureTest {
             ctx.read();
           }
         };
-    return new EmbeddedChannel(socket, new HttpPipeline(routes, HttpLimits.DEFAULT).initializer());
+    return new EmbeddedChannel(
+        socket, new HttpPipeline(routes, HttpLimits.DEFAULT).initializer(PortTls.NONE));
   }
 
   private static void send(EmbeddedChannel connection, String text) {

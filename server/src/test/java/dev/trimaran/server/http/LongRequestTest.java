@@ -36,7 +36,8 @@ class LongRequestTest {
           }
         };
     var routes = new HttpRoutes(Map.of(), HttpGuard.OPEN, posts);
-    return new EmbeddedChannel(new HttpPipeline(routes, HttpLimits.DEFAULT).initializer());
+    return new EmbeddedChannel(
+        new HttpPipeline(routes, HttpLimits.DEFAULT).initializer(PortTls.NONE));
   }
 
   @AfterEach

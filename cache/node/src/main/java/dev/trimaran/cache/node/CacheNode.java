@@ -3,6 +3,9 @@ package dev.trimaran.cache.node;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.tls.ClientAuth;
+import dev.trimaran.base.tls.ListenerTls;
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.cache.core.notification.KeyListener;
 import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
@@ -13,15 +16,16 @@ import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.ClientLimits;
 import dev.trimaran.cache.node.listener.HeapShare;
 import dev.trimaran.cache.node.listener.SocketLoop;
-import dev.trimaran.cache.node.listener.TlsContexts;
 import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.cache.node.shell.EngineLoop;
 import dev.trimaran.cache.node.shell.TcpBusPort;
-import io.netty.handler.ssl.SslContext;
+import dev.trimaran.cache.node.tls.TlsAcceptor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +51,18 @@ public final class CacheNode implements AutoCloseable {
    */
   public record Outside(Clock clock, Randomness randomness, @Nullable Disk disk) {}
 
+  /**
+   * TLS that the caller has loaded, and that the caller reloads.
+   *
+   * @param clients the TLS of all ports for clients, or null to use {@link
+   *     CacheConfig.Listeners#tls}
+   * @param bus the mutual TLS between the nodes of a cluster, or null for clear text
+   */
+  public record Encryption(@Nullable ListenerTls clients, @Nullable ListenerTls bus) {
+
+    private static final Encryption FROM_CONFIG = new Encryption(null, null);
+  }
+
   private final SocketLoop loop;
   private final EngineLoop execution;
   private final CacheListener listener;
@@ -60,12 +76,13 @@ public final class CacheNode implements AutoCloseable {
    */
   private final Object closeLock = new Object();
 
-  private CacheNode(
+  CacheNode(
       CacheConfig config,
       Outside outside,
       HeapShare heap,
       boolean daemon,
-      @Nullable ClusterSetup setup)
+      @Nullable ClusterSetup setup,
+      Encryption encryption)
       throws IOException {
     Transport transport = Transport.named(config.listeners().transport());
     if (!transport.unavailableReason().isEmpty()) {
@@ -86,7 +103,7 @@ public final class CacheNode implements AutoCloseable {
                   config,
                   context,
                   setup,
-                  receiver -> new TcpBusPort(loop, transport, setup, receiver));
+                  receiver -> new TcpBusPort(loop, transport, setup, receiver, encryption.bus()));
     } catch (RuntimeException | Error e) {
       stopLoop(loop);
       throw e;
@@ -94,7 +111,7 @@ public final class CacheNode implements AutoCloseable {
     listener = new CacheListener(loop, transport, heap, execution, this::failed);
     try {
       listener.limits(limits(config.listeners()));
-      SslContext tls = tls(config);
+      ListenerTls tls = encryption.clients() == null ? loadTls(config) : encryption.clients();
       execution.role().listen();
       onLoop(() -> {
         execution.start(outside.disk(), listener);
@@ -128,7 +145,7 @@ public final class CacheNode implements AutoCloseable {
    *     problem
    */
   public static CacheNode start(CacheConfig config, Outside outside) throws IOException {
-    return new CacheNode(config, outside, HeapShare.whole(), false, null);
+    return new CacheNode(config, outside, HeapShare.whole(), false, null, Encryption.FROM_CONFIG);
   }
 
   /**
@@ -139,7 +156,8 @@ public final class CacheNode implements AutoCloseable {
    */
   public static CacheNode start(CacheConfig config, Outside outside, long heapBytes)
       throws IOException {
-    return new CacheNode(config, outside, new HeapShare(heapBytes), false, null);
+    return new CacheNode(
+        config, outside, new HeapShare(heapBytes), false, null, Encryption.FROM_CONFIG);
   }
 
   /**
@@ -152,17 +170,45 @@ public final class CacheNode implements AutoCloseable {
   public static CacheNode start(
       CacheConfig config, Outside outside, long heapBytes, ClusterSetup cluster)
       throws IOException {
-    return new CacheNode(config, outside, new HeapShare(heapBytes), false, cluster);
+    return new CacheNode(
+        config, outside, new HeapShare(heapBytes), false, cluster, Encryption.FROM_CONFIG);
+  }
+
+  /**
+   * Starts a node with TLS that the caller has loaded.
+   *
+   * @param cluster the cluster settings, or null for a standalone node
+   * @throws IOException if the files or addresses cannot be used
+   */
+  public static CacheNode start(
+      CacheConfig config,
+      Outside outside,
+      long heapBytes,
+      @Nullable ClusterSetup cluster,
+      Encryption encryption)
+      throws IOException {
+    return new CacheNode(config, outside, new HeapShare(heapBytes), false, cluster, encryption);
   }
 
   /** Starts an embedded node on a daemon thread, so that it does not keep the JVM running. */
   static CacheNode inside(CacheConfig config, Outside outside) throws IOException {
-    return new CacheNode(config, outside, HeapShare.whole(), true, null);
+    return new CacheNode(config, outside, HeapShare.whole(), true, null, Encryption.FROM_CONFIG);
   }
 
-  private static @Nullable SslContext tls(CacheConfig config) throws IOException {
-    CacheConfig.Tls tls = config.listeners().tls().orElse(null);
-    return tls == null ? null : TlsContexts.of(tls);
+  /** Loads the files that the configuration names, and reloads them until the node stops. */
+  private @Nullable ListenerTls loadTls(CacheConfig config) throws IOException {
+    CacheConfig.Tls files = config.listeners().tls().orElse(null);
+    if (files == null) {
+      return null;
+    }
+    Tls.Builder builder = Tls.builder().identity(files.certificate(), files.key()).autoReload();
+    files.clientAuthority().ifPresent(builder::trust);
+    Tls tls = builder.load();
+    var unused =
+        loop.scheduleWithFixedDelay(
+            () -> TlsAcceptor.reloadInBackground(tls), 1, 1, TimeUnit.SECONDS);
+    return new ListenerTls(
+        tls, files.clientAuthority().isPresent() ? ClientAuth.REQUIRED : ClientAuth.NONE);
   }
 
   private static ClientLimits limits(CacheConfig.Listeners config) {
@@ -180,7 +226,7 @@ public final class CacheNode implements AutoCloseable {
         defaults.pubsub());
   }
 
-  private InetSocketAddress open(InetSocketAddress address, @Nullable SslContext tls)
+  private InetSocketAddress open(InetSocketAddress address, @Nullable ListenerTls tls)
       throws IOException {
     try {
       return listener.open(address, tls);
@@ -237,6 +283,16 @@ public final class CacheNode implements AutoCloseable {
   /** Returns the addresses that the node listens on, in configuration order. */
   public List<InetSocketAddress> addresses() {
     return List.copyOf(addresses);
+  }
+
+  /**
+   * Opens a clear-text connection to this node, even if its ports require TLS. Unlike {@link
+   * #inside()}, this is an ordinary client: it must send the password, and works in a cluster.
+   *
+   * @throws IOException if the node has not accepted the connection within the timeout
+   */
+  public Socket connectLocally(Duration timeout) throws IOException {
+    return listener.connectLocally(timeout);
   }
 
   /** Opens an in-process client for database 0. */

@@ -1,24 +1,36 @@
 package dev.trimaran.cache.node.listener;
 
+import dev.trimaran.base.tls.ListenerTls;
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.cache.core.protocol.resp.Input;
 import dev.trimaran.cache.core.protocol.resp.Lookahead;
+import dev.trimaran.cache.node.tls.TlsAcceptor;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
-import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.Ticker;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +50,12 @@ public final class CacheListener {
   private static final WriteBufferWaterMark WRITE_BUFFER_WATER_MARK =
       new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
   private static final int SWEEP_SECONDS = 1;
+  private static final TlsAcceptor.Protocol RESP =
+      new TlsAcceptor.Protocol(
+          List.of(),
+          _ ->
+              "-ERR this port requires TLS, but the request was sent in clear text; use rediss://"
+                  + " or redis-cli --tls\r\n");
 
   private final EventLoop loop;
   private final Ticker ticker;
@@ -87,35 +105,84 @@ public final class CacheListener {
    * Starts accepting connections on an address. Port 0 selects a free port. This method blocks, so
    * it must not be called on the event loop.
    *
-   * @param tls the TLS context, or null for plain TCP
+   * @param tls the TLS settings, or null for clear text
    * @return the bound address
    */
-  public InetSocketAddress open(InetSocketAddress address, @Nullable SslContext tls) {
-    ServerBootstrap bootstrap =
-        new ServerBootstrap()
-            .group(loop)
-            .channel(transport.serverChannel())
-            .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            // Keep the socket open after a half-close. Connection closes it later.
-            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER_WATER_MARK)
-            .childOption(
-                ChannelOption.RECVBUF_ALLOCATOR,
-                new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1))
-            .childHandler(
-                new ChannelInitializer<Channel>() {
-                  @Override
-                  protected void initChannel(Channel channel) {
-                    accept(channel, tls);
-                  }
-                });
-    Channel serverChannel = bootstrap.bind(address).syncUninterruptibly().channel();
+  public InetSocketAddress open(InetSocketAddress address, @Nullable ListenerTls tls) {
+    Channel serverChannel =
+        bootstrap(channel -> accept(channel, tls)).bind(address).syncUninterruptibly().channel();
     synchronized (serverChannels) {
       serverChannels.add(serverChannel);
     }
     return (InetSocketAddress) serverChannel.localAddress();
+  }
+
+  /**
+   * Opens a clear-text connection from this process to the cache, whatever TLS the cache's ports
+   * require. The connection uses a temporary loopback port, which serves only the returned socket.
+   * This method blocks, so it must not be called on the event loop.
+   *
+   * @throws IOException if the event loop has not accepted the connection within the timeout
+   */
+  public Socket connectLocally(Duration timeout) throws IOException {
+    var anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    Socket socket = new Socket(Proxy.NO_PROXY);
+    ChannelFuture bound = null;
+    try {
+      socket.bind(anyPort);
+      SocketAddress own = socket.getLocalSocketAddress();
+      var accepted = new CountDownLatch(1);
+      Consumer<Channel> onlyOwn =
+          channel -> {
+            if (own.equals(channel.remoteAddress())) {
+              accept(channel, null);
+              accepted.countDown();
+            } else {
+              channel.close();
+            }
+          };
+      bound = bootstrap(onlyOwn).bind(anyPort);
+      if (bound.await(timeout.toMillis()) && bound.isSuccess()) {
+        socket.connect(bound.channel().localAddress(), (int) timeout.toMillis());
+        if (accepted.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+          return socket;
+        }
+      }
+      throw new IOException("the cache has stopped, or is too busy to accept a connection");
+    } catch (IOException e) {
+      socket.close();
+      throw e;
+    } catch (InterruptedException _) {
+      socket.close();
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    } finally {
+      if (bound != null && !loop.isShuttingDown()) {
+        bound.addListener(ChannelFutureListener.CLOSE);
+      }
+    }
+  }
+
+  private ServerBootstrap bootstrap(Consumer<Channel> onAccept) {
+    return new ServerBootstrap()
+        .group(loop)
+        .channel(transport.serverChannel())
+        .option(ChannelOption.SO_BACKLOG, BACKLOG)
+        .option(ChannelOption.SO_REUSEADDR, true)
+        .childOption(ChannelOption.TCP_NODELAY, true)
+        // Keep the socket open after a half-close. Connection closes it later.
+        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER_WATER_MARK)
+        .childOption(
+            ChannelOption.RECVBUF_ALLOCATOR,
+            new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1))
+        .childHandler(
+            new ChannelInitializer<Channel>() {
+              @Override
+              protected void initChannel(Channel channel) {
+                onAccept.accept(channel);
+              }
+            });
   }
 
   /**
@@ -231,6 +298,11 @@ public final class CacheListener {
     return loop instanceof SocketLoop sockets && sockets.isReading();
   }
 
+  /** Returns whether the event loop serves real sockets, and is currently running a task. */
+  boolean isRunningTask() {
+    return loop instanceof SocketLoop sockets && !sockets.isReading();
+  }
+
   /** Resumes a connection after the event loop has read all ready sockets. */
   void postpone(Connection connection) {
     postponed.add(connection);
@@ -253,9 +325,9 @@ public final class CacheListener {
   /**
    * Serves a new connection. Call this on the event loop, before the channel becomes active.
    *
-   * @param tls the TLS context, or null for plain TCP
+   * @param tls the TLS settings, or null for clear text
    */
-  public void accept(Channel channel, @Nullable SslContext tls) {
+  public void accept(Channel channel, @Nullable ListenerTls tls) {
     int keepAlive = limits.keepAliveSeconds();
     if (keepAlive > 0) {
       channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
@@ -266,7 +338,7 @@ public final class CacheListener {
       }
     }
     if (tls != null) {
-      channel.pipeline().addLast(tls.newHandler(channel.alloc()));
+      TlsAcceptor.install(channel, tls, RESP, Tls.HANDSHAKE_TIMEOUT);
     }
     channel.pipeline().addLast(new Connection(this));
   }

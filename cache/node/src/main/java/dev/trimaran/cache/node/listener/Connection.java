@@ -56,6 +56,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private boolean blocked;
   private boolean repliesHeld;
   private boolean running;
+
+  /**
+   * Whether input is being delivered by a task, which happens when a TLS handshake ends. A
+   * long-running request must not start there, because it would re-enter the TLS engine.
+   */
+  private boolean inputFromTask;
+
   private boolean inputClosed;
   private boolean closing;
   private boolean resumeScheduled;
@@ -238,7 +245,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       frozen.add((ByteBuf) message);
     } else {
       bufferInput((ByteBuf) message);
+      inputFromTask = listener.isRunningTask();
       run();
+      inputFromTask = false;
     }
   }
 
@@ -315,7 +324,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
     running = true;
     Arguments first = postponed;
-    if (first != null && mayRun() && !listener.isReading()) {
+    if (first != null && mayRun() && !inputFromTask && !listener.isReading()) {
       postponed = null;
       execute(first);
     }
@@ -351,7 +360,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         break;
       }
       Arguments request = parser.arguments();
-      if (listener.isReading() && listener.commands().mayTakeLong(this, request)) {
+      if ((inputFromTask || listener.isReading())
+          && listener.commands().mayTakeLong(this, request)) {
         postponed = request.detached();
         listener.postpone(this);
       } else {

@@ -17,12 +17,6 @@ public final class TcpBusPort implements BusPort {
   private final TcpBus bus;
   private final StallNotice stalls;
 
-  /** Creates a port without TLS. */
-  public TcpBusPort(
-      EventLoop loop, Transport transport, ClusterSetup setup, TcpBus.Receiver receiver) {
-    this(loop, transport, setup, receiver, null);
-  }
-
   /**
    * Creates the port.
    *
