@@ -99,7 +99,7 @@ public final class CacheWorkload implements Workload {
 
   @Override
   public void start() throws IOException {
-    try (var client = new RespClient(cluster.members().getFirst().cacheAddress())) {
+    try (var client = cluster.members().getFirst().connectToCache()) {
       client.send("CLIENT", "CONSISTENCY");
       level = client.reply().get(1);
       for (int first = 0; first < STATIC_KEY_COUNT; first += BATCH_SIZE) {
@@ -130,7 +130,7 @@ public final class CacheWorkload implements Workload {
 
   private void pollSlots(Node node) {
     if (node.process().isAlive()) {
-      slots.poll(node.name(), node.cacheClusterAddress());
+      slots.poll(node);
     }
   }
 
@@ -169,7 +169,7 @@ public final class CacheWorkload implements Workload {
     }
     List<String> found = new ArrayList<>();
     for (Node node : cluster.members()) {
-      try (var client = new RespClient(node.cacheAddress())) {
+      try (var client = node.connectToCache()) {
         lost = 0;
         for (ListWriter.Target list : lists) {
           client.send("LRANGE", list.ledger().key(), "0", "-1");

@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.cache;
 
+import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.Node;
 import dev.trimaran.chaos.process.resp.ErrorReply;
 import dev.trimaran.chaos.process.resp.RespClient;
@@ -43,6 +44,7 @@ final class ListWriter {
   private int steps;
   private @Nullable InetSocketAddress movedTo;
   private @Nullable InetSocketAddress connectedTo;
+  private @Nullable Connector connectedBy;
   private @Nullable RespClient client;
 
   /**
@@ -118,9 +120,11 @@ final class ListWriter {
             ? movedTo
             : onClusterPort ? home.cacheClusterAddress() : home.cacheAddress();
     RespClient open = client;
-    if (open == null || !wanted.equals(connectedTo)) {
+    if (open == null || !wanted.equals(connectedTo) || !home.connector().equals(connectedBy)) {
       close();
-      open = new RespClient(wanted);
+      Connector connector = home.connector();
+      open = connector.redis(wanted);
+      connectedBy = connector;
       client = open;
       connectedTo = wanted;
       open.call("CLIENT", "CONSISTENCY", "READ", "QUORUM");

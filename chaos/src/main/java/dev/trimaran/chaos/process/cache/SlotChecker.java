@@ -1,9 +1,8 @@
 package dev.trimaran.chaos.process.cache;
 
+import dev.trimaran.chaos.process.cluster.Node;
 import dev.trimaran.chaos.process.resp.ErrorReply;
-import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,10 +24,10 @@ final class SlotChecker {
     this.errors = errors;
   }
 
-  void poll(String name, InetSocketAddress node) {
-    try (var client = new RespClient(node)) {
+  void poll(Node node) {
+    try (var client = node.connector().redis(node.cacheClusterAddress())) {
       client.send("CLUSTER", "SLOTS");
-      check(name, (List<?>) client.nestedReply());
+      check(node.name(), (List<?>) client.nestedReply());
     } catch (ErrorReply e) {
       errors.recordFailure(e, true);
     } catch (IOException _) {

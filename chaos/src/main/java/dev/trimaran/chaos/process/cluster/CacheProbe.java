@@ -1,6 +1,5 @@
 package dev.trimaran.chaos.process.cluster;
 
-import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +19,7 @@ public final class CacheProbe {
 
   /** Returns the in-sync replicas of a key, with the primary first. */
   public static List<Node> replicas(ClusterUnderTest cluster, String key) throws IOException {
-    try (var client = new RespClient(cluster.members().getFirst().cacheAddress())) {
+    try (var client = cluster.members().getFirst().connectToCache()) {
       List<String> words = client.call("RING", "LOOKUP", key).lines().toList();
       List<Node> replicas =
           words.subList(words.indexOf("primary"), words.indexOf("planned")).stream()
@@ -81,7 +80,7 @@ public final class CacheProbe {
 
   /** Returns the node's {@code INFO ring} fields, or an empty map if it does not respond. */
   private static Map<String, String> info(Node node) {
-    try (var client = new RespClient(node.cacheAddress())) {
+    try (var client = node.connectToCache()) {
       return client.fields("INFO", "ring");
     } catch (IOException _) {
       return Map.of();

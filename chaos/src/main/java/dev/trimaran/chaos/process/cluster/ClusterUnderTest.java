@@ -2,7 +2,6 @@ package dev.trimaran.chaos.process.cluster;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.chaos.process.cluster.Node.State;
-import dev.trimaran.chaos.process.resp.RespClient;
 import dev.trimaran.events.client.gossip.MemberInfo;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +43,9 @@ public final class ClusterUnderTest implements AutoCloseable {
 
   /** All nodes that have ever belonged to the cluster. Names and ports are not reused. */
   private final List<Node> nodes = new CopyOnWriteArrayList<>();
+
+  private volatile Connector connector = Connector.CLEAR_TEXT;
+  private Function<Node, List<String>> extraFlags = _ -> List.of();
 
   private ClusterUnderTest(ClusterSpec spec, ServerGroup group) {
     this.spec = spec;
@@ -99,6 +101,7 @@ public final class ClusterUnderTest implements AutoCloseable {
       network.add(ports.number(), List.of(ports.member().peerPort(), ports.bus()));
     }
     var node = new Node(ports, group.add(ports.member(), commandLine, environment), isVoter, state);
+    node.use(connector);
     nodes.add(node);
     return node;
   }
@@ -227,8 +230,31 @@ public final class ClusterUnderTest implements AutoCloseable {
   /** Starts a stopped node without waiting for it to become ready. */
   public void restart(Node node) throws IOException {
     network.listen(node.ports().number());
-    node.start();
+    node.start(extraFlags.apply(node));
     trace.record(node, "starting", List.of());
+  }
+
+  /** Shuts a node down gracefully and waits for it to exit. */
+  public void stop(Node node) throws IOException {
+    node.process().stop();
+    network.stopListening(node.ports().number());
+    trace.record(node, "dead", List.of());
+  }
+
+  /** Sets the flags that are added to a node's command line at each later start. */
+  public void useFlags(Function<Node, List<String>> flags) {
+    extraFlags = flags;
+  }
+
+  /** Returns the way in which clients connect to the nodes. */
+  public Connector connector() {
+    return connector;
+  }
+
+  /** Changes the way in which the probes connect. The workloads must be notified separately. */
+  public void useConnector(Connector next) {
+    connector = next;
+    nodes().forEach(node -> node.use(next));
   }
 
   /** Deletes the data directory of a stopped server. */
@@ -280,7 +306,7 @@ public final class ClusterUnderTest implements AutoCloseable {
       MemberProbe service = memberService();
       await(() -> service.remove(node.name()));
     } else {
-      try (var client = new RespClient(members().getFirst().cacheAddress())) {
+      try (var client = members().getFirst().connectToCache()) {
         client.call("RING", "REMOVE", node.name());
       }
     }
@@ -317,7 +343,8 @@ public final class ClusterUnderTest implements AutoCloseable {
       case CACHE -> nodes().stream().filter(CacheProbe::isController).findFirst();
       case EVENTS ->
           eventEndpoints().stream()
-              .flatMap(seed -> EventProbe.nodesIn(MemberInfo.VNodeState.Leader, seed).stream())
+              .flatMap(seed ->
+                  EventProbe.nodesIn(MemberInfo.VNodeState.Leader, seed, connector).stream())
               .flatMap(leader -> nodes().stream().filter(at -> at.member().events().equals(leader)))
               .findFirst();
     };
@@ -365,7 +392,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         && node.probe().status().filter(status -> status.getLeader() != 0).isEmpty()) {
       return node.name() + " knows no leader";
     }
-    if (node.isVoter() && spec.runs(Role.EVENTS) && !EventProbe.isReady(node.member().events())) {
+    if (node.isVoter() && spec.runs(Role.EVENTS) && !EventProbe.isReady(node)) {
       return node.name() + " is not serving events:\n" + node.process().tail();
     }
     boolean isMissing = spec.runs(Role.CACHE) && !CacheProbe.hasJoined(node);

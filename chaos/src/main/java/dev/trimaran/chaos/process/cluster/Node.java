@@ -3,7 +3,11 @@ package dev.trimaran.chaos.process.cluster;
 import static java.net.InetAddress.getLoopbackAddress;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.chaos.process.resp.RespClient;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A node of a {@link ClusterUnderTest}: its addresses, its process and its progress through the
@@ -24,9 +28,10 @@ public final class Node {
 
   private final Ports ports;
   private final ServerProcess process;
-  private final NodeProbe probe;
   private final boolean isVoter;
   private volatile State state;
+  private volatile Connector connector = Connector.CLEAR_TEXT;
+  private volatile NodeProbe probe;
   private boolean hasLostData;
 
   Node(Ports ports, ServerProcess process, boolean isVoter, State state) {
@@ -54,6 +59,32 @@ public final class Node {
   /** Returns the cache's address for Redis Cluster clients. */
   public InetSocketAddress cacheClusterAddress() {
     return new InetSocketAddress(getLoopbackAddress(), ports.cacheCluster());
+  }
+
+  /** Returns the address at which the other members connect to this node. */
+  public InetSocketAddress peerAddress() {
+    return new InetSocketAddress("127.0.0.1", member().peerPort());
+  }
+
+  /** Returns the address of the cache's cluster bus. */
+  public InetSocketAddress busAddress() {
+    return new InetSocketAddress("127.0.0.1", ports.bus());
+  }
+
+  /** Returns the way in which clients currently connect to this node. */
+  public Connector connector() {
+    return connector;
+  }
+
+  /** Connects to the cache's port for ordinary Redis clients. */
+  public RespClient connectToCache() throws IOException {
+    return connector.redis(cacheAddress());
+  }
+
+  void use(Connector next) {
+    connector = next;
+    probe.close();
+    probe = new NodeProbe(member().endpoint(), next);
   }
 
   public State state() {
@@ -92,12 +123,12 @@ public final class Node {
   }
 
   /** Starts the process. The rejoin flag is ignored by a server that has regained its data. */
-  void start() {
+  void start(List<String> flags) {
+    List<String> all = new ArrayList<>(flags);
     if (hasLostData) {
-      process.start("--initial-cluster-state", "rejoin");
-    } else {
-      process.start();
+      all.addAll(List.of("--initial-cluster-state", "rejoin"));
     }
+    process.start(all.toArray(String[]::new));
   }
 
   @Override

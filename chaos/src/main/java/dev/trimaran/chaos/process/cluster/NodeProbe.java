@@ -8,7 +8,6 @@ import dev.trimaran.raft.client.etcd.StatusResponse;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -22,12 +21,11 @@ public final class NodeProbe implements AutoCloseable {
 
   /** Creates a probe for the server at the given {@code host:port}. */
   public NodeProbe(String endpoint) {
-    this.channel =
-        NettyChannelBuilder.forTarget("dns:///" + endpoint)
-            .usePlaintext()
-            .directExecutor()
-            .disableRetry()
-            .build();
+    this(endpoint, Connector.CLEAR_TEXT);
+  }
+
+  NodeProbe(String endpoint, Connector connector) {
+    this.channel = connector.grpc(endpoint).directExecutor().disableRetry().build();
   }
 
   /** Returns the server's status, or empty if it does not respond within 500 ms. */

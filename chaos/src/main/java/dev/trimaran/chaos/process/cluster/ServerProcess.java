@@ -87,7 +87,13 @@ public final class ServerProcess {
     }
   }
 
-  /** Waits until the killed process has exited. */
+  /** Sends SIGTERM, and waits until the process has shut down. */
+  void stop() {
+    signal("-TERM");
+    awaitExit();
+  }
+
+  /** Waits until the signalled process has exited. */
   public void awaitExit() {
     Process dying;
     synchronized (this) {
@@ -96,7 +102,7 @@ public final class ServerProcess {
     try {
       Checks.that(
           dying == null || dying.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS),
-          member.name() + " survived SIGKILL");
+          member.name() + " did not exit after the signal");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(
@@ -137,7 +143,7 @@ public final class ServerProcess {
     }
   }
 
-  private void signal(String name) {
+  private synchronized void signal(String name) {
     Process target = process;
     if (target == null || !target.isAlive()) {
       throw new UnavailableException(member.name() + " is not running");

@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.events;
 
+import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.EventProbe;
 import dev.trimaran.events.client.gossip.MemberInfo;
 import io.grpc.Channel;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A client connection that behaves like KurrentDB's own clients. It asks the cluster's gossip
  * service which nodes are leader and followers, and connects to a node with the preferred role.
  * After a failure, it repeats this discovery. This class is not thread-safe, except that any thread
- * may call {@link #close}.
+ * may call {@link #disconnect} and {@link #close}.
  */
 final class Connection implements AutoCloseable {
 
@@ -33,6 +34,7 @@ final class Connection implements AutoCloseable {
   static final long RETRY_MILLIS = 50;
 
   private final Supplier<List<String>> seeds;
+  private final Supplier<Connector> connector;
   private final Preference preference;
   private final Metadata headers = new Metadata();
   private @Nullable ManagedChannel channel;
@@ -45,7 +47,8 @@ final class Connection implements AutoCloseable {
    *
    * @param seeds supplies the current addresses for discovery, as a DNS name does for a real client
    */
-  Connection(Supplier<List<String>> seeds, Preference preference) {
+  Connection(Supplier<List<String>> seeds, Supplier<Connector> connector, Preference preference) {
+    this.connector = connector;
     this.seeds = seeds;
     this.preference = preference;
     headers.put(REQUIRES_LEADER, Boolean.toString(preference == Preference.LEADER));
@@ -74,17 +77,18 @@ final class Connection implements AutoCloseable {
               channel, MetadataUtils.newAttachHeadersInterceptor(headers));
         }
       }
-      String endpoint = discover();
+      Connector current = connector.get();
+      String endpoint = discover(current);
       if (endpoint == null) {
         Thread.sleep(RETRY_MILLIS);
       } else {
-        use(EventProbe.open(endpoint));
+        use(current.grpc(endpoint).build(), current);
       }
     }
   }
 
-  private synchronized void use(ManagedChannel found) {
-    if (closed) {
+  private synchronized void use(ManagedChannel found, Connector openedBy) {
+    if (closed || !openedBy.equals(connector.get())) {
       found.shutdownNow();
     } else {
       channel = found;
@@ -119,14 +123,14 @@ final class Connection implements AutoCloseable {
    * Returns the address of a node with the preferred role, or null if none is found. The seeds are
    * asked one after another. A cluster of one node has no follower, so its leader is used.
    */
-  private @Nullable String discover() {
+  private @Nullable String discover(Connector current) {
     List<String> addresses = shuffled(seeds.get());
     MemberInfo.VNodeState wanted =
         preference == Preference.LEADER || addresses.size() == 1
             ? MemberInfo.VNodeState.Leader
             : MemberInfo.VNodeState.Follower;
     for (String seed : addresses) {
-      List<String> found = shuffled(EventProbe.nodesIn(wanted, seed));
+      List<String> found = shuffled(EventProbe.nodesIn(wanted, seed, current));
       if (!found.isEmpty()) {
         return found.getFirst();
       }

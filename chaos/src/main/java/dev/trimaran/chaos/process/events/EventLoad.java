@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.events;
 
+import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.time.Duration;
@@ -25,6 +26,7 @@ final class EventLoad implements AutoCloseable {
   private static final Duration REPLAY_INTERVAL = Duration.ofSeconds(2);
 
   private final Supplier<List<String>> seeds;
+  private final Supplier<Connector> connector;
   private final Ledger ledger = new Ledger();
   private final ConsumerReplies replies;
   private final List<Connection> connections = new ArrayList<>();
@@ -38,7 +40,13 @@ final class EventLoad implements AutoCloseable {
    *
    * @param pause the pause of each writer after an acknowledgment
    */
-  EventLoad(Supplier<List<String>> seeds, OutageMeter meter, Duration pause, long seed) {
+  EventLoad(
+      Supplier<List<String>> seeds,
+      Supplier<Connector> connector,
+      OutageMeter meter,
+      Duration pause,
+      long seed) {
+    this.connector = connector;
     this.seeds = seeds;
     SplittableRandom random = new SplittableRandom(seed);
     this.replies = new ConsumerReplies(random.split());
@@ -70,7 +78,7 @@ final class EventLoad implements AutoCloseable {
   }
 
   private Connection connection(Connection.Preference preference) {
-    Connection connection = new Connection(seeds, preference);
+    Connection connection = new Connection(seeds, connector, preference);
     connections.add(connection);
     return connection;
   }
@@ -90,6 +98,11 @@ final class EventLoad implements AutoCloseable {
     }
     subscribers.forEach(each -> Thread.ofVirtual().name("chaos-subscriber").start(each));
     groupConsumers.forEach(each -> Thread.ofVirtual().name("chaos-competitor").start(each));
+  }
+
+  /** Closes all connections, so that the clients connect again. */
+  void reconnect() {
+    connections.forEach(Connection::disconnect);
   }
 
   /** Signals the writers to stop after their current appends. */

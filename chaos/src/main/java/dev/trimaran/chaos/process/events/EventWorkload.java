@@ -28,7 +28,7 @@ public final class EventWorkload implements Workload {
    */
   public EventWorkload(ClusterUnderTest cluster, Duration pause, long seed) {
     this.cluster = cluster;
-    this.load = new EventLoad(cluster::eventEndpoints, meter, pause, seed);
+    this.load = new EventLoad(cluster::eventEndpoints, cluster::connector, meter, pause, seed);
   }
 
   @Override
@@ -47,6 +47,11 @@ public final class EventWorkload implements Workload {
   }
 
   @Override
+  public void connectorChanged() {
+    load.reconnect();
+  }
+
+  @Override
   public void stop() {
     load.stop();
   }
@@ -54,10 +59,7 @@ public final class EventWorkload implements Workload {
   @Override
   public List<String> checkNodes() throws InterruptedException {
     load.stopWriting(TIMEOUT);
-    List<ReplicaEvents> nodes =
-        cluster.members().stream()
-            .map(node -> ReplicaEvents.read(node.name(), node.member().events()))
-            .toList();
+    List<ReplicaEvents> nodes = cluster.members().stream().map(ReplicaEvents::read).toList();
     Map<String, Ledger.EventLocation> places = nodes.getFirst().places();
     load.awaitSubscribers(places.values(), TIMEOUT);
     load.awaitAcknowledgments(load.ledger().acknowledged().keySet(), TIMEOUT);

@@ -1,6 +1,6 @@
 package dev.trimaran.chaos.process.events;
 
-import dev.trimaran.chaos.process.cluster.EventProbe;
+import dev.trimaran.chaos.process.cluster.Node;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import io.grpc.ManagedChannel;
@@ -22,9 +22,9 @@ import java.util.Map;
 record ReplicaEvents(
     String node, Map<String, Ledger.EventLocation> places, List<String> violations) {
 
-  static ReplicaEvents read(String node, String endpoint) {
-    ManagedChannel channel = EventProbe.open(endpoint);
-    Scan scan = new Scan(node);
+  static ReplicaEvents read(Node node) {
+    ManagedChannel channel = node.connector().grpc(node.member().events()).build();
+    Scan scan = new Scan(node.name());
     try {
       Iterator<ReadResp> messages =
           StreamsGrpc.newBlockingStub(channel)
@@ -40,7 +40,7 @@ record ReplicaEvents(
     } finally {
       channel.shutdownNow();
     }
-    return new ReplicaEvents(node, scan.places, scan.violations);
+    return new ReplicaEvents(node.name(), scan.places, scan.violations);
   }
 
   /** Checks that log positions and stream revisions have no gaps. */

@@ -1,9 +1,11 @@
 package dev.trimaran.chaos.process.resp;
 
+import dev.trimaran.base.tls.Tls;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A single connection that uses the Redis protocol (RESP2) and returns replies as text. It is too
@@ -22,14 +25,29 @@ public final class RespClient implements AutoCloseable {
 
   private static final int TIMEOUT_MILLIS = 120_000;
 
+  /** The TCP socket. Unlike a TLS socket, it can be closed while another thread reads. */
   private final Socket socket = new Socket();
+
   private final InputStream in;
+  private final OutputStream out;
 
   public RespClient(InetSocketAddress server) throws IOException {
+    this(server, null);
+  }
+
+  /** Connects with TLS, or in clear text if {@code tls} is null. */
+  public RespClient(InetSocketAddress server, @Nullable Tls tls) throws IOException {
     socket.connect(server, TIMEOUT_MILLIS);
     socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
-    in = new BufferedInputStream(socket.getInputStream());
+    Socket top =
+        tls == null
+            ? socket
+            : tls.context()
+                .getSocketFactory()
+                .createSocket(socket, server.getAddress().getHostAddress(), server.getPort(), true);
+    in = new BufferedInputStream(top.getInputStream());
+    out = top.getOutputStream();
   }
 
   /**
@@ -48,7 +66,7 @@ public final class RespClient implements AutoCloseable {
 
   /** Sends a command encoded by {@link #request}. */
   public void send(byte[] request) throws IOException {
-    socket.getOutputStream().write(request);
+    out.write(request);
   }
 
   /** Encodes a command. */

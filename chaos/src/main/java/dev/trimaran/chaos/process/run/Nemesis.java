@@ -1,6 +1,7 @@
 package dev.trimaran.chaos.process.run;
 
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
+import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.FaultKind;
 import dev.trimaran.chaos.process.cluster.Node;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
@@ -141,6 +142,27 @@ public final class Nemesis {
     awaitWrites();
     discardPauses();
     return new Impact(longest(meter -> meter.outages().getLast()), Map.of());
+  }
+
+  /**
+   * Shuts each member down gracefully and starts it again, waiting for the recovery in between. A
+   * planned restart does not count as a fault.
+   *
+   * @return each workload's longest pause
+   */
+  public Map<String, Duration> restartInTurn() throws IOException, InterruptedException {
+    for (Node node : cluster.members()) {
+      cluster.stop(node);
+      cluster.restart(node);
+      cluster.awaitSettled();
+    }
+    return awaitRecovery();
+  }
+
+  /** Makes the probes and all clients connect again, with another connector. */
+  public void useConnector(Connector connector) {
+    cluster.useConnector(connector);
+    workloads.forEach(Workload::connectorChanged);
   }
 
   private void kill(List<Node> victims) throws IOException {

@@ -28,6 +28,9 @@ public interface Workload extends AutoCloseable {
   /** Notifies the clients that nodes were added to or removed from the cluster. */
   default void membersChanged() {}
 
+  /** Notifies the clients that they must connect again, with the cluster's new connector. */
+  default void connectorChanged() {}
+
   /**
    * Sends reads to a node that was cut off from the cluster and may still hold stale data.
    *

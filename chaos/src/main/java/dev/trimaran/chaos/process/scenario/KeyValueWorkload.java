@@ -71,6 +71,11 @@ public final class KeyValueWorkload implements Workload {
   }
 
   @Override
+  public void connectorChanged() {
+    load.useConnector(cluster.connector(), cluster.endpoints());
+  }
+
+  @Override
   public CompletableFuture<Void> readFrom(Node node) {
     return load.readAll(node.member().endpoint());
   }
@@ -88,7 +93,7 @@ public final class KeyValueWorkload implements Workload {
     long revision = Long.MAX_VALUE;
     for (Node node : cluster.members()) {
       try {
-        Replica replica = Replica.read(node.name(), node.member().endpoint(), Load.uniquePrefix());
+        Replica replica = Replica.read(node, Load.uniquePrefix());
         violations.addAll(readback.violations(node.name(), replica.held()));
         revision = Math.min(revision, replica.revision());
       } catch (KvException e) {

@@ -1,6 +1,7 @@
 package dev.trimaran.chaos.process.verdict;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.chaos.process.cluster.Node;
 import dev.trimaran.chaos.process.verdict.Readback.StoredValue;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -28,15 +29,12 @@ public record Replica(String server, long revision, Map<String, StoredValue> hel
     held = Map.copyOf(held);
   }
 
-  /**
-   * Reads all keys that start with {@code prefix}.
-   *
-   * @param endpoint the server's {@code host:port}
-   */
-  public static Replica read(String server, String endpoint, String prefix) {
+  /** Reads all keys that start with {@code prefix}. */
+  public static Replica read(Node node, String prefix) {
     Map<String, StoredValue> held = new HashMap<>();
-    KvClientConfig config = KvClientConfig.of(List.of(endpoint)).withTimeout(TIMEOUT);
-    try (KvClient client = KvClient.connect(config)) {
+    KvClientConfig config =
+        KvClientConfig.of(List.of(node.member().endpoint())).withTimeout(TIMEOUT);
+    try (KvClient client = node.connector().keyValue(config)) {
       ByteString end = end(prefix);
       ByteString from = KvClient.bytes(prefix);
       long revision = 0;
@@ -63,7 +61,7 @@ public record Replica(String server, long revision, Map<String, StoredValue> hel
         }
         more = page.getMore();
       }
-      return new Replica(server, revision, held);
+      return new Replica(node.name(), revision, held);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.trimaran.chaos.process.workload;
 import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.History;
 import dev.trimaran.chaos.history.HistoryRecorder;
+import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class Load implements AutoCloseable {
   private final List<KvClient> replaced = new ArrayList<>();
 
   private final UniqueKeysClient unique;
+  private Connector connector = Connector.CLEAR_TEXT;
   private int nextDirect = FIRST_DIRECT_PROCESS;
   private final List<Thread> threads = new ArrayList<>();
 
@@ -89,13 +91,24 @@ public final class Load implements AutoCloseable {
     return client;
   }
 
-  private static KvClient connect(List<String> endpoints, int first, Duration timeout) {
+  private KvClient connect(List<String> endpoints, int first, Duration timeout) {
     List<String> rotated = new ArrayList<>(endpoints);
     Collections.rotate(rotated, -first);
-    return KvClient.connect(
+    return connector.keyValue(
         KvClientConfig.of(rotated)
             .withChoice(KvClientConfig.Choice.ROUND_ROBIN)
             .withTimeout(timeout));
+  }
+
+  /** Sends all further requests over new connections, which {@code next} opens. */
+  public void useConnector(Connector next, List<String> endpoints) {
+    connector = next;
+    direct.values().forEach(RecordingClient::close);
+    direct.clear();
+    useEndpoints(endpoints);
+    // The old connections must go. Their requests in progress are recorded as of unknown outcome.
+    replaced.forEach(KvClient::close);
+    replaced.clear();
   }
 
   /** Sends all further requests to the given endpoints. Call this after a membership change. */

@@ -2,6 +2,7 @@ package dev.trimaran.chaos.process.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.events.client.gossip.ClusterInfo;
 import dev.trimaran.events.client.gossip.EndPoint;
 import dev.trimaran.events.client.gossip.GossipGrpc;
@@ -83,7 +84,10 @@ class CompetingConsumerTest {
             .start();
     gossip.port = server.getPort();
     var connection =
-        new Connection(() -> List.of("127.0.0.1:" + gossip.port), Connection.Preference.LEADER);
+        new Connection(
+            () -> List.of("127.0.0.1:" + gossip.port),
+            () -> Connector.CLEAR_TEXT,
+            Connection.Preference.LEADER);
     Thread consumer =
         Thread.ofVirtual()
             .start(new CompetingConsumer(connection, new ConsumerReplies(new SplittableRandom(1))));

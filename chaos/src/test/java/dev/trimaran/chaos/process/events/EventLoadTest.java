@@ -3,6 +3,7 @@ package dev.trimaran.chaos.process.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.io.IOException;
@@ -29,6 +30,7 @@ class EventLoadTest {
   private final EventLoad load =
       new EventLoad(
           () -> List.of("127.0.0.1:" + reserved.getLocalPort()),
+          () -> Connector.CLEAR_TEXT,
           new OutageMeter(),
           Duration.ZERO,
           1);

@@ -126,6 +126,19 @@ class ClusterServiceTest {
   }
 
   @Test
+  void withPeerTlsTheSchemeIsShownButNotStored() {
+    fixture.membership.upgrade();
+    fixture.api.members().usePeerUrls(PeerUrls.TLS_REQUIRED);
+    assertThat(add(true, "https://host:3", "http://host:4").getMember().getPeerURLsList())
+        .containsExactly("https://host:3", "https://host:4");
+    assertThat(fixture.membership.list().members().getLast().addresses())
+        .containsExactly("host:3", "host:4");
+    fixture.api.members().usePeerUrls(PeerUrls.TLS_OPTIONAL);
+    assertThat(update(SELF, "https://host:5"))
+        .anyMatch(member -> member.getPeerURLsList().equals(List.of("http://host:5")));
+  }
+
+  @Test
   void badRequestsGetEtcdsErrorsAndChangeNothing() {
     fixture.membership.upgrade();
     MemberList before = fixture.membership.list();

@@ -121,7 +121,13 @@ class TicketsTest {
   @Test
   void thePageShowsThisCode() throws IOException {
     String code =
-        Stream.of("Tickets", "TicketNode", "TicketsTest", "TicketCluster", "TicketClusterTest")
+        Stream.of(
+                "Tickets",
+                "TicketNode",
+                "TicketsTest",
+                "TicketCluster",
+                "TicketClusterTest",
+                "TlsExampleTest")
             .map(name ->
                 lines(Path.of("src/test/java/dev/trimaran/raft/node/example", name + ".java")))
             .collect(Collectors.joining());

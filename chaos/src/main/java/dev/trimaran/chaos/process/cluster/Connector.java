@@ -1,0 +1,76 @@
+package dev.trimaran.chaos.process.cluster;
+
+import dev.trimaran.base.tls.Tls;
+import dev.trimaran.chaos.process.resp.RespClient;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.KvSecurity;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.file.Path;
+import javax.net.ssl.HttpsURLConnection;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the connections of a test's clients and probes, in clear text or with TLS. */
+public final class Connector {
+
+  public static final Connector CLEAR_TEXT = new Connector(null, KvSecurity.none());
+
+  private static final int HTTP_TIMEOUT_MILLIS = 2_000;
+
+  private final @Nullable Tls tls;
+  private final KvSecurity security;
+
+  private Connector(@Nullable Tls tls, KvSecurity security) {
+    this.tls = tls;
+    this.security = security;
+  }
+
+  /** Returns a connector that uses TLS with a client certificate. The files must not change. */
+  public static Connector withTls(Path authorities, Path certificate, Path key) throws IOException {
+    return new Connector(
+        Tls.builder().trust(authorities).identity(certificate, key).load(),
+        KvSecurity.none().withTrusted(authorities).withCertificate(certificate, key));
+  }
+
+  /** Connects to the key-value store. */
+  public KvClient keyValue(KvClientConfig config) {
+    return KvClient.connect(config, security);
+  }
+
+  /** Connects to one of the cache's ports. */
+  public RespClient redis(InetSocketAddress server) throws IOException {
+    return new RespClient(server, tls);
+  }
+
+  /** Prepares a gRPC channel to a {@code host:port}. */
+  public NettyChannelBuilder grpc(String endpoint) {
+    ChannelCredentials credentials =
+        tls == null
+            ? InsecureChannelCredentials.create()
+            : TlsChannelCredentials.newBuilder()
+                .keyManager(tls.keyManager())
+                .trustManager(tls.trustManager())
+                .build();
+    return NettyChannelBuilder.forTarget("dns:///" + endpoint, credentials);
+  }
+
+  /** Prepares an HTTP request to a {@code host:port}, with timeouts of two seconds. */
+  public HttpURLConnection http(String endpoint, String path) throws IOException {
+    var url = URI.create((tls == null ? "http://" : "https://") + endpoint + path).toURL();
+    var connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+    if (tls != null) {
+      ((HttpsURLConnection) connection).setSSLSocketFactory(tls.context().getSocketFactory());
+    }
+    connection.setConnectTimeout(HTTP_TIMEOUT_MILLIS);
+    connection.setReadTimeout(HTTP_TIMEOUT_MILLIS);
+    return connection;
+  }
+}
