@@ -22,15 +22,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks which certificates are accepted, and the cause that each side reports for the others. */
+@Tag("slow")
 class TlsHandshakeTest {
 
   private static final CertificateAuthority CA = CertificateAuthority.create("CA");
@@ -38,19 +42,29 @@ class TlsHandshakeTest {
   private static final Credential NODE =
       CA.issue(node("n1", "localhost", "127.0.0.1", "::1", "*.example.com"));
 
-  @TempDir Path directory;
-  private int files;
+  @TempDir static Path directory;
+  private static final AtomicInteger FILES = new AtomicInteger();
 
-  private Path file() {
-    return directory.resolve("file" + files++);
+  private static Path file() {
+    return directory.resolve("file" + FILES.incrementAndGet());
+  }
+
+  @BeforeAll
+  static void writeSharedFiles() throws IOException {
+    CA.writeCertificate(directory.resolve("ca.crt"));
+    NODE.write(directory, "n1");
   }
 
   private Tls.Builder anonymous() throws IOException {
-    return Tls.builder().trust(CA.writeCertificate(file()));
+    return Tls.builder().trust(directory.resolve("ca.crt"));
   }
 
   private Tls.Builder with(Credential credential) throws IOException {
-    return credential.write(file(), file()).tls().trust(CA.writeCertificate(file()));
+    Credential.Paths files =
+        credential.equals(NODE)
+            ? new CertificateDirectory(directory).credential("n1")
+            : credential.write(file(), file());
+    return anonymous().identity(files.certificate(), files.key());
   }
 
   private static void assertFails(
@@ -270,6 +284,16 @@ class TlsHandshakeTest {
           .extracting(tls::explainAsServer)
           .isEqualTo(Tls.CLEAR_TEXT_RECEIVED);
     }
+  }
+
+  @Test
+  void aConnectionThatClosesWithoutAnAlertGetsTheLikelyCause() throws IOException {
+    IOException reset = new IOException("Connection reset");
+    Tls tls = with(NODE).load();
+    assertThat(tls.explainAsClient(reset).message()).contains("clear text");
+    assertThat(tls.explainAsServer(reset).message()).contains("unknown CA or wrong host");
+    assertThat(with(CA.issue(client("c").expired())).load().explainAsClient(reset).message())
+        .contains("expired at");
   }
 
   @Test

@@ -22,6 +22,11 @@ final class HandshakeFailures {
   private static final int MAX_CAUSES = 16;
   private static final Pattern ALERT = Pattern.compile("received fatal alert: (\\w+)");
   private static final String REJECTED = "the other side rejected this side's certificate";
+  private static final String CLOSED =
+      "the other side closed the connection during the TLS handshake";
+  private static final TlsProblem TIMED_OUT =
+      new TlsProblem(
+          Kind.CLOSED, "the TLS handshake timed out; check that the other side uses TLS");
 
   private HandshakeFailures() {}
 
@@ -34,6 +39,9 @@ final class HandshakeFailures {
   static TlsProblem explain(
       Throwable failure, Generation own, Side side, List<Principal> acceptedIssuers, Instant now) {
     TlsProblem reported = explain(failure);
+    if (reported.kind() == Kind.CLOSED && !reported.equals(TIMED_OUT)) {
+      return closed(reported, own.checkOwn(side, List.of(), false, now), side);
+    }
     boolean unspecific = reported.kind() == Kind.REJECTED;
     if (own.identity(side).isEmpty() || !reported.message().startsWith(REJECTED)) {
       return reported;
@@ -59,6 +67,20 @@ final class HandshakeFailures {
                   printable(acceptedIssuers.toString())));
     }
     return reported;
+  }
+
+  /** A reset can overtake the alert, and some clients close without sending one. */
+  private static TlsProblem closed(TlsProblem reported, List<TlsProblem> ownProblems, Side side) {
+    if (!ownProblems.isEmpty()) {
+      return new TlsProblem(Kind.CLOSED, CLOSED + ", possibly because " + ownProblems.getFirst());
+    }
+    return side == Side.CLIENT
+        ? reported
+        : new TlsProblem(
+            Kind.CLOSED,
+            CLOSED
+                + "; it may have rejected this side's certificate (unknown CA or wrong host), so see"
+                + " its error");
   }
 
   private static TlsProblem explain(Throwable failure) {
@@ -102,7 +124,8 @@ final class HandshakeFailures {
               Kind.REJECTED,
               "it is signed by an unknown CA, was revoked, or its name is not allowed (alert "
                   + alert
-                  + ", in etcd's words \"remote error: tls: bad certificate\"); the other side's log names the cause");
+                  + ", in etcd's words \"remote error: tls: bad certificate\");"
+                  + " the other side's log names the cause");
       case "certificate_required" ->
           new TlsProblem(
               Kind.NO_CERTIFICATE,
@@ -128,7 +151,12 @@ final class HandshakeFailures {
           "the client sent no certificate: it has none, or withheld one that is signed by an"
               + " unknown CA; give it a certificate of a trusted CA");
     }
-    if (containsAny(text, "plaintext connection", "not an ssl/tls record", "unrecognized record")) {
+    if (containsAny(
+        text,
+        "plaintext connection",
+        "not an ssl/tls record",
+        "unrecognized record",
+        "unrecognized ssl message")) {
       return Tls.CLEAR_TEXT_RECEIVED;
     }
     if (containsAny(text, "certificateverify signature", "invalid ecdh serverkeyexchange sig")) {
@@ -153,14 +181,11 @@ final class HandshakeFailures {
               + " rejects this side's certificate (unknown CA, wrong host or expired)");
     }
     if (containsAny(text, "timed out", "timeout")) {
-      return new TlsProblem(
-          Kind.CLOSED, "the TLS handshake timed out; check that the other side uses TLS");
+      return TIMED_OUT;
     }
     if (containsAny(text, "closedchannel", "eofexception", "reset", "broken pipe", "terminated")) {
       return new TlsProblem(
-          Kind.CLOSED,
-          "the other side closed the connection during the TLS handshake; check that it uses TLS"
-              + " and not clear text, and see its log");
+          Kind.CLOSED, CLOSED + "; check that it uses TLS and not clear text, and see its log");
     }
     return new TlsProblem(
         Kind.OTHER, printable(Objects.requireNonNullElse(root.getMessage(), root.toString())));

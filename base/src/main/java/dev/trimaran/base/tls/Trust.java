@@ -142,11 +142,11 @@ record Trust(
       if (revoked.isPresent()) {
         throw new Rejection(
             Kind.REVOKED,
-            "%s was revoked at %s (serial number %x in %s); issue a new certificate"
+            "%s was revoked at %s (serial number %s in %s); issue a new certificate"
                 .formatted(
                     describe(path, i, name),
                     revoked.get(),
-                    path.get(i).getSerialNumber(),
+                    path.get(i).getSerialNumber().toString(16),
                     revocations.get().file()));
       }
     }

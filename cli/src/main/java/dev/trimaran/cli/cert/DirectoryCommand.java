@@ -30,8 +30,8 @@ abstract class DirectoryCommand implements Callable<Integer> {
       paramLabel = "DIRECTORY",
       defaultValue = "certs",
       description =
-          "Directory of the CAs and certificates (default: ./certs). A cluster of up --secure keeps"
-              + " them in .trimaran/certs.")
+          "Directory of the CAs and certificates (default: certs). For a cluster of up --secure,"
+              + " use the subdirectory certs of the cluster directory.")
   Path directory = Path.of("certs");
 
   @Mixin private final OutputOptions output = new OutputOptions();
