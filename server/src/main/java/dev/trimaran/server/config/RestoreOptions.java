@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param source a backup directory or an etcd snapshot
  * @param revisionBump the amount by which to raise the store's revision, or 0 to keep it
  * @param keys a file with exported encryption keys
- * @param withoutAuth whether to restore a snapshot of an etcd that required authentication
+ * @param withoutAuth whether to discard the key-value store's users and roles, and turn its
+ *     authentication off
  */
 public record RestoreOptions(
     Path source, long revisionBump, Optional<Path> keys, boolean withoutAuth) {
@@ -36,8 +37,8 @@ public record RestoreOptions(
               "With --restore, also restores the encryption keys from the given file."),
           Map.entry(
               "restore-without-auth",
-              "With --restore, accepts a snapshot of an etcd that has authentication enabled."
-                  + " Every client then has full access to its keys."));
+              "With --restore, discards the key-value store's users and roles and turns its"
+                  + " authentication off. Every client then has full access to its keys."));
 
   /**
    * Removes the restore flags from a command line.
