@@ -35,6 +35,11 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
           "TRIMARAN_ENDPOINTS",
           "TRIMARAN_CACHE_ENDPOINT",
           "TRIMARAN_EVENTS_ENDPOINTS",
+          "TRIMARAN_KV_PASSWORD",
+          "TRIMARAN_CLIENT_TLS_CA",
+          "TRIMARAN_CLIENT_TLS_CERT",
+          "TRIMARAN_CLIENT_TLS_KEY",
+          "TRIMARAN_CLIENT_TLS_CRL",
           "TRIMARAN_EVENTS_PASSWORD",
           "TRIMARAN_EVENTS_TLS_CA");
 
