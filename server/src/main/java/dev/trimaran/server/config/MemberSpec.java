@@ -17,7 +17,7 @@ public record MemberSpec(String name, List<HostPort> peers) {
 
   /**
    * Returns the URLs from which the member ID is computed. They always start with {@code http://},
-   * so that TLS changes no ID. To show an address to clients, use {@link SecurityConfig#peerUrl}.
+   * so that TLS changes no ID.
    */
   public List<String> peerUrls() {
     return peers.stream().map(address -> "http://" + address).sorted().toList();

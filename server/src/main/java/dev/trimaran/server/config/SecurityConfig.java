@@ -52,14 +52,4 @@ public record SecurityConfig(
       int bcryptCost,
       Optional<ServerConfig.Secret> rootPassword,
       boolean certificateUsers) {}
-
-  /**
-   * Returns the URL under which etcd's member list shows a peer address. The member list stores no
-   * scheme, so the URL starts with {@code https://} if this node requires TLS of its peers.
-   *
-   * @param address a peer address in the form {@code host:port}
-   */
-  public String peerUrl(String address) {
-    return (peers.filter(tls -> !tls.isOptional()).isPresent() ? "https://" : "http://") + address;
-  }
 }

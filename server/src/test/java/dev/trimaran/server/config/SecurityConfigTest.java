@@ -179,8 +179,6 @@ class SecurityConfigTest {
         read("--name=a --initial-cluster=a=https://h:1,b=https://h:2 --advertise-peer=h:1 PEER");
     assertThat(secure.cluster().members()).isEqualTo(clear.cluster().members());
     assertThat(secure.selfSpec().peerUrls()).containsExactly("http://h:1");
-    assertThat(secure.security().peerUrl("h:1")).isEqualTo("https://h:1");
-    assertThat(clear.security().peerUrl("h:1")).isEqualTo("http://h:1");
   }
 
   @Test
