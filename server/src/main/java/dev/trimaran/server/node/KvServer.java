@@ -12,6 +12,7 @@ import dev.trimaran.raft.kv.api.KvApi;
 import dev.trimaran.raft.kv.api.KvApiConfig;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.kv.machine.KvMachine;
+import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.NodeLimits;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -89,6 +91,7 @@ public final class KvServer implements AutoCloseable {
                 quotaBytes, KvLimits.DEFAULT.maxLeases(), KvLimits.DEFAULT.compactedPerBatch()));
     var commits = new CommitMetrics(machine, host.world().clock());
     this.node = host.groups().start(nodeConfig(config, host, limits), commits);
+    snapshotWhenAuthIsEnabled(machine.reader());
     this.roundTrips = new RoundTripMetrics(node, host.world().clock());
     String version = config.client().etcdVersion().orElse(ETCD_VERSION);
     this.api =
@@ -138,6 +141,20 @@ public final class KvServer implements AutoCloseable {
       throw e;
     }
     roundTrips.start();
+  }
+
+  /**
+   * Takes a snapshot whenever authentication is turned on. A node restarts from its latest
+   * snapshot, and may need a quorum to apply the log after it. With an older snapshot, the node
+   * would serve its keys to anonymous clients until then.
+   */
+  private void snapshotWhenAuthIsEnabled(KvReader reader) {
+    var wasEnabled = new AtomicBoolean(reader.auth().isEnabled());
+    reader.onAuthChange(state -> {
+      if (!wasEnabled.getAndSet(state.isEnabled()) && state.isEnabled()) {
+        var unused = node.takeSnapshot();
+      }
+    });
   }
 
   /** Returns all gRPC services of the store's port, each behind the permission table. */

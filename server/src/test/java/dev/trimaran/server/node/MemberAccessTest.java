@@ -1,0 +1,184 @@
+package dev.trimaran.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.raft.client.etcd.ClusterGrpc;
+import dev.trimaran.server.config.ConfigReader;
+import dev.trimaran.server.config.Dialect;
+import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.config.ServerConfig.Role;
+import dev.trimaran.server.http.HttpPostHandler;
+import dev.trimaran.server.http.HttpReply;
+import dev.trimaran.server.node.MemberAccess.Port;
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerStreamTracer;
+import io.grpc.Status;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who may change the members. The connections are only attributes, and no packet is sent. */
+class MemberAccessTest {
+
+  private static final Attributes LOOPBACK = from("127.0.0.1");
+  private static final Attributes REMOTE = from("192.0.2.1");
+
+  private static Attributes from(String address) {
+    return Attributes.newBuilder()
+        .set(
+            Grpc.TRANSPORT_ATTR_REMOTE_ADDR,
+            new InetSocketAddress(InetAddress.ofLiteral(address), 1))
+        .build();
+  }
+
+  private static Attributes remoteTls(boolean hasCertificate) {
+    var session =
+        (SSLSession)
+            Proxy.newProxyInstance(
+                SSLSession.class.getClassLoader(),
+                new Class<?>[] {SSLSession.class},
+                (_, _, _) -> {
+                  if (!hasCertificate) {
+                    throw new SSLPeerUnverifiedException("no certificate");
+                  }
+                  return new Certificate[1];
+                });
+    return REMOTE.toBuilder().set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session).build();
+  }
+
+  /** Returns whether a call reaches the service. */
+  private static boolean admits(
+      MemberAccess access, Port port, MethodDescriptor<?, ?> method, Attributes connection) {
+    ServerServiceDefinition service =
+        access.guard(new ClusterGrpc.ClusterImplBase() {}.bindService(), port);
+    return !isRejected(
+        Objects.requireNonNull(service.getMethod(method.getFullMethodName())), connection);
+  }
+
+  /** Starts a call without a request, and returns whether it was rejected. */
+  private static <Q, R> boolean isRejected(
+      ServerMethodDefinition<Q, R> method, Attributes connection) {
+    var response = new Response(new CompletableFuture<>());
+    var call =
+        new GatewayCall<>(
+            method.getMethodDescriptor(),
+            response,
+            connection,
+            new ServerStreamTracer() {},
+            Status.OK);
+    method.getServerCallHandler().startCall(call, new Metadata());
+    return response.reply().isDone();
+  }
+
+  private static boolean mayChange(MemberAccess access, Port port, Attributes connection) {
+    return admits(access, port, ClusterGrpc.getMemberAddMethod(), connection);
+  }
+
+  @Test
+  void aPortWithoutAuthenticationDoesNotDecideForTheOtherRoles() {
+    var open = new MemberAccess(false, Set.of());
+    var cache = new MemberAccess(false, Set.of(Role.CACHE));
+    for (Port port : Port.values()) {
+      assertThat(mayChange(open, port, REMOTE)).isTrue();
+      assertThat(mayChange(cache, port, REMOTE)).isFalse();
+      assertThat(mayChange(cache, port, Attributes.EMPTY)).isFalse();
+      assertThat(mayChange(cache, port, remoteTls(false))).isFalse();
+      assertThat(mayChange(cache, port, remoteTls(true))).isTrue();
+      assertThat(mayChange(cache, port, LOOPBACK)).isTrue();
+      assertThat(admits(cache, port, ClusterGrpc.getMemberListMethod(), REMOTE)).isTrue();
+    }
+    var events = new MemberAccess(false, Set.of(Role.EVENTS));
+    assertThat(mayChange(events, Port.EVENTS, REMOTE)).as("left to $admins").isTrue();
+    assertThat(mayChange(events, Port.STORE, REMOTE)).isFalse();
+    var starting = new MemberAccess(true, Set.of());
+    assertThat(mayChange(starting, Port.EVENTS, REMOTE)).isFalse();
+  }
+
+  @Test
+  void theRuleFollowsTheStoresAuthentication(@TempDir Path directory) throws Exception {
+    var words =
+        List.of(
+            "--data-dir=" + directory,
+            "--listen-client=127.0.0.1:0",
+            "--listen-peer=127.0.0.1:0",
+            "--bcrypt-cost=4");
+    var settings = ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of());
+    try (var store = RunningStore.start(ConfigReader.read(settings))) {
+      MemberAccess access = store.host().memberService().access();
+      assertThat(mayChange(access, Port.EVENTS, REMOTE)).isTrue();
+      post(store, "/v3/auth/user/add", "{\"name\":\"root\"}");
+      post(store, "/v3/auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
+      assertThat(post(store, "/v3/auth/enable", "")).isEqualTo(200);
+      assertThat(mayChange(access, Port.EVENTS, REMOTE)).isFalse();
+      assertThat(mayChange(access, Port.EVENTS, LOOPBACK)).isTrue();
+    }
+  }
+
+  @Test
+  void etcdsMemberApiFollowsTheRule(@TempDir Path directory) throws Exception {
+    var words =
+        List.of(
+            "--data-dir=" + directory,
+            "--listen-client=127.0.0.1:0",
+            "--listen-peer=127.0.0.1:0",
+            "--roles=kv,cache");
+    var password = Map.of("TRIMARAN_CACHE_PASSWORD", "secret");
+    var settings = ResolvedSettings.of(Dialect.TRIMARAN, words, password);
+    try (var store = RunningStore.start(ConfigReader.read(settings))) {
+      assertThat(post(store, "/v3/cluster/member/remove", "{\"ID\":1}")).isEqualTo(403);
+      assertThat(post(store, "/v3/cluster/member/list", "")).isEqualTo(200);
+    }
+  }
+
+  private static int post(RunningStore store, String path, String body) {
+    var response = new Response(new CompletableFuture<>());
+    store
+        .node()
+        .gateway()
+        .post(path, Map.of(), REMOTE, body.getBytes(StandardCharsets.UTF_8), response);
+    return response.reply().join().status();
+  }
+
+  private record Response(CompletableFuture<HttpReply> reply)
+      implements HttpPostHandler.ResponseStream {
+
+    @Override
+    public void sendWhole(HttpReply whole) {
+      reply.complete(whole);
+    }
+
+    @Override
+    public void sendChunk(byte[] part) {}
+
+    @Override
+    public void end() {}
+
+    @Override
+    public boolean isReady() {
+      return true;
+    }
+
+    @Override
+    public void onReady(Runnable ready) {}
+
+    @Override
+    public void onDone(Runnable callback) {}
+  }
+}
