@@ -208,12 +208,11 @@ public final class KvServer implements AutoCloseable {
   }
 
   private static Ports.PortOptions portOptions(
-      ServerConfig config, ApiLimits limits, GrpcMetrics calls) {
+      ServerConfig config, ApiLimits limits, GrpcMetrics calls) throws IOException {
     return new Ports.PortOptions(
         "--listen-client",
-        config.client().listen(),
-        config.client().metricsListen(),
-        Optional.empty(),
+        Ports.Address.ofClients(config),
+        Ports.Address.ofMetrics(config),
         false,
         limits.maxMessageBytes(),
         config.client().maxConcurrentStreams(),

@@ -107,26 +107,6 @@ final class Ports implements AutoCloseable {
       Optional<ServerStreamTracer.Factory> tracers,
       Duration keepAliveTime) {
 
-    /** Creates options for addresses without TLS. */
-    PortOptions(
-        String flag,
-        List<HostPort> listen,
-        Optional<HostPort> metrics,
-        Optional<Void> tls,
-        boolean blocking,
-        int maxMessageBytes,
-        int maxCalls,
-        Optional<ServerStreamTracer.Factory> tracers) {
-      this(
-          flag,
-          listen.stream().map(each -> new Address(each, PortTls.NONE)).toList(),
-          metrics.map(each -> new Address(each, PortTls.NONE)),
-          blocking,
-          maxMessageBytes,
-          maxCalls,
-          tracers);
-    }
-
     /** Creates options with etcd's keepalive interval of two hours. */
     PortOptions(
         String flag,
