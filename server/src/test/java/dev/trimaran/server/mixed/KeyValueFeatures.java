@@ -13,6 +13,8 @@ import dev.trimaran.raft.client.election.ProclaimRequest;
 import dev.trimaran.raft.client.election.ResignRequest;
 import dev.trimaran.raft.client.etcd.AlarmRequest;
 import dev.trimaran.raft.client.etcd.AlarmType;
+import dev.trimaran.raft.client.etcd.AuthGrpc;
+import dev.trimaran.raft.client.etcd.AuthUserAddRequest;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
 import dev.trimaran.raft.client.etcd.Compare;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
@@ -55,6 +57,7 @@ final class KeyValueFeatures {
           new Feature("locks", KeyValueFeatures::locks),
           new Feature("elections", KeyValueFeatures::elections),
           new Feature("alarms", KeyValueFeatures::alarms),
+          new Feature("users are rejected", KeyValueFeatures::usersAreRejected),
           new Feature("the JSON gateway", KeyValueFeatures::gateway));
 
   /** Longer than the test runs. */
@@ -118,6 +121,15 @@ final class KeyValueFeatures {
     assertThat(keys(node).txn(transaction).getSucceeded()).isTrue();
     assertThat(keys(node).txn(transaction).getSucceeded()).isFalse();
     return holds(node, name, "nested", "failure");
+  }
+
+  private static Check usersAreRejected(Clients node, String name) {
+    var add = AuthUserAddRequest.newBuilder().setName(name).setPassword("password").build();
+    assertThatThrownBy(() -> AuthGrpc.newBlockingStub(node.store()).userAdd(add))
+        .hasMessageContainingAll("FAILED_PRECONDITION", "release 0.3.0");
+    // An old node would stop at an auth command, and so would never apply this later write.
+    keys(node).put(put(name + "/a", "later").build());
+    return holds(node, name, "later");
   }
 
   private static Check watches(Clients node, String name) throws Exception {

@@ -36,7 +36,7 @@ public final class AuthUpgrade {
         ? Optional.empty()
         : Optional.of(
             "trimaran: users and roles cannot be changed until every member has run release 0.3.0"
-                + " or later, and these members have not: "
+                + " or later, and the member list has no such report from: "
                 + String.join(", ", old)
                 + "; upgrade and start them, or remove them");
   }

@@ -231,7 +231,7 @@ class AuthChangesTest {
                 member(5, State.JOINING, 0)),
             List.of());
 
-    assertThat(AuthUpgrade.pending(store.auth(), list).orElseThrow()).contains("not: n2, n3;");
+    assertThat(AuthUpgrade.pending(store.auth(), list).orElseThrow()).contains("from: n2, n3;");
     assertThat(AuthUpgrade.pending(AuthFixture.enabled().auth(), list)).isEmpty();
     MemberList upgraded = new MemberList(1, 1, list.members().subList(0, 1), List.of());
     assertThat(AuthUpgrade.pending(store.auth(), upgraded)).isEmpty();
