@@ -136,9 +136,14 @@ class TlsHandshakeTest {
       assertFails(
           with(leaf).revocations(crl), with(NODE).revocations(crl), Kind.REVOKED, Kind.REVOKED);
     }
-    Path both =
-        PemWriter.writeCertificates(file(), List.of(intermediate.certificate(), CA.certificate()));
-    assertFails(with(leaf), with(NODE).trust(both).revocations(ofCa), Kind.REJECTED, Kind.REVOKED);
+    // The CA file itself lists a CA below the revoked one.
+    CertificateAuthority lower = intermediate.intermediate("lower");
+    Path all = PemWriter.writeCertificates(file(), List.of(lower.certificate(), CA.certificate()));
+    assertFails(
+        with(lower.issue(client("c"))),
+        with(NODE).trust(all).revocations(ofCa),
+        Kind.REJECTED,
+        Kind.REVOKED);
   }
 
   @Test

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -23,8 +22,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Reads certificates, private keys and CRLs from PEM files (RFC 7468), as written by OpenSSL. Other
@@ -125,28 +122,6 @@ public final class PemFile {
               file,
               e.getMessage()),
           e);
-    }
-  }
-
-  /**
-   * Returns trust managers that accept the certificates in a file and any certificate signed by
-   * them.
-   */
-  public static TrustManager[] authorities(Path file) throws IOException {
-    List<X509Certificate> certificates = certificates(file);
-    try {
-      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-      trusted.load(null, null);
-      for (X509Certificate certificate : certificates) {
-        trusted.setCertificateEntry(Integer.toString(trusted.size()), certificate);
-      }
-      TrustManagerFactory managers =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      managers.init(trusted);
-      return managers.getTrustManagers();
-    } catch (GeneralSecurityException e) {
-      throw new IOException(
-          "cannot use %s as trusted certificates: %s".formatted(file, e.getMessage()), e);
     }
   }
 

@@ -69,7 +69,7 @@ class PemFileTest {
             + text("rsa-certificate.pem");
     Path windows = Files.write(directory.resolve("all"), all.replace("\n", "\r\n").getBytes(UTF_8));
     assertThat(PemFile.identity(windows, windows).chain()).hasSize(2);
-    assertThat(PemFile.authorities(windows)).isNotEmpty();
+    assertThat(PemFile.certificates(windows)).hasSize(2);
     Path unicode = Files.write(directory.resolve("all"), all.getBytes(UTF_16LE));
     assertThat(PemFile.certificates(unicode)).hasSize(2);
     Path indented = write(all.replace("\n", "\n    "));

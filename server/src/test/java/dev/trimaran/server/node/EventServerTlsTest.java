@@ -2,6 +2,7 @@ package dev.trimaran.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.events.client.gossip.GossipGrpc;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.users.DetailsReq;
@@ -9,6 +10,8 @@ import dev.trimaran.events.client.users.UsersGrpc;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.pki.CertificateRequest;
+import dev.trimaran.pki.Credential;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
@@ -19,23 +22,17 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,41 +41,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class EventServerTlsTest {
 
-  private static final char[] PASSWORD = "password".toCharArray();
-
   @TempDir Path directory;
-
-  private KeyStore certificates() throws IOException, GeneralSecurityException {
-    Path file = directory.resolve("server.p12");
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    command.addAll(List.of("-genkeypair", "-alias", "server", "-dname", "CN=server"));
-    command.addAll(List.of("-ext", "san=ip:127.0.0.1,dns:localhost"));
-    command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-validity", "2"));
-    command.addAll(List.of("-keystore", file.toString(), "-storetype", "PKCS12"));
-    command.addAll(List.of("-storepass", new String(PASSWORD)));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.onExit().join().exitValue()).as(said).isZero();
-    KeyStore all = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(file)) {
-      all.load(in, PASSWORD);
-    }
-    return all;
-  }
-
-  private Path pem(String what, byte[] bytes) throws IOException {
-    String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes);
-    return Files.writeString(
-        directory.resolve(what.replace(' ', '-') + ".pem"),
-        "-----BEGIN " + what + "-----\n" + text + "\n-----END " + what + "-----\n");
-  }
 
   @Test
   void oneEncryptedPortSpeaksAll() throws Exception {
-    KeyStore all = certificates();
-    Path certificate = pem("CERTIFICATE", all.getCertificate("server").getEncoded());
-    Path key = pem("PRIVATE KEY", all.getKey("server", PASSWORD).getEncoded());
+    Credential.Paths files =
+        Credential.selfSigned(CertificateRequest.server("server", "127.0.0.1", "localhost"))
+            .write(directory, "server");
+    Path certificate = files.certificate();
+    Path key = files.key();
     List<String> words =
         List.of(
             "--roles=events",
@@ -94,7 +65,7 @@ class EventServerTlsTest {
       server.ready().orTimeout(20, TimeUnit.SECONDS).join();
       for (HttpClient.Version version :
           List.of(HttpClient.Version.HTTP_1_1, HttpClient.Version.HTTP_2)) {
-        HttpResponse<String> info = https(server, all, version);
+        HttpResponse<String> info = https(server, certificate, version);
         assertThat(info.version()).isEqualTo(version);
         assertThat(info.body()).contains("\"state\":\"leader\"", "\"type\":\"internal\"");
       }
@@ -133,16 +104,9 @@ class EventServerTlsTest {
   }
 
   private static HttpResponse<String> https(
-      EventServer server, KeyStore all, HttpClient.Version version)
-      throws IOException, InterruptedException, GeneralSecurityException {
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    trusted.setCertificateEntry("server", all.getCertificate("server"));
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
+      EventServer server, Path trusted, HttpClient.Version version)
+      throws IOException, InterruptedException {
+    SSLContext context = Tls.builder().trust(trusted).load().context();
     URI uri = URI.create("https://127.0.0.1:" + server.address().port() + "/info");
     try (HttpClient client = HttpClient.newBuilder().version(version).sslContext(context).build()) {
       return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
