@@ -35,7 +35,6 @@ final class EventsConfigReader {
         settings.text(Setting.EVENTS_ADVERTISE).isEmpty()
             ? listen
             : parser.singleAddress(Setting.EVENTS_ADVERTISE),
-        tls.flatMap(TlsConfig::identity),
         authentication,
         limits(),
         masterKeys(),

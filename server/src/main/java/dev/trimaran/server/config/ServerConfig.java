@@ -89,7 +89,6 @@ public record ServerConfig(
    *
    * @param listen the address to listen on for clients
    * @param advertise the address to which other nodes redirect clients
-   * @param tls the certificate and key; if empty, connections are unencrypted
    * @param authentication whether users need a password; if false, every client is an administrator
    * @param limits the size limits for events and appends
    * @param masterKeys the master keys for personal data. Each person's data is encrypted with a
@@ -102,7 +101,6 @@ public record ServerConfig(
   public record Events(
       HostPort listen,
       HostPort advertise,
-      Optional<Tls> tls,
       boolean authentication,
       EventLimits limits,
       Optional<MasterKeys> masterKeys,
@@ -118,7 +116,7 @@ public record ServerConfig(
   }
 
   /**
-   * The files that enable TLS.
+   * The files of a certificate and its key.
    *
    * @param certificate the PEM file with the certificate chain
    * @param key the PEM file with the private key

@@ -218,7 +218,6 @@ class EventSubjectsTest {
             new ServerConfig.Events(
                 events.listen(),
                 events.advertise(),
-                events.tls(),
                 events.authentication(),
                 events.limits(),
                 Optional.empty(),
