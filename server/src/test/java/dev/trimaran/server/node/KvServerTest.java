@@ -119,7 +119,8 @@ class KvServerTest {
       assertThat(get(store.node(), "/metrics").body())
           .containsPattern("etcd_disk_backend_commit_duration_seconds_count [1-9]")
           .contains(
-              "grpc_server_handling_seconds_count{grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}");
+              "grpc_server_handling_seconds_count{grpc_method=\"Put\","
+                  + "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}");
     }
   }
 
@@ -173,7 +174,8 @@ class KvServerTest {
           RangeRequest.newBuilder().setKey(put.getKey()).setRevision(1_000).build();
       assertThatThrownBy(() -> kv.range(future)).hasMessageContaining("future revision");
       String put1 =
-          "{grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} 1.0";
+          "{grpc_method=\"Put\","
+                  + "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} 1.0";
       assertThat(settled(node, "grpc_server_handled_total{grpc_code=\"OutOfRange\"", 1))
           .contains("# TYPE grpc_server_started_total counter")
           .contains("grpc_server_started_total" + put1)
