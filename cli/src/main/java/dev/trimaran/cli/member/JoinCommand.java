@@ -17,7 +17,6 @@ final class JoinCommand {
         Listings.voters(listing).stream()
             .map(voter -> Listings.address(voter.getPeerUrls(0)))
             .collect(Collectors.joining(","));
-    boolean isLoopback = addresses.getFirst().matches("(localhost|127\\.[\\d.]+|\\[::1]):\\d+");
     return "trimaran server --name %s --listen-peer %s --advertise-peer %s --join %s --roles %s%s"
         .formatted(
             quoted(added.getName()),
@@ -25,7 +24,17 @@ final class JoinCommand {
             quoted(String.join(",", addresses)),
             quoted(peers),
             String.join(",", listing.getRolesList()),
-            isLoopback ? "" : " --insecure-bind");
+            securityFlags(added.getPeerUrls(0)));
+  }
+
+  /** Returns the flags without which the node could not open its peer port or reach the others. */
+  private static String securityFlags(String peerUrl) {
+    if (peerUrl.startsWith("https://")) {
+      return " --peer-tls-cert CERT --peer-tls-key KEY --peer-tls-ca CA";
+    }
+    boolean isLoopback =
+        Listings.address(peerUrl).matches("(localhost|127\\.[\\d.]+|\\[::1]):\\d+");
+    return isLoopback ? "" : " --insecure-bind";
   }
 
   private static String quoted(String word) {

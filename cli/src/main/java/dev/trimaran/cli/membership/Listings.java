@@ -51,7 +51,7 @@ public final class Listings {
 
   /** Returns the {@code host:port} of a peer or client URL. */
   public static String address(String url) {
-    return url.replaceFirst("^http://", "");
+    return url.replaceFirst("^https?://", "");
   }
 
   public static List<ClusterMember> voters(MemberListing listing) {
