@@ -207,7 +207,10 @@ public final class CacheOptions {
     } catch (JedisAccessControlException e) {
       throw denied(String.valueOf(e.getMessage()));
     } catch (JedisDataException e) {
-      throw rejected(String.valueOf(e.getMessage()));
+      String text = String.valueOf(e.getMessage());
+      throw text.startsWith("ERR this port requires TLS")
+          ? TransportErrors.tlsRequired(address)
+          : rejected(text);
     } catch (JedisConnectionException e) {
       throw TransportErrors.of(List.of(address), credentials(), e)
           .orElseGet(() -> unreachable(address, e));

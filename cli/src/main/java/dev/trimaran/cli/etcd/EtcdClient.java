@@ -3,8 +3,10 @@ package dev.trimaran.cli.etcd;
 import dev.trimaran.cli.etcd.GatewayRequest.NoGatewayException;
 import dev.trimaran.cli.transport.ClientConfigs;
 import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLSocketFactory;
@@ -66,7 +68,13 @@ public final class EtcdClient {
     for (int i = 0; i < endpoints.size(); i++) {
       try {
         return send(endpoints.get(endpointIndex), call, body, deadline);
-      } catch (NoGatewayException _) {
+      } catch (NoGatewayException e) {
+        if (e.isBadRequest
+            && tls == null
+            && TransportErrors.acceptsTls(endpoints.get(endpointIndex))) {
+          // The gRPC client would only see closed connections, and retry until the timeout.
+          throw KvException.of(Status.UNAVAILABLE.withDescription("the port requires TLS"), true);
+        }
         failure = null;
         break;
       } catch (KvException e) {

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
+import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -31,6 +32,17 @@ final class GatewayRequest {
   static final class NoGatewayException extends Exception {
 
     private static final long serialVersionUID = 1L;
+
+    /** Whether the response had the HTTP status 400, with which a TLS port rejects clear text. */
+    final boolean isBadRequest;
+
+    NoGatewayException() {
+      this(0);
+    }
+
+    NoGatewayException(int status) {
+      isBadRequest = status == HttpURLConnection.HTTP_BAD_REQUEST;
+    }
   }
 
   /**
@@ -154,8 +166,18 @@ final class GatewayRequest {
       throw timedOut(true);
     } catch (SSLHandshakeException e) {
       throw rejectedHandshake(e);
+    } catch (ProtocolException _) {
+      throw new NoGatewayException(statusInsteadOfContinue());
     } catch (IOException _) {
       throw new NoGatewayException();
+    }
+  }
+
+  private int statusInsteadOfContinue() {
+    try {
+      return connection.getResponseCode();
+    } catch (IOException _) {
+      return 0;
     }
   }
 
@@ -189,7 +211,7 @@ final class GatewayRequest {
       message = EtcdMessage.read(response);
     } catch (IOException _) {
       if (call.isSafeToRetry() || status < FIRST_SERVER_ERROR_STATUS && status != OK) {
-        throw new NoGatewayException();
+        throw new NoGatewayException(status);
       }
       throw KvException.of(Status.UNKNOWN.withDescription("HTTP status " + status), false);
     }

@@ -62,12 +62,17 @@ public final class TransportErrors {
     return addresses.stream()
         .filter(TransportErrors::acceptsTls)
         .findFirst()
-        .flatMap(address ->
-            error(
-                "TLS_REQUIRED",
-                address + " uses TLS, but the connection was made in clear text",
-                "add --tls-ca FILE, or --tls for a certificate from a public CA; for a local"
-                    + " cluster, use --dir instead of --endpoints"));
+        .map(TransportErrors::tlsRequired);
+  }
+
+  /** Returns the error for a clear-text connection to a port that requires TLS. */
+  public static CliError tlsRequired(String address) {
+    return new CliError(
+        ExitCode.UNREACHABLE,
+        "TLS_REQUIRED",
+        address + " uses TLS, but the connection was made in clear text",
+        "add --tls-ca FILE, or --tls for a certificate from a public CA; for a local cluster, pass"
+            + " its directory to --dir");
   }
 
   /** Like {@link #of}, but only explains a failed TLS handshake, and makes no connection. */
@@ -84,7 +89,10 @@ public final class TransportErrors {
       return serverCertificateError("the certificate of " + endpoints, problem);
     }
     String failed = "the TLS connection to " + endpoints + " failed: " + problem.message();
-    return switch (problem.kind()) {
+    // Some servers, such as etcd 3.4, report a missing certificate as a bad one.
+    boolean isMissing =
+        problem.kind() == TlsProblem.Kind.REJECTED && credentials.identity().isEmpty();
+    return switch (isMissing ? TlsProblem.Kind.NO_CERTIFICATE : problem.kind()) {
       case CLEAR_TEXT ->
           error(
               "NO_TLS",
@@ -139,7 +147,7 @@ public final class TransportErrors {
   /**
    * Starts a TLS handshake without credentials, and returns whether the server takes part in it.
    */
-  private static boolean acceptsTls(String address) {
+  public static boolean acceptsTls(String address) {
     int colon = address.lastIndexOf(':');
     String host = address.substring(0, colon);
     int port = Integer.parseInt(address.substring(colon + 1));

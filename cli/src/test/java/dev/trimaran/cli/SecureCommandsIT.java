@@ -1,0 +1,132 @@
+package dev.trimaran.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.cli.cluster.LocalCredentials;
+import dev.trimaran.cli.cluster.LocalCredentials.Password;
+import dev.trimaran.pki.CertificateAuthority;
+import dev.trimaran.pki.CertificateRequest;
+import dev.trimaran.pki.Credential;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the client subcommands against a secure cluster, as its owner and as a remote user. */
+@Tag("long")
+class SecureCommandsIT extends WithLocalCluster {
+
+  private static final String PATIENT = " --timeout 30";
+
+  private final SoftAssertions softly = new SoftAssertions();
+
+  @TempDir private Path files = Path.of("");
+
+  private void expect(Ran ran, String line, int exit, String text) {
+    softly
+        .assertThat(ran.exit() + " " + ran.out() + ran.err())
+        .as(line)
+        .startsWith(exit + " ")
+        .contains(text);
+    if (exit == 0) {
+      softly.assertThat(ran.out() + ran.err()).as(line).doesNotContain("unreachable", "denied");
+    }
+  }
+
+  private void local(String line, String text) {
+    expect(attempt(line + PATIENT), line, 0, text);
+  }
+
+  /** Runs a command without {@code --dir}, so that it cannot find the cluster's files. */
+  private void remote(String line, int exit, String text) {
+    Invocation ran = Invocation.of(line + PATIENT);
+    expect(new Ran(ran.exit(), ran.out(), ran.err()), line, exit, text);
+  }
+
+  @Test
+  void allSubcommandsWorkAndExplainRejections() throws IOException {
+    up(" --secure --nodes 3");
+    LocalCredentials own = LocalCredentials.in(cluster()).orElseThrow();
+    String store = " --endpoints " + LocalCluster.endpoints(cluster()).getLast();
+    String cache = " --endpoints " + LocalCluster.cacheEndpoints(cluster()).getLast();
+    String events = " --endpoints " + LocalCluster.eventsEndpoints(cluster()).getLast();
+    Path projection =
+        Files.writeString(
+            files.resolve("p.sql"),
+            "-- projection p\nCREATE TABLE {t} (n INT);\n\n-- on T\nINSERT INTO {t} VALUES (1);\n");
+
+    local("kv put k v", "OK");
+    local("kv watch k --rev 1 --max-events 1", "PUT");
+    local("kv lease grant 60", "60");
+    local("cache set k v", "OK");
+    local("ring show", "n3");
+    local("stream append s T {}", "s");
+    local("sub list", "");
+    local("proj run " + projection + " --once --db jdbc:sqlite:" + files.resolve("p.db"), "");
+    local("member list", "3 voters");
+    local("status", "EVENT STORE");
+    local("backup --cache --to " + files.resolve("local"), "complete");
+    local("kv get k" + store, "v");
+    local("cache get k" + cache, "v");
+    local("stream read s" + events, "T");
+
+    String ca = " --tls-ca " + own.authority();
+    String tls = ca + " --tls-cert " + own.certificate() + " --tls-key " + own.key();
+    String root = " --user root --password-file " + own.file(Password.KV);
+    String admin = " --user admin --password-file " + own.file(Password.EVENTS);
+    remote("kv put k w" + store + tls + root, 0, "OK");
+    remote("kv watch k --rev 1 --max-events 1" + store + tls + root, 0, "PUT");
+    remote("status" + store + tls + root, 0, "LEADER");
+    remote("member list" + store + tls + root, 0, "3 voters");
+    remote("member list" + events + tls + admin, 0, "3 voters");
+    remote(
+        "backup --to "
+            + files.resolve("remote")
+            + tls
+            + store
+            + root.replace("--", "--kv-")
+            + events.replace("--", "--events-")
+            + admin
+            + cache.replace("--", "--cache-")
+            + " --cache-password-file "
+            + own.file(Password.CACHE),
+        0,
+        "complete");
+
+    String wrong = " --password-file " + Files.writeString(files.resolve("wrong"), "mistyped");
+    remote("kv put k v" + store + tls + " --user root" + wrong, 6, "authentication failed");
+    remote("status" + store + tls + " --user root" + wrong, 6, "authentication failed");
+    remote("cache get k" + cache + tls, 6, "TRIMARAN_CACHE_PASSWORD");
+    remote("stream read s" + events + tls + " --user admin" + wrong, 6, "check the password");
+
+    List<String> commands =
+        new ArrayList<>(List.of("cache get k" + cache, "stream read s" + events));
+    for (String command :
+        List.of("kv put k v", "kv get k", "kv watch k", "member list", "status")) {
+      commands.add(command + store);
+    }
+    assertHandshakeErrors(commands, ca);
+    softly.assertAll();
+    assertThat(run("kv get k --print-value-only")).isEqualTo("w\n");
+  }
+
+  private void assertHandshakeErrors(List<String> commands, String ca) throws IOException {
+    Credential.Paths foreign =
+        CertificateAuthority.create("other CA")
+            .issue(CertificateRequest.client("root"))
+            .write(files, "foreign");
+    String stranger = ca + " --tls-cert " + foreign.certificate() + " --tls-key " + foreign.key();
+    for (String command : commands) {
+      remote(command, 3, "uses TLS, but the connection was made in clear text");
+      remote(command + " --tls", 3, "not signed by a trusted authority");
+      remote(command + ca, 3, "requires a client certificate");
+      remote(command + stranger, 3, "unknown CA");
+    }
+  }
+}
