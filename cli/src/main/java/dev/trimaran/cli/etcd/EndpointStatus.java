@@ -49,11 +49,6 @@ public sealed interface EndpointStatus {
     return statuses;
   }
 
-  /** Requests the status of endpoints that use neither TLS nor a login. */
-  static Map<String, EndpointStatus> ofEach(KvClientConfig config) {
-    return ofEach(config, Credentials.NONE);
-  }
-
   private static EndpointStatus of(EtcdClient client) {
     try {
       return new Answer(client.call(EtcdCall.STATUS, new EtcdMessage()));

@@ -6,7 +6,6 @@ import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.transport.ClientConfigs;
 import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.members.ListMembersRequest;
@@ -56,12 +55,6 @@ public final class MemberClient implements AutoCloseable {
     this.endpoints = new ArrayList<>(endpoints);
     this.credentials = credentials;
     this.timeout = timeout;
-  }
-
-  /** Creates a client without a login or a client certificate. */
-  public MemberClient(
-      List<String> endpoints, Transport transport, String unused, Duration timeout) {
-    this(endpoints, Credentials.of(transport), timeout);
   }
 
   /**

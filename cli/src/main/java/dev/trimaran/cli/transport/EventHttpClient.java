@@ -38,11 +38,6 @@ public final class EventHttpClient implements AutoCloseable {
     this.client = builder.build();
   }
 
-  /** Creates a client without a login or a client certificate. */
-  public EventHttpClient(String endpoint, Transport transport, String unused, Duration timeout) {
-    this(endpoint, Credentials.of(transport), timeout);
-  }
-
   /** Returns the URL of a path on this node. */
   public URI address(String path) {
     return URI.create(scheme + endpoint + path);
