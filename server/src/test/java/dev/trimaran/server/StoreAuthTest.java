@@ -60,7 +60,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** The authentication of the key-value store in a whole server, over TLS. */
+/** The authentication of the key-value store in a complete server, over TLS. */
 @Tag("slow")
 @Timeout(120)
 class StoreAuthTest {

@@ -1,5 +1,7 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.base.tls.Tls;
+import dev.trimaran.cache.core.commands.acl.Users;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.members.MembersGrpc;
 import dev.trimaran.raft.kv.api.AuthLayer;
@@ -21,7 +23,6 @@ import java.nio.file.Files;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,7 @@ final class MemberAccess {
     }
     if (config.roles().contains(Role.CACHE)
         && (config.cache().config().password().isPresent()
-            || Files.exists(config.cache().directory().resolve("users.acl")))) {
+            || Files.exists(config.cache().directory().resolve(Users.FILE)))) {
       authenticating.add(Role.CACHE);
     }
     return new MemberAccess(config.roles().contains(Role.KV), authenticating);
@@ -120,11 +121,7 @@ final class MemberAccess {
       return true;
     }
     SSLSession session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-    try {
-      return session != null && session.getPeerCertificates().length > 0;
-    } catch (SSLPeerUnverifiedException e) {
-      return false;
-    }
+    return session != null && Tls.peerCertificate(session).isPresent();
   }
 
   private final class Guard implements ServerInterceptor {

@@ -2,6 +2,7 @@ package dev.trimaran.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
@@ -31,12 +32,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may change the members. The connections are only attributes, and no packet is sent. */
 class MemberAccessTest {
 
+  private static final Certificate CERTIFICATE = CertificateAuthority.create("CA").certificate();
   private static final Attributes LOOPBACK = from("127.0.0.1");
   private static final Attributes REMOTE = from("192.0.2.1");
 
@@ -58,7 +61,7 @@ class MemberAccessTest {
                   if (!hasCertificate) {
                     throw new SSLPeerUnverifiedException("no certificate");
                   }
-                  return new Certificate[1];
+                  return new Certificate[] {CERTIFICATE};
                 });
     return REMOTE.toBuilder().set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session).build();
   }
@@ -112,6 +115,7 @@ class MemberAccessTest {
   }
 
   @Test
+  @Tag("slow")
   void theRuleFollowsTheStoresAuthentication(@TempDir Path directory) throws Exception {
     var words =
         List.of(
@@ -132,6 +136,7 @@ class MemberAccessTest {
   }
 
   @Test
+  @Tag("slow")
   void etcdsMemberApiFollowsTheRule(@TempDir Path directory) throws Exception {
     var words =
         List.of(

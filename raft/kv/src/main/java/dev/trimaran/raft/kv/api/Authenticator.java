@@ -1,13 +1,12 @@
 package dev.trimaran.raft.kv.api;
 
 import dev.trimaran.base.tls.CertificateNames;
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.auth.Caller;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
-import java.security.cert.X509Certificate;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -89,18 +88,12 @@ final class Authenticator {
     if (session.getValue(SESSION_CALLER) instanceof Caller cached) {
       return cached;
     }
-    Caller caller = ofCertificate(session);
+    Caller caller =
+        Tls.peerCertificate(session)
+            .flatMap(CertificateNames::commonName)
+            .map(Caller::ofCertificate)
+            .orElse(Caller.ANONYMOUS);
     session.putValue(SESSION_CALLER, caller);
     return caller;
-  }
-
-  private static Caller ofCertificate(SSLSession session) {
-    try {
-      return session.getPeerCertificates()[0] instanceof X509Certificate certificate
-          ? Caller.ofCertificate(CertificateNames.commonName(certificate).orElse(""))
-          : Caller.ANONYMOUS;
-    } catch (SSLPeerUnverifiedException e) {
-      return Caller.ANONYMOUS;
-    }
   }
 }

@@ -10,6 +10,7 @@ import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.node.Membership;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,9 @@ final class InitialRoot {
   private final Passwords passwords;
   private final @Nullable String password;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
+
+  /** Whether authentication was disabled despite the setting, as of the last auth change. */
+  private final AtomicBoolean wasOverruled = new AtomicBoolean();
 
   // Only the timer's thread uses the following fields.
   private CompletableFuture<?> attempt = CompletableFuture.completedFuture(null);
@@ -67,8 +71,16 @@ final class InitialRoot {
 
   /** Completes {@link #done} if nothing is pending. Called at start and after each auth change. */
   void authChanged() {
-    if (!isPending(services.reader().auth())) {
+    AuthState state = services.reader().auth();
+    if (!isPending(state)) {
       done.complete(null);
+    }
+    boolean isOverruled = password != null && state.hasEverBeenEnabled() && !state.isEnabled();
+    if (!wasOverruled.getAndSet(isOverruled) && isOverruled) {
+      LOG.warn(
+          "every client has full access to the key-value store: an administrator has disabled"
+              + " authentication, and the initial root password does not enable it again; run"
+              + " etcdctl auth enable");
     }
   }
 
