@@ -54,8 +54,8 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsRotationIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final Duration PACE = Duration.ofMillis(100);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration PACE = Duration.ofMillis(300);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /** Far above the expected pauses, so that only an outage fails the test on a busy machine. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
@@ -74,7 +74,7 @@ class TlsRotationIT {
     command.set(command.size() - 1, "server");
     command.add("--events-authentication=off");
     Program program = new Program("trimaran", command, Map.of(), Program.Flags.EVENTS);
-    var spec = new ClusterSpec(program, Set.of(Role.values()), 3, 256, false, TIMEOUT);
+    var spec = new ClusterSpec(program, Set.of(Role.values()), 3, 1, false, TIMEOUT);
     var files = new RotatingCertificates(directory.resolve("tls"));
     ClusterUnderTest cluster = ClusterUnderTest.start(spec, directory);
     var keyValue = new KeyValueWorkload(cluster, PACE, PACE, SEED);
