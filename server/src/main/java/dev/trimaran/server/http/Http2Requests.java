@@ -21,9 +21,8 @@ import io.netty.util.collection.IntObjectMap;
 
 /**
  * Serves plain HTTP requests that arrive on a gRPC server's HTTP/2 connection. A gRPC call is a
- * POST with the content type {@code application/grpc} (gRPC over HTTP/2, "Requests"). Requests with
- * any other method are plain HTTP, and so are other POST requests to the paths of an {@link
- * HttpPostHandler}.
+ * POST with the content type {@code application/grpc} (gRPC over HTTP/2, "Requests"). All other
+ * requests are plain HTTP.
  */
 final class Http2Requests extends Http2FrameListenerDecorator {
 
@@ -117,7 +116,12 @@ final class Http2Requests extends Http2FrameListenerDecorator {
       return post != null;
     }
     if (HttpMethod.POST.asciiName().contentEquals(method)) {
-      return !isGrpc(headers) && tryPost(ctx, stream, headers, end);
+      if (isGrpc(headers)) {
+        return false;
+      }
+      if (tryPost(ctx, stream, headers, end)) {
+        return true;
+      }
     }
     CharSequence authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
     boolean head = HttpMethod.HEAD.asciiName().contentEquals(method);
@@ -135,7 +139,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
 
   private static boolean isGrpc(Http2Headers headers) {
     CharSequence type = headers.get(HttpHeaderNames.CONTENT_TYPE);
-    return type != null && AsciiString.regionMatchesAscii(type, false, 0, GRPC, 0, GRPC.length());
+    return type != null && AsciiString.regionMatchesAscii(type, true, 0, GRPC, 0, GRPC.length());
   }
 
   private boolean tryPost(

@@ -238,7 +238,7 @@ public final class TlsAcceptor extends ChannelDuplexHandler {
     int length = Math.min(bytes.readableBytes(), PREFIX_BYTES);
     String reply =
         protocol.clearTextReply().apply(bytes.toString(bytes.readerIndex(), length, ISO_8859_1));
-    ctx.write(Unpooled.copiedBuffer(reply, ISO_8859_1));
+    ctx.writeAndFlush(Unpooled.copiedBuffer(reply, ISO_8859_1));
     linger(ctx);
   }
 
