@@ -40,6 +40,9 @@ final class BlockingCall<R> {
   /** The permission that the call needs for as long as it runs. */
   private volatile Authorizer.Check required = _ -> null;
 
+  /** Whether the call has decided to send its response. Guarded by this object's lock. */
+  private boolean hasReplied;
+
   private BlockingCall(ServerCallStreamObserver<R> observer, WatchHub hub, Authorizer authorizer) {
     this.authorizer = authorizer;
     this.observer = observer;
@@ -57,7 +60,7 @@ final class BlockingCall<R> {
       var call = new BlockingCall<>((ServerCallStreamObserver<R>) observer, hub, authorizer);
       call.observer.setOnCancelHandler(() -> call.abort(Status.CANCELLED));
       call.observer.setOnReadyHandler(call::wakeUp);
-      Runnable leaderLost = () -> call.abort(Statuses.asStatus(KvError.NO_LEADER));
+      Runnable leaderLost = () -> call.abortUnlessReplied(KvError.NO_LEADER);
       if (LeaderGuard.isLeaderRequired()) {
         leader.watch(leaderLost);
       }
@@ -107,7 +110,14 @@ final class BlockingCall<R> {
   private void recheck() {
     KvError denied = authorizer.check(caller, required);
     if (denied != null) {
-      abort(Statuses.asStatus(denied));
+      abortUnlessReplied(denied);
+    }
+  }
+
+  /** An abort after the response would delete the key of a client that believes it has the lock. */
+  private synchronized void abortUnlessReplied(KvError reason) {
+    if (!hasReplied) {
+      abort(Statuses.asStatus(reason));
     }
   }
 
@@ -147,8 +157,12 @@ final class BlockingCall<R> {
     }
   }
 
-  /** Sends the response of a unary call. */
+  /** Sends the response of a unary call. Throws if the call was aborted and is deleting its key. */
   void reply(R response) {
+    synchronized (this) {
+      checkActive();
+      hasReplied = true;
+    }
     observer.onNext(response);
   }
 

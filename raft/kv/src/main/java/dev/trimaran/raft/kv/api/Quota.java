@@ -5,6 +5,7 @@ import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.kv.auth.Access;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,7 +30,7 @@ final class Quota {
   }
 
   boolean admits(PutRequest request) {
-    return admits(bytes(request));
+    return admits(bytes(request), access -> access.checkPut(request));
   }
 
   /**
@@ -38,7 +39,7 @@ final class Quota {
    */
   boolean admits(TxnRequest request) {
     long bytes = bytes(request);
-    return bytes == 0 || admits(bytes);
+    return bytes == 0 || admits(bytes, access -> access.checkTxn(request));
   }
 
   private static long bytes(PutRequest request) {
@@ -62,12 +63,15 @@ final class Quota {
   }
 
   boolean admitsLease() {
-    return admits(LEASE_BYTES);
+    return admits(LEASE_BYTES, Access::checkUser);
   }
 
-  private boolean admits(long bytes) {
+  /** Only a permitted write raises the alarm, because the alarm stops the writes of all users. */
+  private boolean admits(long bytes, Authorizer.Check permission) {
     if (services.reader().wouldExceedQuota(bytes)) {
-      raiseAlarm();
+      if (services.authorizer().check(Authorizer.caller(), permission) == null) {
+        raiseAlarm();
+      }
       return false;
     }
     return !services.reader().hasNoSpaceAlarm();
