@@ -3,8 +3,11 @@ package dev.trimaran.raft.kv.api;
 import com.google.protobuf.ByteString;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
 import dev.trimaran.raft.client.etcd.SnapshotResponse;
+import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.backup.EtcdSnapshotWriter;
 import dev.trimaran.raft.kv.machine.StoreCapture;
+import dev.trimaran.raft.kv.model.KvError;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -25,6 +28,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A download keeps its versions in memory even if they are compacted meanwhile. The number of
  * downloads is therefore limited, and so is the time for which a client may stop reading.
+ *
+ * <p>The caller is checked again after the capture. {@link AuthGuard} admits anonymous callers at a
+ * node that has not yet applied AuthEnable, and that node catches up before it captures the store.
  */
 final class SnapshotDownloads {
 
@@ -77,6 +83,7 @@ final class SnapshotDownloads {
   private final class Download extends OutputStream {
 
     private final ServerCallStreamObserver<SnapshotResponse> observer;
+    private final Caller caller = Authorizer.caller();
     private final Semaphore wakeUps = new Semaphore(0);
     private ResponseHeader header = ResponseHeader.getDefaultInstance();
     private long remainingBytes;
@@ -91,8 +98,7 @@ final class SnapshotDownloads {
       Status status = Status.INTERNAL.withDescription("trimaran: the snapshot failed; see the log");
       try {
         catchUp();
-        sendSnapshot();
-        status = Status.OK;
+        status = sendIfPermitted(services.reader().capture());
       } catch (IOException | InterruptedException e) {
         LOG.info("a snapshot was not sent completely: {}", e.getMessage());
         status = Status.ABORTED.withDescription("trimaran: " + e.getMessage());
@@ -106,8 +112,16 @@ final class SnapshotDownloads {
       }
     }
 
-    private void sendSnapshot() throws IOException {
-      StoreCapture capture = services.reader().capture();
+    private Status sendIfPermitted(StoreCapture capture) throws IOException {
+      KvError denied = services.authorizer().check(caller, Access::checkRoot);
+      if (denied != null) {
+        return Statuses.asStatus(denied);
+      }
+      sendSnapshot(capture);
+      return Status.OK;
+    }
+
+    private void sendSnapshot(StoreCapture capture) throws IOException {
       EtcdSnapshotWriter writer = new EtcdSnapshotWriter(capture);
       header = services.headers().at(capture.revision());
       remainingBytes = writer.databaseBytes();

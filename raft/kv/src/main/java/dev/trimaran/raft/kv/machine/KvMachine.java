@@ -206,8 +206,7 @@ public final class KvMachine implements StateMachine {
 
   private KvResult raiseRevision(long amount) {
     // The lost changes may include auth changes, so their auth revisions will be used again. A
-    // token
-    // from the lost history could then pass as the login of a different user of the same name.
+    // token from the lost history could then pass as the login of another user of the same name.
     publishAuth(auth.get().withoutTokenKey());
     store.raiseRevision(amount);
     revisionRaised = true;

@@ -215,7 +215,7 @@ class AuthorizationTest {
 
   @Test
   void aNodeThatHasNotSeenAuthEnabledServesNoReadAndNoMemberChange() {
-    for (String method : List.of("Range", "MemberRemove", "UserList")) {
+    for (String method : List.of("Range", "Snapshot", "MemberRemove", "UserList")) {
       AuthClient.anonymous(fixture).login("root", "root").call("AuthDisable", "");
       commitElsewhere(new AuthChange.Enable(Passwords.newTokenKey()));
       assertThat(AuthClient.anonymous(fixture).outcome(method, validRequest(method)))
