@@ -109,6 +109,7 @@ final class EtcdOptions {
     keepClearPeersClear();
     choosePeerListener();
     tokens();
+    bcryptCost();
     option(HTTP_URLS)
         .ifPresent(urls ->
             values.computeIfPresent(
@@ -227,6 +228,16 @@ final class EtcdOptions {
         token.sourceName()
             + ": only ttl has an effect. Tokens are signed with a key that the cluster creates, and"
             + " other programs cannot verify them as JWTs");
+  }
+
+  /** As in etcd, a cost outside bcrypt's range selects the default. */
+  private void bcryptCost() {
+    try {
+      SecurityConfigReader.bcryptCost(new SettingParser(current()));
+    } catch (ConfigException e) {
+      warnings.add(e.getMessage() + "; using " + Setting.AUTH_BCRYPT_COST.defaultValue());
+      reset(Setting.AUTH_BCRYPT_COST);
+    }
   }
 
   private static Map<String, String> jwtOptions(Value token) {

@@ -363,9 +363,13 @@ final class SecurityConfigReader {
   private SecurityConfig.Auth auth() {
     return new SecurityConfig.Auth(
         parser.seconds(Setting.AUTH_TOKEN_TTL, MAX_TOKEN_TTL_SECONDS),
-        (int) parser.number(Setting.AUTH_BCRYPT_COST, MIN_BCRYPT_COST, MAX_BCRYPT_COST),
+        bcryptCost(parser),
         rootPassword(),
         parser.isOn(Setting.AUTH_CERTIFICATE_USERS));
+  }
+
+  static int bcryptCost(SettingParser parser) {
+    return (int) parser.number(Setting.AUTH_BCRYPT_COST, MIN_BCRYPT_COST, MAX_BCRYPT_COST);
   }
 
   private Optional<ServerConfig.Secret> rootPassword() {

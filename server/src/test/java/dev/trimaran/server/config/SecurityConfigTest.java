@@ -214,6 +214,13 @@ class SecurityConfigTest {
   }
 
   @Test
+  void anInvalidBcryptCostSelectsTheDefaultAsInEtcd() {
+    ResolvedSettings settings = resolve(Dialect.ETCD, "--bcrypt-cost=0", Map.of());
+    assertThat(ConfigReader.read(settings).security().auth().bcryptCost()).isEqualTo(10);
+    assertThat(settings.warnings()).singleElement().asString().endsWith("using 10");
+  }
+
+  @Test
   void etcdsTokenOptionsSetTheTtl() {
     assertThat(etcd("--auth-token-ttl=7").security().auth().tokenTtl()).hasSeconds(7);
     assertThat(etcd("--auth-token-ttl=0").security().auth().tokenTtl()).hasMinutes(5);
