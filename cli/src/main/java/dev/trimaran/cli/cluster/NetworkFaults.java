@@ -26,6 +26,9 @@ record NetworkFaults(ClusterDirectory cluster) {
 
   private static final int TIMEOUT_MS = 2_000;
 
+  /** Allows for the first TLS handshake of this process. */
+  private static final int TLS_TIMEOUT_MS = 5_000;
+
   /**
    * A fault that affects one direction of a link. The sending node ends the fault after {@code
    * seconds}.
@@ -78,7 +81,7 @@ record NetworkFaults(ClusterDirectory cluster) {
         encrypted.setSSLSocketFactory(ClientConfigs.sslContext(credentials).getSocketFactory());
       }
       call.setConnectTimeout(TIMEOUT_MS);
-      call.setReadTimeout(TIMEOUT_MS);
+      call.setReadTimeout(credentials.usesTls() ? TLS_TIMEOUT_MS : TIMEOUT_MS);
       call.setDoOutput(true);
       call.setRequestProperty("Authorization", credentials.basicAuthorization());
       call.getOutputStream().write(Json.write(request).getBytes(UTF_8));

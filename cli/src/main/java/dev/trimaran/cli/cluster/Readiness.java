@@ -40,6 +40,10 @@ final class Readiness {
   private static final String TLS_HINT =
       "; if it uses TLS, specify the certificate to trust with --tls-ca";
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
+
+  /** The first TLS handshake of two new JVMs can take seconds on a busy machine. */
+  private static final Duration TLS_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
+
   private static final long PAUSE_MILLIS = 20;
 
   /** The name and term of the node that reports itself as leader. */
@@ -79,7 +83,7 @@ final class Readiness {
       if (member.eventsPort() != 0) {
         await(
             member,
-            new EventHttpClient(member.events(), events, ATTEMPT_TIMEOUT),
+            new EventHttpClient(member.events(), events, attemptTimeout(events)),
             READY_PATH,
             deadline);
       }
@@ -87,11 +91,15 @@ final class Readiness {
     for (Member member : layout.members()) {
       if (layout.hasRing() && !cluster.isLeaving(member)) {
         // The probe is on the store's port, so it needs no credentials of the cache.
-        var http = new EventHttpClient(member.client(), store, ATTEMPT_TIMEOUT);
+        var http = new EventHttpClient(member.client(), store, attemptTimeout(store));
         await(member, http, member.isAdded() ? "/readyz" : "/readyz/cache", deadline);
       }
     }
     return awaitLeader(probes, deadline);
+  }
+
+  private static Duration attemptTimeout(Credentials credentials) {
+    return credentials.usesTls() ? TLS_ATTEMPT_TIMEOUT : ATTEMPT_TIMEOUT;
   }
 
   /** A member, with a client that connects only to that member. */
@@ -102,7 +110,7 @@ final class Readiness {
       return new Probe(
           member,
           new EtcdClient(
-              KvClientConfig.of(endpoint).withTimeout(ATTEMPT_TIMEOUT).withoutWaiting(),
+              KvClientConfig.of(endpoint).withTimeout(attemptTimeout(credentials)).withoutWaiting(),
               credentials));
     }
 
@@ -178,7 +186,7 @@ final class Readiness {
     while (true) {
       for (Probe probe : probes) {
         EndpointStatus status = probe.status();
-        OptionalLong term = StoreLeader.term(probe.member(), status, store, ATTEMPT_TIMEOUT);
+        OptionalLong term = StoreLeader.term(probe.member(), status, store, attemptTimeout(store));
         if (term.isPresent()) {
           return new Leader(probe.member().name(), term.getAsLong());
         }
