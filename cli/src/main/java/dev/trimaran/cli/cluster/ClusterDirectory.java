@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  *   D/cache-secret         secret that authenticates cache nodes; readable only by its owner
  *   D/certs/               CAs and certificates of a secure cluster, as trimaran cert writes them
  *   D/passwords/           passwords of a secure cluster, one in each file
+ *   D/logins-set           exists once no default password of a secure cluster works
  *   D/unfinished-restore   path of the backup being restored; deleted when the restore completes
  *   D/server-flags         flags after -- at the last start of all nodes; new nodes inherit them
  *   D/chaos                server flags, one per line; exists only if fault injection is enabled
@@ -279,6 +280,10 @@ final class ClusterDirectory {
     }
   }
 
+  Path loginsMark() {
+    return path.resolve("logins-set");
+  }
+
   private Path secretFile() {
     return path.resolve("cache-secret");
   }
@@ -473,6 +478,7 @@ final class ClusterDirectory {
   void deleteLayout() throws IOException {
     Files.deleteIfExists(layoutFile());
     Files.deleteIfExists(secretFile());
+    Files.deleteIfExists(loginsMark());
   }
 
   /** Like {@link #requireLayout}, but also fails if no member of the cluster is local. */

@@ -1,5 +1,9 @@
 package dev.trimaran.cli.cluster;
 
+import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
+import static java.net.HttpURLConnection.HTTP_MULT_CHOICE;
+import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
+
 import com.google.protobuf.Message;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
@@ -21,7 +25,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -37,17 +40,24 @@ import java.util.function.Consumer;
 final class LoginSetup {
 
   private static final String DEFAULT_PASSWORD = "changeit";
+  private static final String ADMIN_USER = LocalCredentials.EVENTS_USER;
   private static final String OPS_USER = "ops";
 
   /** A path of the event store that requires a login. */
   private static final String PROTECTED_PATH = "/stats";
 
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
-  private static final long PAUSE_MILLIS = 100;
+  /** A path that succeeds once the node has applied all events, including the new passwords. */
+  private static final String READY_PATH = "/health/ready";
+
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+  private static final long PAUSE_MILLIS = 200;
 
   private final LocalCredentials files;
   private final Consumer<String> notes;
   private final long deadline;
+
+  /** Whether a node has accepted the password file of {@code admin}. */
+  private boolean isAdminKnown;
 
   /** An attempt that is repeated until it returns true. */
   private interface Step {
@@ -61,30 +71,42 @@ final class LoginSetup {
   }
 
   /**
-   * Waits until {@code admin} has its password on every node, and then sets that of {@code ops}.
+   * Waits until {@code admin} has its password, and then sets the password of {@code ops}. Every
+   * login makes the node compute a slow hash, so only one node is asked.
+   *
+   * @return false if {@code admin} has a password that the CLI does not know
    */
-  void completeEventStore(List<Member> members) throws InterruptedException {
-    for (Member member : members) {
-      await(member, () -> !accepts(member, LocalCredentials.EVENTS_USER, DEFAULT_PASSWORD));
-    }
+  boolean completeEventStore(List<Member> members) throws InterruptedException {
     Member first = members.getFirst();
-    await(first, () -> secureOps(members));
+    await(first, () -> hasOwnPassword(first) || !accepts(first, ADMIN_USER, DEFAULT_PASSWORD));
+    // The node may have replaced the default password between those two logins.
+    await(first, () -> hasOwnPassword(first) || reportUnknownPassword());
+    if (!isAdminKnown) {
+      return false;
+    }
+    await(first, () -> secureOps(first));
+    for (Member member : members) {
+      await(member, () -> status(member, READY_PATH, files.certificateOnly()) < HTTP_MULT_CHOICE);
+    }
+    return true;
   }
 
-  private boolean secureOps(List<Member> members) throws IOException, InterruptedException {
-    Member first = members.getFirst();
-    if (!accepts(first, LocalCredentials.EVENTS_USER, files.read(Password.EVENTS))) {
-      notes.accept(
-          "trimaran: the event store's user admin has another password than the one in "
-              + files.file(Password.EVENTS)
-              + "; write that password into the file and run trimaran up again");
-      return true;
-    }
-    for (Member member : members) {
-      if (accepts(member, OPS_USER, DEFAULT_PASSWORD)) {
-        resetOps(members);
-        return false;
-      }
+  private boolean hasOwnPassword(Member member) throws IOException, InterruptedException {
+    isAdminKnown = isAdminKnown || accepts(member, ADMIN_USER, files.read(Password.EVENTS));
+    return isAdminKnown;
+  }
+
+  private boolean reportUnknownPassword() {
+    notes.accept(
+        "trimaran: the event store's user admin has another password than the one in "
+            + files.file(Password.EVENTS)
+            + "; write that password into the file and run trimaran up again");
+    return true;
+  }
+
+  private boolean secureOps(Member member) throws IOException, InterruptedException {
+    if (accepts(member, OPS_USER, DEFAULT_PASSWORD)) {
+      resetOps(member);
     }
     return true;
   }
@@ -92,17 +114,22 @@ final class LoginSetup {
   private boolean accepts(Member member, String user, String password)
       throws IOException, InterruptedException {
     Credentials login = files.certificateOnly().withLogin(user, password);
-    try (var http = new EventHttpClient(member.events(), login, REQUEST_TIMEOUT)) {
-      int status = http.get(PROTECTED_PATH).statusCode();
-      if (status >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
-        throw new IOException(http.address(PROTECTED_PATH) + " returned " + status);
+    return status(member, PROTECTED_PATH, login) != HTTP_UNAUTHORIZED;
+  }
+
+  private int status(Member member, String path, Credentials credentials)
+      throws IOException, InterruptedException {
+    try (var http = new EventHttpClient(member.events(), credentials, REQUEST_TIMEOUT)) {
+      int status = http.get(path).statusCode();
+      if (status >= HTTP_INTERNAL_ERROR) {
+        throw new IOException(http.address(path) + " returned " + status);
       }
-      return status != HttpURLConnection.HTTP_UNAUTHORIZED;
+      return status;
     }
   }
 
   /** Any node takes the request, and forwards the write to the leader. */
-  private void resetOps(List<Member> members) {
+  private void resetOps(Member member) {
     Credentials admin = files.credentials(Service.EVENTS);
     Metadata headers = new Metadata();
     headers.put(
@@ -112,7 +139,7 @@ final class LoginSetup {
         ResetPasswordReq.Options.newBuilder()
             .setLoginName(OPS_USER)
             .setNewPassword(files.read(Password.EVENTS_OPS));
-    ManagedChannel channel = connect(members.getFirst().events());
+    ManagedChannel channel = connect(member.events());
     try {
       Message _ =
           UsersGrpc.newBlockingStub(channel)

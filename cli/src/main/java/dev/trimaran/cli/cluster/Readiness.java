@@ -74,6 +74,14 @@ final class Readiness {
    */
   Leader await(Duration limit) throws InterruptedException, IOException {
     long deadline = System.nanoTime() + limit.toNanos();
+    if (store.usesTls()) {
+      // Polling over one connection leaves the processors to the starting nodes, whereas each
+      // attempt of a probe would cost two handshakes.
+      for (Member member : layout.raftMembers()) {
+        var http = new EventHttpClient(member.client(), store, TLS_ATTEMPT_TIMEOUT);
+        await(member, http, "/version", deadline);
+      }
+    }
     List<Probe> probes =
         layout.raftMembers().stream().map(member -> Probe.of(member, store)).toList();
     for (Probe probe : probes) {

@@ -5,6 +5,7 @@ import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Output;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -60,23 +61,23 @@ final class SecureOption {
   }
 
   /**
-   * Completes the logins, if the cluster is secure.
+   * Completes the logins, if the cluster is secure and no earlier start has done so.
    *
    * @param isConverted whether this command has secured a cluster that already had data
    */
   void complete(ClusterDirectory cluster, boolean isConverted, Duration timeout, Output printer)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     LocalCredentials files = cluster.credentials().orElse(null);
-    if (files == null) {
+    if (files == null || Files.exists(cluster.loginsMark())) {
       return;
     }
     List<Member> members = cluster.requireMembers().raftMembers();
     LoginSetup logins = new LoginSetup(files, printer::note, timeout);
-    if (members.getFirst().eventsPort() != 0) {
-      logins.completeEventStore(members);
-    }
     if (isConverted) {
       logins.checkStore(members.getFirst());
+    }
+    if (members.getFirst().eventsPort() == 0 || logins.completeEventStore(members)) {
+      Files.write(cluster.loginsMark(), new byte[0]);
     }
   }
 }
