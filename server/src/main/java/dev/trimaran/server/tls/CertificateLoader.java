@@ -12,6 +12,8 @@ import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.config.TlsConfig;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,17 +146,36 @@ final class CertificateLoader {
         _ -> false);
   }
 
-  /** Warns if every CA that signs client certificates can also sign a node's certificate. */
+  /**
+   * Warns if the peer port trusts the certificates of any CA that signs client certificates. One
+   * such CA in the bundle is enough, and so is an intermediate CA below a CA of the peers.
+   */
   void warnIfClientsCanBePeers(CertificateSet clients, TlsConfig settings, CertificateSet peers) {
     if (settings.clientAuth() != TlsConfig.ClientAuth.NONE
         && config.security().peers().orElseThrow().names().isEmpty()
-        && peers.tls().authorities().containsAll(clients.tls().authorities())) {
+        && clients.tls().authorities().stream().anyMatch(each -> isTrustedBy(peers, each))) {
       warnings.add(
-          ("the CA in %s signs client certificates and is also trusted for peers, so any client with"
+          ("a CA in %s signs client certificates and is also trusted for peers, so any client with"
                   + " a certificate can act as a node and bypass all permissions. Use a separate CA"
                   + " for nodes, or list their names in --peer-tls-names (in etcd's flags,"
                   + " --peer-cert-allowed-cn)")
               .formatted(settings.authorities().orElseThrow()));
+    }
+  }
+
+  private static boolean isTrustedBy(CertificateSet set, X509Certificate authority) {
+    return set.tls().authorities().stream()
+        .anyMatch(trusted ->
+            trusted.getPublicKey().equals(authority.getPublicKey())
+                || isSignedBy(trusted, authority));
+  }
+
+  private static boolean isSignedBy(X509Certificate issuer, X509Certificate certificate) {
+    try {
+      certificate.verify(issuer.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException _) {
+      return false;
     }
   }
 

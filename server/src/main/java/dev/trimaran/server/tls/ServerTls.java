@@ -125,7 +125,10 @@ public final class ServerTls {
     }
     if (hasCache && !ports.containsKey(Port.CACHE)) {
       TlsConfig own = security.cache().orElseThrow();
-      add(loader.role("cache", own), own, Port.CACHE);
+      CertificateSet cache = add(loader.role("cache", own), own, Port.CACHE);
+      if (peers != null) {
+        loader.warnIfClientsCanBePeers(cache, own, peers);
+      }
     }
     if (hasEvents && !ports.containsKey(Port.EVENTS)) {
       TlsConfig own = security.events().orElseThrow();

@@ -162,6 +162,25 @@ class ServerTlsTest {
   }
 
   @Test
+  void anyClientCaThatPeersTrustCausesTheWarning() throws IOException {
+    Path other = CertificateAuthority.create("other").writeCertificate(directory.resolve("b.crt"));
+    Files.writeString(
+        directory.resolve("bundle.crt"),
+        Files.readString(other) + Files.readString(directory.resolve("ca.crt")));
+    CA.intermediate("clients").writeCertificate(directory.resolve("below.crt"));
+    String cache = "--roles=kv,cache --cache-tls-cert=@/own.crt --cache-tls-key=@/own.key";
+    for (String clients :
+        List.of(
+            CLIENTS + " --tls-ca=@/bundle.crt",
+            CLIENTS + " --tls-ca=@/below.crt",
+            cache + " --cache-tls-ca=@/ca.crt")) {
+      assertThat(load(PEERS + " " + clients).warnings())
+          .as(clients)
+          .anyMatch(warning -> warning.contains("can act as a node"));
+    }
+  }
+
+  @Test
   void aReloadReplacesTheCertificateAndABrokenFileKeepsIt() throws IOException {
     ServerTls tls = load(CLIENTS + " --tls-mode=optional");
     Credential renewed = install(NODE.validFor(Duration.ofDays(2)));
