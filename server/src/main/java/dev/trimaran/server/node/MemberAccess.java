@@ -5,8 +5,10 @@ import dev.trimaran.cache.core.commands.acl.Users;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.members.MembersGrpc;
 import dev.trimaran.raft.kv.api.AuthLayer;
+import dev.trimaran.server.config.SecurityConfig;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
+import dev.trimaran.server.config.TlsConfig;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -21,6 +23,7 @@ import io.grpc.Status;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLSession;
@@ -65,7 +68,10 @@ final class MemberAccess {
 
   private final boolean runsStore;
 
-  /** The roles other than the store that require authentication. */
+  /**
+   * The roles whose configuration requires a password or a client certificate. The store's own
+   * authentication is not included, because it can be enabled at any time.
+   */
   private final Set<Role> authenticating;
 
   private volatile @Nullable AuthLayer store;
@@ -77,15 +83,29 @@ final class MemberAccess {
 
   static MemberAccess of(ServerConfig config) {
     Set<Role> authenticating = EnumSet.noneOf(Role.class);
-    if (config.roles().contains(Role.EVENTS) && config.events().authentication()) {
+    SecurityConfig security = config.security();
+    if (config.roles().contains(Role.KV)
+        && requiresCertificate(
+            security
+                .clients()
+                .filter(tls -> config.client().listen().stream().anyMatch(tls::isEnforcedOn)))) {
+      authenticating.add(Role.KV);
+    }
+    if (config.roles().contains(Role.EVENTS)
+        && (config.events().authentication() || requiresCertificate(security.events()))) {
       authenticating.add(Role.EVENTS);
     }
     if (config.roles().contains(Role.CACHE)
         && (config.cache().config().password().isPresent()
+            || requiresCertificate(security.cache())
             || Files.exists(config.cache().directory().resolve(Users.FILE)))) {
       authenticating.add(Role.CACHE);
     }
     return new MemberAccess(config.roles().contains(Role.KV), authenticating);
+  }
+
+  private static boolean requiresCertificate(Optional<TlsConfig> tls) {
+    return tls.filter(TlsConfig::authenticates).isPresent();
   }
 
   /** Connects the key-value store, whose authentication can be enabled at any time. */

@@ -94,6 +94,21 @@ class MemberAccessTest {
     return admits(access, port, ClusterGrpc.getMemberAddMethod(), connection);
   }
 
+  private static MemberAccess access(String flags) {
+    var settings = ResolvedSettings.of(Dialect.TRIMARAN, List.of(flags.split(" ")), Map.of());
+    return MemberAccess.of(ConfigReader.read(settings));
+  }
+
+  @Test
+  void aRequiredClientCertificateCountsAsAuthentication() {
+    String cache = "--roles=events,cache --cache-tls-cert=c --cache-tls-key=k";
+    assertThat(mayChange(access(cache), Port.EVENTS, REMOTE)).isTrue();
+    MemberAccess mutual = access(cache + " --cache-tls-ca=a");
+    assertThat(mayChange(mutual, Port.EVENTS, REMOTE)).isFalse();
+    assertThat(mayChange(mutual, Port.EVENTS, remoteTls(true))).isTrue();
+    assertThat(mayChange(mutual, Port.EVENTS, LOOPBACK)).isTrue();
+  }
+
   @Test
   void aPortWithoutAuthenticationDoesNotDecideForTheOtherRoles() {
     var open = new MemberAccess(false, Set.of());
