@@ -103,6 +103,8 @@ final class Endpoints implements AutoCloseable {
    * @param token the token that calls on the channel carry, or {@link Tokens#NONE}
    */
   Channel channel(int index, String token) {
+    // A resumed TLS session consults neither keys nor trust, so it would not notice changed files.
+    tls.ifPresent(Tls::reloadIfDue);
     ManagedChannel channel = channels.get(index);
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();

@@ -32,15 +32,16 @@ final class Handshakes {
     return credentials;
   }
 
+  /** Returns empty for clear text, and for credentials that the application created. */
+  static Optional<Tls> origin(ChannelCredentials credentials) {
+    return Optional.ofNullable(ORIGINS.get(credentials));
+  }
+
   /**
    * Returns the reason why either side rejected the handshake. Returns empty for any other failure,
    * such as a connection that was closed during the handshake.
    */
-  static Optional<String> rejection(ChannelCredentials credentials, Throwable failure) {
-    Tls tls = ORIGINS.get(credentials);
-    if (tls == null) {
-      return Optional.empty(); // Clear text, or credentials that the application created.
-    }
+  static Optional<String> rejection(Tls tls, Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SSLException) {
         TlsProblem problem = tls.explainAsClient(cause);

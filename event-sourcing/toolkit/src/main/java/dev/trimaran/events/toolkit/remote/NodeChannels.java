@@ -2,8 +2,8 @@ package dev.trimaran.events.toolkit.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.tls.Tls;
 import io.grpc.Channel;
-import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a gRPC channel to each cluster node and tracks which node currently receives calls. This
@@ -28,13 +27,12 @@ final class NodeChannels implements AutoCloseable {
 
   private final List<ManagedChannel> channels;
   private final List<Channel> interceptedChannels;
-  private final @Nullable ChannelCredentials transport;
+  private final Optional<Tls> tls;
   private final AtomicInteger currentIndex = new AtomicInteger();
   private volatile boolean closed;
 
-  private NodeChannels(
-      List<ManagedChannel> channels, Metadata headers, @Nullable ChannelCredentials transport) {
-    this.transport = transport;
+  private NodeChannels(List<ManagedChannel> channels, Metadata headers, Optional<Tls> tls) {
+    this.tls = tls;
     this.channels = List.copyOf(channels);
     this.interceptedChannels =
         channels.stream()
@@ -46,7 +44,7 @@ final class NodeChannels implements AutoCloseable {
 
   /** Wraps existing channels. Closing the returned object closes them. */
   static NodeChannels over(List<ManagedChannel> channels) {
-    return new NodeChannels(channels, new Metadata(), null);
+    return new NodeChannels(channels, new Metadata(), Optional.empty());
   }
 
   /** Creates channels that connect on the first call. */
@@ -63,7 +61,7 @@ final class NodeChannels implements AutoCloseable {
     return new NodeChannels(
         config.nodes().stream().map(node -> channel(config, node)).toList(),
         headers,
-        config.transport());
+        Handshakes.origin(config.transport()));
   }
 
   private static ManagedChannel channel(RemoteConfig config, String node) {
@@ -93,6 +91,8 @@ final class NodeChannels implements AutoCloseable {
    * is canceled.
    */
   Channel channel(int node) {
+    // A resumed TLS session consults neither keys nor trust, so it would not notice changed files.
+    tls.ifPresent(Tls::reloadIfDue);
     ManagedChannel channel = channels.get(node);
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();
@@ -102,7 +102,7 @@ final class NodeChannels implements AutoCloseable {
 
   /** Returns the cause of a rejected TLS handshake, or empty if the failure is of another kind. */
   Optional<String> rejectedHandshake(Throwable failure) {
-    return transport == null ? Optional.empty() : Handshakes.rejection(transport, failure);
+    return tls.flatMap(used -> Handshakes.rejection(used, failure));
   }
 
   boolean isClosed() {
