@@ -51,11 +51,13 @@ final class KurrentImage {
     options.set(Setting.DATA_DIR, directory + "/trimaran");
     image.configureSecurity();
     image.configureAddresses(environment.getOrDefault("HOSTNAME", "127.0.0.1"));
-    // A cluster that an earlier release started with TRIMARAN_INSECURE_BIND has clear-text peers.
-    // It
-    // stays that way until the operator begins the switch, or a rolling upgrade would split it.
+    // A cluster that an earlier release started with TRIMARAN_INSECURE_BIND, or on loopback, has
+    // clear-text peers. Requiring TLS before the operator asks for it would split a rolling
+    // upgrade.
     boolean hasClearPeers =
-        "true".equalsIgnoreCase(environment.get("TRIMARAN_INSECURE_BIND"))
+        ("true".equalsIgnoreCase(environment.get("TRIMARAN_INSECURE_BIND"))
+                || new HostPort(options.text("0.0.0.0", "REPLICATION_IP", "INT_IP"), 0)
+                    .isLoopback())
             && !environment.containsKey("TRIMARAN_PEER_TLS_MODE");
     if (!hasClearPeers
         && !options.isOn(false, "INSECURE")

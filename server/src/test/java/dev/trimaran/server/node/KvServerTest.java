@@ -174,8 +174,7 @@ class KvServerTest {
           RangeRequest.newBuilder().setKey(put.getKey()).setRevision(1_000).build();
       assertThatThrownBy(() -> kv.range(future)).hasMessageContaining("future revision");
       String put1 =
-          "{grpc_method=\"Put\","
-                  + "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} 1.0";
+          "{grpc_method=\"Put\"," + "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} 1.0";
       assertThat(settled(node, "grpc_server_handled_total{grpc_code=\"OutOfRange\"", 1))
           .contains("# TYPE grpc_server_started_total counter")
           .contains("grpc_server_started_total" + put1)
