@@ -203,10 +203,8 @@ class EventServerTest {
   void refusesFilesThatAreNoCertificate() throws Exception {
     Path file = Files.writeString(directory.resolve("no.pem"), "no");
     ServerConfig config = config("--events-tls-cert=" + file, "--events-tls-key=" + file);
-    try (RaftHost host = RaftHost.open(config)) {
-      assertThatThrownBy(() -> EventServer.start(host, config, List.of()))
-          .isInstanceOf(IOException.class)
-          .hasMessageContaining(file + " has no certificate in PEM");
-    }
+    assertThatThrownBy(() -> RaftHost.open(config))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining(file + " has no certificate in PEM");
   }
 }
