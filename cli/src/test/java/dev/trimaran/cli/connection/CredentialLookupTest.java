@@ -10,6 +10,8 @@ import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Endpoints;
 import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.pki.CertificateAuthority;
+import dev.trimaran.pki.CertificateRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +50,9 @@ class CredentialLookupTest {
       Files.createDirectories(local.file(password).getParent());
       Files.writeString(local.file(password), "local-" + password + "\n");
     }
+    CertificateAuthority.create("test CA")
+        .issue(CertificateRequest.client("root"))
+        .write(Files.createDirectories(local.certificate().getParent()), "root");
     return local;
   }
 
