@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may change the members. The connections are only attributes, and no packet is sent. */
+/** Tests the authorization of member changes, with attributes in place of real connections. */
 class MemberAccessTest {
 
   private static final Certificate CERTIFICATE = CertificateAuthority.create("CA").certificate();

@@ -47,7 +47,7 @@ public final class AuthLayer {
 
   /**
    * Returns the attributes that make a call from within this process run as the user {@code root}.
-   * Whoever uses them must have authenticated the client.
+   * Callers must authenticate the client before they use these attributes.
    */
   public static Attributes rootConnection() {
     return Attributes.newBuilder().set(Authenticator.LOCAL_CALLER, Authorizer.ROOT).build();
