@@ -9,6 +9,7 @@ import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,9 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
    * because clients could otherwise create an unlimited number of metric labels.
    */
   private static final ServerStreamTracer UNKNOWN = new ServerStreamTracer() {};
+
+  /** The description that gRPC's transport gives to the calls of a closed connection. */
+  private static final String CONNECTION_CLOSED = "connection terminated for unknown reason";
 
   private static final String[] METHOD_LABELS = {"grpc_method", "grpc_service", "grpc_type"};
 
@@ -124,9 +128,21 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
     @Override
     public void streamClosed(Status status) {
-      method.handled[status.getCode().value()].increment();
+      method.handled[reportedCode(status).value()].increment();
       method.durations.add(System.nanoTime() - startNanos);
     }
+  }
+
+  /**
+   * Returns Canceled, as Go does, for a call that ended because its client disconnected. gRPC for
+   * Java reports Unavailable, which etcd's alerts count as a failure of the server.
+   */
+  private static Status.Code reportedCode(Status status) {
+    boolean isDisconnect =
+        status.getCode() == Status.Code.UNAVAILABLE
+            && (status.getCause() instanceof IOException
+                || CONNECTION_CLOSED.equals(status.getDescription()));
+    return isDisconnect ? Status.Code.CANCELLED : status.getCode();
   }
 
   private static String type(MethodDescriptor.MethodType type) {

@@ -28,10 +28,12 @@ import dev.trimaran.server.identity.NodeIdentity;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -175,7 +177,11 @@ class KvServerTest {
       assertThatThrownBy(() -> kv.range(future)).hasMessageContaining("future revision");
       String put1 =
           "{grpc_method=\"Put\"," + "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} 1.0";
-      assertThat(settled(node, "grpc_server_handled_total{grpc_code=\"OutOfRange\"", 1))
+      assertThat(
+              awaitMetric(
+                  node,
+                  "grpc_server_handled_total{grpc_code=\"OutOfRange\","
+                      + put1.substring(1).replace("Put", "Range")))
           .contains("# TYPE grpc_server_started_total counter")
           .contains("grpc_server_started_total" + put1)
           .contains("grpc_server_msg_received_total" + put1)
@@ -194,15 +200,51 @@ class KvServerTest {
     }
   }
 
-  /** The metrics, once a series of Range has this value: a call ends after its answer. */
-  private static String settled(KvServer node, String series, int value) throws Exception {
-    String line = series + ",grpc_method=\"Range\",grpc_service=\"etcdserverpb.KV\"";
+  @Test
+  @Tag("slow")
+  void aWatchWhoseClientDisconnectsIsCountedAsCanceled() throws Exception {
+    try (RunningStore store = RunningStore.start(config())) {
+      KvServer node = store.node();
+      publish(node);
+      String labels =
+          "grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"} ";
+      // A gRPC client cancels its calls before it disconnects, so this test speaks HTTP/2 itself.
+      try (var socket = new Socket("127.0.0.1", node.clientPorts().getFirst())) {
+        socket.getOutputStream().write(openStream("/etcdserverpb.Watch/Watch"));
+        awaitMetric(node, "grpc_server_started_total{" + labels + "1.0");
+      }
+      assertThat(
+              awaitMetric(
+                  node, "grpc_server_handled_total{grpc_code=\"Canceled\"," + labels + "1.0"))
+          .contains("grpc_server_handled_total{grpc_code=\"Unavailable\"," + labels + "0.0");
+    }
+  }
+
+  /** Returns the HTTP/2 preface, empty settings and the headers of a call on stream 1. */
+  private static byte[] openStream(String path) {
+    var headers = new StringBuilder("\u0083\u0086"); // :method POST and :scheme http
+    for (String header :
+        List.of(
+            ":path " + path, ":authority test", "content-type application/grpc", "te trailers")) {
+      headers.append('\0');
+      for (String part : header.split(" ", 2)) {
+        headers.append((char) part.length()).append(part);
+      }
+    }
+    String settings = "\0\0\0\4\0\0\0\0\0";
+    String frame = "\0\0" + (char) headers.length() + "\1\4\0\0\0\1" + headers;
+    return ("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + settings + frame)
+        .getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  /** Returns the metrics once they contain the line. A call is counted after its response. */
+  private static String awaitMetric(KvServer node, String line) throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
     String metrics;
     do {
       metrics = get(node, "/metrics").body();
-    } while (!metrics.contains(line + ",grpc_type=\"unary\"} " + (double) value)
-        && System.nanoTime() - end < 0);
+    } while (!metrics.contains(line) && System.nanoTime() - end < 0);
+    assertThat(metrics.contains(line)).as(line).isTrue();
     return metrics;
   }
 
