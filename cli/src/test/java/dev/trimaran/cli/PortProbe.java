@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 record PortProbe(Port port, String address, Path authority) {
 
   private static final int TIMEOUT_MS = 20_000;
+  private static final int MAX_ATTEMPTS = 20;
   private static final int MAX_REPLY_BYTES = 4_096;
 
   static PortProbe of(SecureCluster cluster, Port port) {
@@ -56,6 +57,16 @@ record PortProbe(Port port, String address, Path authority) {
 
   /** Returns the error with which TLS 1.3 fails. A client sees its rejection on the first read. */
   String rejection(@Nullable Credential credential) throws IOException, GeneralSecurityException {
+    // The alert is lost if the server closes the connection while this side is still writing.
+    String error = attempt(credential);
+    for (int i = 1; i < MAX_ATTEMPTS && error.matches("Broken pipe|Connection reset.*"); i++) {
+      error = attempt(credential);
+    }
+    return error;
+  }
+
+  private String attempt(@Nullable Credential credential)
+      throws IOException, GeneralSecurityException {
     try (Socket plain = connect();
         SSLSocket socket = wrap(plain, credential, "TLSv1.3")) {
       try {

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * cache-only node have every kind of port and connection. {@link SecureLifecycleIT} has the tests
  * that restart nodes.
  */
+@Tag("long")
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecureClusterIT {
@@ -118,7 +120,8 @@ class SecureClusterIT {
     assertThat(cluster.run("cache get greeting")).contains("hi");
     cluster.run("stream append order-1 OrderPlaced {} --timeout 30");
     assertThat(cluster.run("stream read order-1")).contains("OrderPlaced");
-    for (String line : List.of("status", "ps", "member list", "ring show")) {
+    assertThat(cluster.run("status")).contains(cluster.addresses(Port.CLIENT));
+    for (String line : List.of("ps", "member list", "ring show")) {
       assertThat(cluster.run(line)).contains("n1", "n2");
     }
   }
@@ -319,12 +322,13 @@ class SecureClusterIT {
   void noSecretIsInALogTraceArgumentDataFileOrBackup() throws Exception {
     requireProgram("curl");
     cluster.run("backup --cache --to " + temporary.resolve("backup"));
-    String trace =
-        cluster.curl(
-            Port.DASHBOARD,
-            "/api/trace",
-            cluster.tlsOptions("app") + login("", Password.DASHBOARD));
-    assertThat(trace).contains("n1", "n2").endsWith(" 200");
+    String options = cluster.tlsOptions("app") + login("", Password.DASHBOARD);
+    String trace;
+    do { // The dashboard collects the nodes' traces only while a feed is open.
+      cluster.curl(Port.DASHBOARD, "/api/feed", options + " --max-time 2");
+      trace = cluster.curl(Port.DASHBOARD, "/api/trace", options);
+    } while (!trace.contains("n1") || !trace.contains("n2"));
+    assertThat(trace).endsWith(" 200");
     assertNoSecret("the trace", trace);
     assertNoSecret("the output of the commands", cluster.transcript.toString());
     for (long pid : cluster.processIds()) {

@@ -150,8 +150,12 @@ class TlsRotationIT {
 
       files.trust(List.of(next));
       awaitOpenPorts(old, both, Set.of());
-      await(
-          "closed old connections", node -> metric(node, "untrusted_connections_closed") > 0, true);
+      // The last node to reload may find that the others have closed all of its old connections.
+      double closed = 0;
+      for (Node node : cluster.members()) {
+        closed += metric(node, "untrusted_connections_closed");
+      }
+      assertThat(closed).as("closed connections of the old CAs").isPositive();
       nemesis.useConnector(files.client(next, List.of(next)));
       report("drop the old CAs");
     }
