@@ -21,6 +21,7 @@
     <module>pki</module>
     <module>io</module>
     <module>simulation</module>
+    <module>linearizability</module>
     <module>raft/core</module>
     <module>raft/node</module>
     <module>raft/client</module>

@@ -41,6 +41,11 @@
       </dependency>
       <dependency>
         <groupId>dev.trimaran</groupId>
+        <artifactId>trimaran-linearizability</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimaran</groupId>
         <artifactId>trimaran-raft-core</artifactId>
         <version>${project.version}</version>
       </dependency>

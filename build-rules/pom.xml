@@ -35,6 +35,12 @@
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-linearizability</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-raft-core</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

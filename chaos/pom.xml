@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-linearizability</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-raft-client</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -56,7 +56,6 @@
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-simulation</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -13,7 +13,8 @@ import java.util.List;
 final class ForbiddenCode implements SourceRule {
 
   private static final List<String> LIBRARIES =
-      List.of("base", "pki", "io", "simulation", "raft", "cache", "event-sourcing");
+      List.of(
+          "base", "pki", "io", "simulation", "linearizability", "raft", "cache", "event-sourcing");
   private static final List<String> CORES =
       List.of("raft/core", "cache/core", "cache/cluster", "event-sourcing/core");
 

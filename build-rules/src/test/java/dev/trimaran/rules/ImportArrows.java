@@ -22,6 +22,7 @@ final class ImportArrows {
           Map.entry("pki", Set.of("base")),
           Map.entry("io", Set.of("base")),
           Map.entry("simulation", Set.of("base")),
+          Map.entry("linearizability", Set.of()),
           Map.entry("raft.core", Set.of("base")),
           Map.entry("raft.node", Set.of("base", "raft.core")),
           Map.entry("raft.client", Set.of("base")),
@@ -57,10 +58,17 @@ final class ImportArrows {
                   "events.toolkit",
                   "events.toolkit.remote",
                   "events.embedded")),
-          Map.entry("chaos", Set.of("base", "raft.client", "events.client")),
+          Map.entry("chaos", Set.of("base", "linearizability", "raft.client", "events.client")),
           Map.entry(
               "learn",
-              Set.of("base", "raft.core", "raft.node", "raft.client", "events.toolkit", "chaos")),
+              Set.of(
+                  "base",
+                  "simulation",
+                  "raft.core",
+                  "raft.node",
+                  "raft.client",
+                  "events.toolkit",
+                  "chaos")),
           Map.entry(
               "cli",
               Set.of(

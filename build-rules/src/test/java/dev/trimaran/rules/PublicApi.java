@@ -43,7 +43,7 @@ final class PublicApi {
       Pattern.compile(
           "dev/trimaran/("
               // The libraries' root packages with their models
-              + "(base|io|simulation|raft/node|raft/client|cache/node)(/model)?/[^/]+"
+              + "(base|io|simulation|linearizability|raft/node|raft/client|cache/node)(/model)?/[^/]+"
               // The toolkit for events and the Spring Boot starter
               + "|(events/(toolkit|embedded|testkit)|spring)/.+"
               // What learners implement, and what the files that `learn init` writes refer to

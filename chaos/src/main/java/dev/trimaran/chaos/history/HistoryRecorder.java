@@ -1,8 +1,8 @@
 package dev.trimaran.chaos.history;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
+import dev.trimaran.linearizability.Call;
+import dev.trimaran.linearizability.Recorder;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
@@ -13,12 +13,10 @@ import java.util.function.LongSupplier;
  */
 public final class HistoryRecorder {
 
-  private record Call(int process, Command command, long position, long nanos) {}
+  private record Request(long id, int process, Command command) {}
 
-  private final LongSupplier clock;
-  private final List<Operation> ended = new ArrayList<>();
-  private final Map<Long, Call> open = new LinkedHashMap<>();
-  private long position;
+  private final Recorder<Request, Answer> recorder;
+  private final Map<Long, Recorder<Request, Answer>.PendingCall> open = new HashMap<>();
   private long nextId;
 
   /**
@@ -27,7 +25,7 @@ public final class HistoryRecorder {
    * @param clock supplies the nanoseconds since the start of the run, in real or simulated time
    */
   public HistoryRecorder(LongSupplier clock) {
-    this.clock = clock;
+    this.recorder = new Recorder<>(_ -> false, clock);
   }
 
   /**
@@ -37,40 +35,18 @@ public final class HistoryRecorder {
    */
   public synchronized long invoke(int process, Command command) {
     long id = nextId++;
-    open.put(id, new Call(process, command, position++, clock.getAsLong()));
+    open.put(id, recorder.invoke("", new Request(id, process, command)));
     return id;
   }
 
   /** Records that the client received {@code answer}. */
   public synchronized void ok(long id, Answer answer) {
-    Call call = end(id);
-    ended.add(
-        new Operation(
-            id,
-            call.process,
-            call.command,
-            call.position,
-            position++,
-            call.nanos,
-            clock.getAsLong(),
-            Outcome.OK,
-            answer));
+    end(id).ok(answer);
   }
 
   /** Records that the operation has certainly not taken effect and never will. */
   public synchronized void fail(long id) {
-    Call call = end(id);
-    ended.add(
-        new Operation(
-            id,
-            call.process,
-            call.command,
-            call.position,
-            position++,
-            call.nanos,
-            clock.getAsLong(),
-            Outcome.FAIL,
-            null));
+    end(id).failed();
   }
 
   /**
@@ -78,34 +54,37 @@ public final class HistoryRecorder {
    * any time, or never. Jepsen calls this outcome "info".
    */
   public synchronized void info(long id) {
-    ended.add(withUnknownOutcome(id, end(id)));
+    end(id).unknown();
   }
 
   /** Returns the history so far. Operations still in progress have an unknown outcome. */
   public synchronized History history() {
-    List<Operation> all = new ArrayList<>(ended);
-    open.forEach((id, call) -> all.add(withUnknownOutcome(id, call)));
-    return new History(all);
+    return new History(recorder.history().stream().map(HistoryRecorder::toOperation).toList());
   }
 
-  private Call end(long id) {
-    Call call = open.remove(id);
+  private Recorder<Request, Answer>.PendingCall end(long id) {
+    var call = open.remove(id);
     if (call == null) {
       throw new IllegalArgumentException("operation " + id + " is not in progress");
     }
     return call;
   }
 
-  private static Operation withUnknownOutcome(long id, Call call) {
+  private static Operation toOperation(Call<Request, Answer> call) {
+    Request request = call.operation();
     return new Operation(
-        id,
-        call.process,
-        call.command,
-        call.position,
-        Operation.NEVER,
-        call.nanos,
-        -1,
-        Outcome.INFO,
-        null);
+        request.id(),
+        request.process(),
+        request.command(),
+        call.invoked(),
+        call.completed(),
+        call.invokedNanos(),
+        call.completedNanos(),
+        switch (call.outcome()) {
+          case OK -> Outcome.OK;
+          case FAILED -> Outcome.FAIL;
+          case UNKNOWN -> Outcome.INFO;
+        },
+        call.result());
   }
 }

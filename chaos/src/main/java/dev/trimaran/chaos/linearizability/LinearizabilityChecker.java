@@ -1,37 +1,40 @@
 package dev.trimaran.chaos.linearizability;
 
+import dev.trimaran.chaos.history.Answer;
 import dev.trimaran.chaos.history.History;
-import java.util.ArrayList;
+import dev.trimaran.chaos.history.Operation;
+import dev.trimaran.linearizability.Call;
+import dev.trimaran.linearizability.Checker;
+import dev.trimaran.linearizability.Verdict.Inconclusive;
+import dev.trimaran.linearizability.Verdict.Linearizable;
+import dev.trimaran.linearizability.Verdict.Violation;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Checks whether a history is linearizable, one key at a time. This is sufficient because a history
- * is linearizable if and only if the operations on each key are linearizable (Herlihy and Wing,
- * theorem 1).
+ * Checks whether a history of key-value operations is linearizable, with the generic {@link
+ * Checker}.
  *
  * @param <S> the state of one key
  */
 public final class LinearizabilityChecker<S> {
 
-  private final Specification<S> specification;
-  private final Budget budget;
-  private final boolean parallel;
+  private final Checker<Operation, Answer> checker;
 
-  private LinearizabilityChecker(Specification<S> specification, Budget budget, boolean parallel) {
-    this.specification = specification;
-    this.budget = budget;
-    this.parallel = parallel;
+  private LinearizabilityChecker(Checker<Operation, Answer> checker) {
+    this.checker = checker;
   }
 
   /** Creates a checker that runs on the calling thread. */
   public LinearizabilityChecker(Specification<S> specification, Budget budget) {
-    this(specification, budget, false);
+    this(
+        Checker.of(new SpecificationAdapter<>(specification))
+            .withMaxStates(budget.configurations())
+            .withTimeout(budget.time()));
   }
 
   /** Returns a checker with the same settings that checks the keys in parallel. */
   public LinearizabilityChecker<S> inParallel() {
-    return new LinearizabilityChecker<>(specification, budget, true);
+    return new LinearizabilityChecker<>(checker.inParallel());
   }
 
   /**
@@ -40,39 +43,32 @@ public final class LinearizabilityChecker<S> {
    * budget, and {@link Verdict.Legal} if no search did.
    */
   public Verdict check(History history) {
-    long deadline = System.nanoTime() + budget.time().toNanos();
-    List<Map.Entry<String, History>> keys = new ArrayList<>(history.byKey().entrySet());
-    var stream = parallel ? keys.parallelStream() : keys.stream();
-    List<Verdict> verdicts =
-        stream.map(key -> check(key.getKey(), key.getValue(), deadline)).toList();
-    long configurations = 0;
-    Verdict worst = null;
-    for (Verdict verdict : verdicts) {
-      switch (verdict) {
-        case Verdict.Illegal illegal -> {
-          return illegal;
-        }
-        case Verdict.Unknown unknown -> worst = unknown;
-        case Verdict.Legal legal -> configurations += legal.configurations();
-      }
-    }
-    return worst != null ? worst : new Verdict.Legal(configurations);
+    return switch (checker.check(
+        history.operations().stream().map(SpecificationAdapter::toCall).toList())) {
+      case Linearizable<Operation, Answer> passed -> new Verdict.Legal(passed.searchStates());
+      case Violation<Operation, Answer> violation -> illegal(violation);
+      case Inconclusive<Operation, Answer> limit ->
+          new Verdict.Unknown(
+              "key %s: the search gave up after %s configurations of %s operations"
+                  .formatted(limit.key(), limit.searchStates(), limit.calls()));
+    };
   }
 
-  private Verdict check(String key, History history, long deadline) {
-    Search<S> search = new Search<>(specification, history);
-    return switch (search.run(budget.configurations(), deadline)) {
-      case FOUND -> new Verdict.Legal(search.configurations());
-      case EXHAUSTED -> new Shrinker<>(specification, budget, deadline).illegal(key, history);
-      case GIVEN_UP ->
-          new Verdict.Unknown(
-              "key "
-                  + key
-                  + ": the search gave up after "
-                  + search.configurations()
-                  + " configurations of "
-                  + history.operations().size()
-                  + " operations");
-    };
+  /** The window consists of the operations that end after the first stuck operation has begun. */
+  private static Verdict.Illegal illegal(Violation<Operation, Answer> violation) {
+    String key = violation.key().toString();
+    List<Operation> order = operations(violation.order());
+    List<Operation> stuck = operations(violation.stuck());
+    long from = stuck.stream().mapToLong(Operation::invoked).min().orElse(0);
+    List<Operation> window =
+        operations(violation.counterexample()).stream()
+            .filter(operation -> operation.ended() >= from)
+            .toList();
+    return new Verdict.Illegal(
+        key, window, order, Explanation.of(key, order, violation.state(), stuck));
+  }
+
+  private static List<Operation> operations(List<Call<Operation, Answer>> calls) {
+    return calls.stream().map(SpecificationAdapter::toOperation).toList();
   }
 }

@@ -1,10 +1,10 @@
-package dev.trimaran.chaos.linearizability;
+package dev.trimaran.linearizability;
 
 import java.util.Arrays;
 
 /**
  * A state of the linearizability search. It consists of the operations that have been linearized
- * (put in order) so far and the resulting state of the key. The search would continue identically
+ * (put in order) so far and the resulting state of the model. The search would continue identically
  * from equal configurations, so it explores each configuration only once.
  *
  * <p>An operation is <em>closed</em> if its client received a response, and <em>open</em> if its
