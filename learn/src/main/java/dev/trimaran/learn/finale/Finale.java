@@ -1,11 +1,11 @@
 package dev.trimaran.learn.finale;
 
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.chaos.process.cluster.ClusterLayout;
 import dev.trimaran.chaos.process.cluster.Member;
 import dev.trimaran.chaos.process.cluster.NodeProbe;
 import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.Role;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
-import dev.trimaran.chaos.process.cluster.ServerProcess;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,8 +31,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The final test of week 4. It starts three servers, n1 to n3, on free loopback ports, and n1 runs
@@ -44,14 +41,17 @@ public final class Finale {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final int WRITES_PER_STAGE = 100;
-  private static final long POLL_MILLIS = 100;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  private final List<ServerProcess> servers = new ArrayList<>();
+  private final ServerGroup group;
+  private final ClusterLayout layout;
+  private final List<Program> commands = new ArrayList<>();
   private final List<NodeProbe> probes = new ArrayList<>();
-  private final Set<ServerProcess> running = new HashSet<>();
   private final Consumer<String> out;
 
-  private Finale(Consumer<String> out) {
+  private Finale(ServerGroup group, Consumer<String> out) {
+    this.group = group;
+    this.layout = new ClusterLayout(group, 3, Set.of(Role.KV));
     this.out = out;
   }
 
@@ -64,40 +64,32 @@ public final class Finale {
   public static boolean run(Path launcher, String consensus, Path classes, Consumer<String> out)
       throws IOException, InterruptedException {
     Program program = Program.server(launcher);
-    var finale = new Finale(out);
-    ServerGroup group = ServerGroup.in(Path.of(System.getProperty("java.io.tmpdir")), "finale");
-    try (group) {
+    ServerGroup group = ServerGroup.temporary("finale");
+    var finale = new Finale(group, out);
+    try {
       finale.add(
-          group,
-          program,
-          List.of("--consensus", consensus, "--consensus-path", classes.toString()));
+          program, List.of("--consensus", consensus, "--consensus-path", classes.toString()));
       finale.runStages();
+      return true;
     } catch (UnavailableException | KvException e) {
       out.accept("FAILED: " + e.getMessage());
-      out.accept("The logs of the three nodes are in " + group.directory());
+      out.accept("The logs of the three nodes are in " + group.keepFiles());
       return false;
     } finally {
       finale.probes.forEach(NodeProbe::close);
+      group.close();
     }
-    group.deleteFiles();
-    return true;
   }
 
-  private void add(ServerGroup group, Program program, List<String> learner) throws IOException {
-    List<Integer> ports = FreePorts.pick(6);
-    String cluster =
-        IntStream.range(0, 3)
-            .mapToObj(i -> "n" + (i + 1) + "=127.0.0.1:" + ports.get(3 + i))
-            .collect(Collectors.joining(","));
-    for (int i = 0; i < 3; i++) {
-      var member = new Member("n" + (i + 1), ports.get(i), ports.get(3 + i), 0);
-      List<String> line = new ArrayList<>(program.command());
-      line.addAll(List.of("--name", member.name(), "--data-dir", group.data(member).toString()));
-      line.addAll(List.of("--listen-client", member.endpoint(), "--initial-cluster", cluster));
-      line.addAll(List.of("--listen-peer", "127.0.0.1:" + member.peerPort()));
-      line.addAll(List.of("--snapshot-count", "200"));
-      line.addAll(i == 0 ? learner : List.of());
-      servers.add(group.add(member, line, program.environment()));
+  private void add(Program program, List<String> learner) {
+    for (int node : layout.founders()) {
+      Member member = layout.member(node);
+      commands.add(
+          layout
+              .founder(node, program)
+              .with("--snapshot-count", "200")
+              .with(node == 1 ? learner : List.of())
+              .withTraceFile(group.directory().resolve(member.name() + ".ndjson")));
       probes.add(new NodeProbe(member.endpoint()));
     }
   }
@@ -105,7 +97,8 @@ public final class Finale {
   private void runStages() throws InterruptedException {
     out.accept("Starting n1 with your Raft, n2 and n3 with the production core ...");
     start(0, 1, 2);
-    var writers = new Writers(servers.stream().map(one -> one.member().endpoint()).toList());
+    List<Member> members = layout.founders().stream().map(layout::member).toList();
+    var writers = new Writers(members.stream().map(Member::endpoint).toList());
     try (writers) {
       writeWithLearnerAsLeader(writers, "your Raft leads two production nodes");
       kill(1);
@@ -122,8 +115,8 @@ public final class Finale {
       writeWithLearnerAsLeader(writers, "all nodes are killed; your Raft leads again");
     }
     Set<String> keys = writers.acknowledged();
-    for (ServerProcess server : servers) {
-      readBack(server.member(), keys);
+    for (Member member : members) {
+      readBack(member, keys);
     }
     OptionalInt byEtcdctl = writers.byEtcdctl();
     out.accept(
@@ -135,23 +128,21 @@ public final class Finale {
 
   private void start(int... nodes) throws InterruptedException {
     for (int node : nodes) {
-      servers.get(node).start();
-      running.add(servers.get(node));
+      layout.server(node + 1).start(commands.get(node));
     }
     for (int node : nodes) {
       await(
-          "n" + (node + 1) + " did not find a leader",
+          "n" + (node + 1) + " has found a leader",
           () -> probes.get(node).status().filter(status -> status.getLeader() != 0).isPresent());
     }
   }
 
   private void kill(int... nodes) {
     for (int node : nodes) {
-      running.remove(servers.get(node));
-      servers.get(node).signalKill();
+      layout.server(node + 1).signalKill();
     }
     for (int node : nodes) {
-      servers.get(node).awaitExit();
+      layout.server(node + 1).awaitExit();
     }
   }
 
@@ -161,7 +152,7 @@ public final class Finale {
    */
   private void writeWithLearnerAsLeader(Writers writers, String stage) throws InterruptedException {
     for (int tries = 0; tries < 5; tries++) {
-      await("your node did not become the leader", this::handOver);
+      await("your node is the leader", this::handOver);
       long term = termLedBy(0);
       write(writers);
       if (term != 0 && termLedBy(0) == term) {
@@ -185,9 +176,9 @@ public final class Finale {
   /** Asks the current leader to transfer leadership to n1, and returns whether n1 is the leader. */
   private boolean handOver() {
     Optional<StatusResponse> learner = probes.getFirst().status();
-    for (int node = 1; node < servers.size() && learner.isPresent(); node++) {
+    for (int node = 1; node < probes.size() && learner.isPresent(); node++) {
       if (termLedBy(node) != 0) {
-        moveLeader(servers.get(node).member(), learner.get().getHeader().getMemberId());
+        moveLeader(layout.member(node + 1), learner.get().getHeader().getMemberId());
       }
     }
     return termLedBy(0) != 0;
@@ -212,7 +203,7 @@ public final class Finale {
     int goal = writers.count() + WRITES_PER_STAGE;
     int before = writers.byEtcdctl().orElse(0);
     await(
-        "the writes were not acknowledged",
+        "the writes are acknowledged",
         () -> writers.count() >= goal && writers.byEtcdctl().orElse(before + 1) > before);
   }
 
@@ -222,20 +213,8 @@ public final class Finale {
         String.format(Locale.ROOT, "  ok  %-52s term %d, %d writes", stage, term, writers.count()));
   }
 
-  private void await(String failure, BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.getAsBoolean()) {
-      for (ServerProcess server : running) {
-        if (!server.isAlive()) {
-          throw new UnavailableException(
-              server.member().name() + " exited unexpectedly:\n" + server.tail());
-        }
-      }
-      if (System.nanoTime() - deadline > 0) {
-        throw new UnavailableException(failure + " within " + TIMEOUT.toSeconds() + " s");
-      }
-      Thread.sleep(POLL_MILLIS);
-    }
+  private void await(String goal, BooleanSupplier condition) throws InterruptedException {
+    group.await(goal, TIMEOUT, POLL_INTERVAL, condition::getAsBoolean);
   }
 
   private static void readBack(Member member, Set<String> keys) {

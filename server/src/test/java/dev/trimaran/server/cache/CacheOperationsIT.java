@@ -122,7 +122,7 @@ class CacheOperationsIT {
   void aStandaloneNodeGrowsToThree(int vnodes) throws Exception {
     int keys = 20_000;
     try (var cluster = new CacheProcesses(directory, vnodes)) {
-      cluster.startServer(1, List.of());
+      cluster.startStandalone(1);
       cluster.awaitReady(1);
       write(cluster, 0, keys, SMALL);
       try (var load = new RecordingLoad(cluster)) {

@@ -6,12 +6,10 @@ import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.events.EventPlan;
 import dev.trimaran.chaos.process.events.EventReport;
 import dev.trimaran.chaos.process.events.EventRun;
+import dev.trimaran.server.cluster.TestProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,10 +26,7 @@ class EventFaultsIT {
 
   @Test
   void whatIsAcknowledgedIsKeptOnceInOrderAndTold() throws Exception {
-    List<String> command =
-        new ArrayList<>(dev.trimaran.server.cluster.TestProgram.trimaran().command());
-    command.set(command.size() - 1, "server");
-    Program program = new Program("trimaran", command, Map.of(), Program.Flags.EVENTS);
+    Program program = TestProgram.server();
     Path directory = Files.createDirectories(Path.of("target", "chaos"));
     EventReport report =
         EventRun.run(

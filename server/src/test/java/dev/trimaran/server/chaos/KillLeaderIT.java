@@ -7,11 +7,11 @@ import dev.trimaran.chaos.process.scenario.FaultRun;
 import dev.trimaran.chaos.process.scenario.RunPlan;
 import dev.trimaran.chaos.process.scenario.RunReport;
 import dev.trimaran.chaos.process.scenario.Scenario;
+import dev.trimaran.server.cluster.TestProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,9 +39,7 @@ class KillLeaderIT {
 
   private static void proves(Scenario scenario, Duration duration)
       throws IOException, InterruptedException {
-    Program trimaran =
-        new Program(
-            "trimaran", dev.trimaran.server.cluster.TestProgram.trimaran().command(), Map.of());
+    Program trimaran = TestProgram.trimaran();
     Path directory = Files.createDirectories(Path.of("target", "chaos"));
     RunReport report =
         FaultRun.run(

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
-import dev.trimaran.chaos.process.cluster.Program;
-import dev.trimaran.chaos.process.cluster.ServerProcess;
+import dev.trimaran.chaos.process.cluster.Node;
+import dev.trimaran.server.cluster.TestProgram;
 import io.kurrent.dbclient.CreatePersistentSubscriptionToStreamOptions;
 import io.kurrent.dbclient.EventData;
 import io.kurrent.dbclient.KurrentDBClient;
@@ -25,9 +25,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
@@ -78,15 +76,10 @@ class KurrentKillLeaderIT {
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException, InterruptedException {
-    List<String> command =
-        new ArrayList<>(dev.trimaran.server.cluster.TestProgram.trimaran().command());
-    command.set(command.size() - 1, "server");
-    cluster =
-        ClusterUnderTest.start(
-            new Program("trimaran", command, Map.of(), Program.Flags.EVENTS), 3, directory);
+    cluster = ClusterUnderTest.start(TestProgram.server(), 3, directory);
     cluster.awaitAll(Duration.ofSeconds(60));
     String seeds =
-        cluster.servers().stream()
+        cluster.serving().stream()
             .map(server -> server.member().events())
             .collect(Collectors.joining(","));
     client =
@@ -184,9 +177,9 @@ class KurrentKillLeaderIT {
         });
   }
 
-  private ServerProcess leader() throws IOException, InterruptedException {
+  private Node leader() throws IOException, InterruptedException {
     try (HttpClient http = HttpClient.newHttpClient()) {
-      for (ServerProcess server : cluster.servers()) {
+      for (Node server : cluster.serving()) {
         URI uri = URI.create("http://" + server.member().events() + "/info");
         HttpRequest request = HttpRequest.newBuilder(uri).build();
         if (http.send(request, HttpResponse.BodyHandlers.ofString())
@@ -210,7 +203,7 @@ class KurrentKillLeaderIT {
     follow();
     for (int number = 1; number < EVENTS; number++) {
       if (number == KILLED_AT) {
-        leader().signalKill();
+        leader().process().signalKill();
       }
       append(number);
     }

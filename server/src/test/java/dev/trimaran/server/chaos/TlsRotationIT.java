@@ -31,7 +31,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +69,7 @@ class TlsRotationIT {
 
   @Test
   void nothingIsLostWhileTlsIsTurnedOnAndRotated() throws Exception {
-    List<String> command = new ArrayList<>(TestProgram.trimaran().command());
-    command.set(command.size() - 1, "server");
-    command.add("--events-authentication=off");
-    Program program = new Program("trimaran", command, Map.of(), Program.Flags.EVENTS);
+    Program program = TestProgram.server().with("--events-authentication=off");
     var spec = new ClusterSpec(program, Set.of(Role.values()), 3, 1, false, TIMEOUT);
     var files = new RotatingCertificates(directory.resolve("tls"));
     ClusterUnderTest cluster = ClusterUnderTest.start(spec, directory);

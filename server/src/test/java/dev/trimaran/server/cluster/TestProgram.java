@@ -1,35 +1,32 @@
 package dev.trimaran.server.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.server.Main;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * A program that takes etcd's flags.
- *
- * @param name for messages
- * @param command the words before the flags
- */
-public record TestProgram(String name, List<String> command) {
+/** The server programs that tests start: this build, earlier releases and etcd. */
+public final class TestProgram {
 
+  private static final String DEFAULT_HEAP = "1g";
+  private static final String MASTER_KEY = "TRIMARAN_EVENTS_MASTER_KEY";
   private static final AtomicBoolean REPORTED = new AtomicBoolean();
 
-  public TestProgram {
-    command = List.copyOf(command);
-  }
-
-  /** The etcd of this machine. */
-  public static TestProgram etcd() {
-    return new TestProgram("etcd", List.of("etcd"));
-  }
+  private TestProgram() {}
 
   /**
-   * Skips the tests that compare with etcd where it isn't installed, and prints so once. In CI they
-   * run, and fail.
+   * Skips the tests that compare with etcd if etcd is not installed, and prints the reason once. In
+   * CI, the tests run and fail.
    */
   public static void assumeEtcd() {
     if (System.getenv("CI") == null && !etcdVersion().startsWith("etcd Version: 3.4.")) {
@@ -51,29 +48,71 @@ public record TestProgram(String name, List<String> command) {
     }
   }
 
-  /** The server of this build, in a process of its own, with the class path of the tests. */
-  public static TestProgram trimaran() {
-    return trimaran("dev.trimaran.server.Main");
+  /** Returns this build's {@code trimaran etcd}, which accepts etcd's flags. */
+  public static Program trimaran() {
+    return trimaran(Main.class);
   }
 
-  /** The same with a main class of the tests, which starts the server. */
-  public static TestProgram trimaran(String main) {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String classpath =
+  /** Returns {@code trimaran etcd} with a main class of the tests, which starts the server. */
+  public static Program trimaran(Class<?> main) {
+    return Program.of("trimaran", java(main, DEFAULT_HEAP)).with("etcd");
+  }
+
+  /** Returns this build's {@code trimaran server}. */
+  public static Program server() {
+    return server(DEFAULT_HEAP);
+  }
+
+  /** Returns this build's {@code trimaran server} with a maximum heap size such as {@code 512m}. */
+  public static Program server(String heap) {
+    return isolatedServer(List.of(), java(Main.class, heap));
+  }
+
+  /** Returns the server of an earlier release, which is built on first use. */
+  public static Program release(String version, String heap)
+      throws IOException, InterruptedException {
+    Process build =
+        new ProcessBuilder("../.ci/build-release", version).redirectError(Redirect.INHERIT).start();
+    String launcher = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(build.waitFor()).as("exit code of .ci/build-release %s", version).isZero();
+    return isolatedServer(
+        List.of("TRIMARAN_NO_BUILD=1", "TRIMARAN_JAVA_OPTS=" + String.join(" ", jvmFlags(heap))),
+        List.of(launcher.strip()));
+  }
+
+  /** Returns a server with the master key that encrypts the personal data in events. */
+  public static Program withMasterKey(Program server) {
+    return server.withVariable(MASTER_KEY, "0123456789abcdef".repeat(4));
+  }
+
+  /** Hides the settings in the developer's environment. {@code env} does not change the pid. */
+  private static Program isolatedServer(List<String> variables, List<String> executable) {
+    List<String> command = new ArrayList<>(List.of("env"));
+    for (String name : System.getenv().keySet()) {
+      if (name.startsWith("TRIMARAN_")
+          && !Set.of("TRIMARAN_JAVA_HOME", MASTER_KEY).contains(name)) {
+        command.addAll(List.of("-u", name));
+      }
+    }
+    command.addAll(variables);
+    command.addAll(executable);
+    return new Program("trimaran", command, Map.of(), Program.Flags.EVENTS).with("server");
+  }
+
+  private static List<String> jvmFlags(String heap) {
+    return List.of("-Xmx" + heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+  }
+
+  private static List<String> java(Class<?> main, String heap) {
+    String classPath =
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    return new TestProgram(
-        "trimaran",
-        List.of(
-            java,
-            "-Xmx1g",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:-UsePerfData",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-cp",
-            classpath,
-            main,
-            "etcd"));
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(jvmFlags(heap));
+    command.add("-XX:-UsePerfData");
+    command.add("--enable-native-access=ALL-UNNAMED");
+    command.add("--sun-misc-unsafe-memory-access=allow");
+    command.addAll(List.of("-cp", classPath, main.getName()));
+    return command;
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.server.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.server.cluster.RunningCluster;
 import dev.trimaran.server.cluster.TestProgram;
 import java.io.IOException;
@@ -38,7 +39,7 @@ class DifferentialIT {
   @Test
   @Tag("long")
   void etcdDoesNotDifferFromItself() throws IOException {
-    compare(TestProgram.etcd(), 1, SEED, OPERATIONS);
+    compare(Program.etcd(), 1, SEED, OPERATIONS);
   }
 
   @ParameterizedTest
@@ -53,23 +54,23 @@ class DifferentialIT {
     compare(ours(), 3, SEED + 1_000, OPERATIONS);
   }
 
-  private static TestProgram ours() {
-    return SELF ? TestProgram.etcd() : TestProgram.trimaran();
+  private static Program ours() {
+    return SELF ? Program.etcd() : TestProgram.trimaran();
   }
 
-  private static void compare(TestProgram with, int nodes, long seed, int operations)
+  private static void compare(Program with, int nodes, long seed, int operations)
       throws IOException {
-    try (var etcd = RunningCluster.start(TestProgram.etcd(), nodes);
+    try (var etcd = RunningCluster.start(Program.etcd(), nodes);
         var other = RunningCluster.start(with, nodes);
         var comparison = new Comparison(etcd, other)) {
       try {
         comparison.run(seed, operations);
       } catch (Difference difference) {
-        String dead = etcd.obituary() + other.obituary();
+        String dead = etcd.crashReport() + other.crashReport();
         assertThat(dead).as(difference.getMessage()).isEmpty();
         throw difference;
       }
-      assertThat(etcd.obituary() + other.obituary()).as("both live").isEmpty();
+      assertThat(etcd.crashReport() + other.crashReport()).as("both live").isEmpty();
     }
   }
 }

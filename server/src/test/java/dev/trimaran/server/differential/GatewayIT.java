@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.server.cluster.HttpExchange;
 import dev.trimaran.server.cluster.RunningCluster;
 import dev.trimaran.server.cluster.TestProgram;
@@ -55,7 +56,7 @@ class GatewayIT {
   @BeforeAll
   static void start() throws IOException {
     TestProgram.assumeEtcd();
-    etcd = RunningCluster.start(TestProgram.etcd(), 1);
+    etcd = RunningCluster.start(Program.etcd(), 1);
     RUNNING.add(etcd);
     ours = RunningCluster.start(TestProgram.trimaran(), 1);
     RUNNING.add(ours);

@@ -2,6 +2,7 @@ package dev.trimaran.server.differential;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
 import dev.trimaran.raft.client.etcd.LeaseTimeToLiveRequest;
 import dev.trimaran.raft.client.etcd.PutRequest;
@@ -32,8 +33,8 @@ class LimitsIT {
   @BeforeAll
   static void start() throws IOException {
     TestProgram.assumeEtcd();
-    etcd = RunningCluster.start(TestProgram.etcd(), 1);
-    ours = RunningCluster.start(SELF ? TestProgram.etcd() : TestProgram.trimaran(), 1);
+    etcd = RunningCluster.start(Program.etcd(), 1);
+    ours = RunningCluster.start(SELF ? Program.etcd() : TestProgram.trimaran(), 1);
     comparison = new Comparison(etcd, ours);
   }
 

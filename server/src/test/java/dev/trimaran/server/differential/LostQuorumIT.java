@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
@@ -58,19 +59,19 @@ class LostQuorumIT {
     TestProgram.assumeEtcd();
   }
 
-  static Stream<TestProgram> programs() {
-    return Stream.of(TestProgram.etcd(), TestProgram.trimaran());
+  static Stream<Program> programs() {
+    return Stream.of(Program.etcd(), TestProgram.trimaran());
   }
 
   @ParameterizedTest
   @MethodSource("programs")
-  void allThatNeedsAQuorumTimesOut(TestProgram program) throws IOException {
+  void allThatNeedsAQuorumTimesOut(Program program) throws IOException {
     try (var cluster = RunningCluster.start(program, 3)) {
       String survivor = cluster.endpoints().getFirst();
       try (var target = new Target(List.of(survivor), new Object())) {
         assertThat(target.call(Rpc.PUT, PUT, 0).join()).isInstanceOf(Reply.Ok.class);
-        cluster.kill(1);
-        cluster.kill(2);
+        cluster.node(1).kill();
+        cluster.node(2).kill();
         Map<Rpc, CompletableFuture<Timed>> asked = new TreeMap<>();
         quorumRequests().forEach((rpc, request) -> asked.put(rpc, timed(target, rpc, request)));
         assertThat(
@@ -92,7 +93,7 @@ class LostQuorumIT {
                 ? new Reply.Failed(Code.UNKNOWN, "context deadline exceeded")
                 : TIMED_OUT);
       }
-      assertThat(cluster.obituary()).isEmpty();
+      assertThat(cluster.crashReport()).isEmpty();
     }
   }
 

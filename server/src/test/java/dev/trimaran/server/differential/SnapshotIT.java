@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
@@ -74,7 +75,7 @@ class SnapshotIT {
     TestProgram.assumeEtcd();
   }
 
-  private Node start(TestProgram program, String data) throws IOException {
+  private Node start(Program program, String data) throws IOException {
     var cluster =
         RunningCluster.start(program, 1, "--data-dir", directory.resolve(data).toString());
     var config = KvClientConfig.of(cluster.endpoints()).withTimeout(Duration.ofSeconds(30));
@@ -119,7 +120,7 @@ class SnapshotIT {
     etcdutl(
         "snapshot restore %1$s.db --data-dir %1$s --initial-cluster n1=http://localhost:2380%2$s"
             .formatted(name, IDENTITY));
-    return start(TestProgram.etcd(), name);
+    return start(Program.etcd(), name);
   }
 
   private Result restoreIntoTrimaran(String arguments) throws IOException {
@@ -186,7 +187,7 @@ class SnapshotIT {
   @Test
   void keysHistoryAndLeasesGoFromEtcdToTrimaranAndBack() throws IOException {
     List<Object> original;
-    try (Node etcd = start(TestProgram.etcd(), "etcd")) {
+    try (Node etcd = start(Program.etcd(), "etcd")) {
       change(etcd, 1);
       original = contents(etcd);
       etcdctl(etcd, "snapshot save etcd.db");
@@ -215,7 +216,7 @@ class SnapshotIT {
 
   /** Saves the snapshot {@code etcd.db} of an etcd that has users and requires authentication. */
   private void saveEtcdWithUsers() throws IOException {
-    try (Node etcd = start(TestProgram.etcd(), "etcd")) {
+    try (Node etcd = start(Program.etcd(), "etcd")) {
       join(etcd.client().put("secret", "1"));
       etcdctl(etcd, "user add root:password");
       etcdctl(etcd, "user grant-role root root");

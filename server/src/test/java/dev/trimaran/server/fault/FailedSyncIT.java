@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest;
@@ -44,8 +45,8 @@ class FailedSyncIT {
     assertThat(armed).as("the fault is armed (%s)", reason).isTrue();
   }
 
-  private static TestProgram program() {
-    return TestProgram.trimaran(FailingSyncs.class.getName());
+  private static Program program() {
+    return TestProgram.trimaran(FailingSyncs.class);
   }
 
   private static PutRequest put(String key) {
@@ -66,7 +67,7 @@ class FailedSyncIT {
   }
 
   private static void failSyncs(RunningCluster cluster, int node) throws IOException {
-    cluster.tell(node, "fail");
+    cluster.node(node).writeLine("fail");
     String said = cluster.awaitLine(node, "syncs ");
     require(said.contains(FailingSyncs.ARMED), said);
   }
@@ -91,7 +92,7 @@ class FailedSyncIT {
       failSyncs(cluster, 0);
       assertThatThrownBy(() -> ask(cluster, 0, kv -> kv.put(put("after"))))
           .isInstanceOf(StatusRuntimeException.class);
-      assertThat(cluster.awaitEnd(0, END_LIMIT)).isEqualTo(FAULT);
+      assertThat(cluster.node(0).awaitExit(END_LIMIT)).isEqualTo(FAULT);
       assertThat(cluster.awaitLine(0, "has failed with a fatal error"))
           .contains("ends this process");
     }
@@ -104,13 +105,13 @@ class FailedSyncIT {
       failSyncs(cluster, 0);
       // Whichever leads: this write reaches the log of the first node too.
       putDuringElection(cluster, "during");
-      assertThat(cluster.awaitEnd(0, END_LIMIT)).isEqualTo(FAULT);
+      assertThat(cluster.node(0).awaitExit(END_LIMIT)).isEqualTo(FAULT);
       ask(cluster, 2, kv -> kv.put(put("after")));
       for (String key : new String[] {"before", "during", "after"}) {
         var range = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
         assertThat(ask(cluster, 1, kv -> kv.range(range)).getCount()).as(key).isEqualTo(1);
       }
-      assertThat(cluster.obituary()).isEmpty();
+      assertThat(cluster.crashReport()).isEmpty();
     }
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.server.cluster.RunningCluster;
 import dev.trimaran.server.cluster.TestProgram;
 import io.etcd.jetcd.ByteSequence;
@@ -59,7 +60,7 @@ class JetcdIT {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = RunningCluster.start(SELF ? TestProgram.etcd() : TestProgram.trimaran(), 3);
+    cluster = RunningCluster.start(SELF ? Program.etcd() : TestProgram.trimaran(), 3);
     client =
         Client.builder()
             .endpoints(
@@ -324,7 +325,7 @@ class JetcdIT {
       joined.take();
       joined.take();
 
-      cluster.kill(leader);
+      cluster.node(leader).kill();
       get(survivor.getKVClient().get(bytes("ha"))); // Completes under the next Raft leader.
 
       assertThat(waiter).isNotDone();

@@ -176,14 +176,14 @@ class MemberChangesIT {
       int leader = leader(cluster, founders);
       String endpoint = cluster.endpoints().get(leader);
       operator.remove(endpoint, status(founders, endpoint).getHeader().getMemberId());
-      assertThat(cluster.awaitEnd(leader, TIMEOUT)).isZero();
+      assertThat(cluster.node(leader).awaitExit(TIMEOUT)).isZero();
       writer.awaitProgress();
 
       // The new member must count now, because the cluster has lost two of its founders.
-      cluster.kill((leader + 1) % 3);
+      cluster.node((leader + 1) % 3).kill();
       writer.awaitProgress();
       assertStored(learner, Set.copyOf(writer.acknowledged), "n" + (leader + 1));
-      assertThat(cluster.obituary()).isEmpty();
+      assertThat(cluster.crashReport()).isEmpty();
     }
   }
 

@@ -1,7 +1,8 @@
 package dev.trimaran.server.mixed;
 
+import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
-import dev.trimaran.server.mixed.MixedCluster.Port;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -73,7 +74,7 @@ final class Clients implements AutoCloseable {
   }
 
   /** Polls a condition that becomes true asynchronously. */
-  void await(String what, MixedCluster.Condition condition) throws Exception {
+  void await(String what, ServerGroup.Condition<Exception> condition) throws Exception {
     cluster.await(what, condition);
   }
 

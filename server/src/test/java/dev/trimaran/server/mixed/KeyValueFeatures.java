@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.raft.client.election.CampaignRequest;
 import dev.trimaran.raft.client.election.ElectionGrpc;
 import dev.trimaran.raft.client.election.LeaderKey;
@@ -209,8 +210,7 @@ final class KeyValueFeatures {
   private static Check gateway(Clients node, String name) throws Exception {
     String key = Base64.getEncoder().encodeToString((name + "/a").getBytes(UTF_8));
     var request =
-        HttpRequest.newBuilder(
-                URI.create("http://" + node.address(MixedCluster.Port.CLIENT) + "/v3/kv/put"))
+        HttpRequest.newBuilder(URI.create("http://" + node.address(Port.CLIENT) + "/v3/kv/put"))
             .POST(
                 HttpRequest.BodyPublishers.ofString(
                     "{\"key\":\"" + key + "\",\"value\":\"eWVz\"}"));

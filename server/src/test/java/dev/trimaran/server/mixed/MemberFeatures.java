@@ -3,6 +3,7 @@ package dev.trimaran.server.mixed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.client.etcd.MemberAddRequest;
@@ -12,7 +13,6 @@ import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.ListMembersRequest;
 import dev.trimaran.raft.client.members.MemberState;
 import dev.trimaran.raft.client.members.MembersGrpc;
-import dev.trimaran.server.mixed.MixedCluster.Port;
 import io.grpc.Channel;
 import java.util.List;
 

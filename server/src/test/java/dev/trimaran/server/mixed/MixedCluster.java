@@ -1,10 +1,10 @@
 package dev.trimaran.server.mixed;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.Role;
 import dev.trimaran.events.client.gossip.GossipGrpc;
 import dev.trimaran.events.client.gossip.MemberInfo;
 import dev.trimaran.events.client.operations.OperationsGrpc;
@@ -14,78 +14,57 @@ import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
 import dev.trimaran.raft.client.etcd.MoveLeaderRequest;
 import dev.trimaran.raft.client.etcd.StatusRequest;
 import dev.trimaran.raft.client.etcd.StatusResponse;
-import dev.trimaran.server.Main;
+import dev.trimaran.server.cluster.NumberedServers;
+import dev.trimaran.server.cluster.TestProgram;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Three server processes, each of which runs either an earlier release or this build. */
-final class MixedCluster implements AutoCloseable {
+final class MixedCluster extends NumberedServers {
 
   static final List<Integer> NODES = List.of(1, 2, 3);
 
   /** The node that joins after the upgrade. */
   static final int JOINER = 4;
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final long POLL_MS = 100;
-  private static final String JVM_FLAGS = "-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+  private static final String HEAP = "512m";
 
-  enum Port {
-    CLIENT,
-    PEER,
-    EVENTS,
-    CACHE,
-    CACHE_CLUSTER,
-    CACHE_BUS
-  }
-
-  @FunctionalInterface
-  interface Condition {
-    boolean holds() throws Exception;
-  }
-
-  private final Path directory;
-  private final String earlierLauncher;
-  private final boolean hasCache;
-  private final List<Integer> ports = FreePorts.pick(JOINER * Port.values().length);
-  private final Map<Integer, Process> processes = new TreeMap<>();
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final Program thisBuild;
+  private final Program earlier;
 
   MixedCluster(Path directory, String release, boolean hasCache)
       throws IOException, InterruptedException {
-    this.directory = directory;
-    this.hasCache = hasCache;
-    Process build =
-        new ProcessBuilder("../.ci/build-release", release).redirectError(Redirect.INHERIT).start();
-    earlierLauncher = new String(build.getInputStream().readAllBytes(), UTF_8).strip();
-    assertThat(build.waitFor()).as("exit code of .ci/build-release %s", release).isZero();
+    super(
+        directory,
+        hasCache ? Set.of(Role.values()) : Set.of(Role.KV, Role.EVENTS),
+        Duration.ofSeconds(60),
+        Duration.ofMillis(100));
+    thisBuild = configure(TestProgram.server(HEAP), hasCache);
+    earlier = configure(TestProgram.release(release, HEAP), hasCache);
   }
 
-  int port(int node, Port port) {
-    return ports.get((node - 1) * Port.values().length + port.ordinal());
-  }
-
-  String address(int node, Port port) {
-    return "127.0.0.1:" + port(node, port);
+  private static Program configure(Program server, boolean hasCache) {
+    List<String> flags = new ArrayList<>();
+    flags.add("--election-timeout-ms=2000"); // Leaders change only when the test says so.
+    flags.add("--snapshot-count=20"); // Each release gets to read the other's snapshots.
+    if (hasCache) {
+      flags.add("--cache-vnodes=256");
+      flags.add("--cache-copies=3"); // The old node replicates every write.
+      flags.add("--cache-write-consistency=all");
+      flags.add("--cache-append-only=true");
+      flags.add("--cache-failure-timeout=3s");
+    }
+    return TestProgram.withMasterKey(server).with(flags);
   }
 
   String addresses(Port port) {
-    return processes.keySet().stream()
+    return layout.running().stream()
         .map(node -> address(node, port))
         .collect(Collectors.joining(","));
   }
@@ -95,155 +74,55 @@ final class MixedCluster implements AutoCloseable {
   /** Starts n2 with this build, and the other nodes with the earlier release. */
   void start() throws Exception {
     for (int node : NODES) {
-      start(node, node == 2 ? thisBuild() : List.of(earlierLauncher));
+      start(node, node == 2 ? thisBuild : earlier);
     }
     awaitReady();
   }
 
   void upgrade(int node) throws Exception {
-    restart(node, thisBuild());
-  }
-
-  private static List<String> thisBuild() {
-    List<String> java = new ArrayList<>();
-    java.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    java.addAll(List.of(JVM_FLAGS.split(" ")));
-    java.add("--enable-native-access=ALL-UNNAMED");
-    java.add("--sun-misc-unsafe-memory-access=allow");
-    java.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-    return java;
+    restart(node, thisBuild);
   }
 
   /** Starts a node that is not running with this build, and waits until all nodes are ready. */
   void startUpgraded(int node) throws Exception {
-    start(node, thisBuild());
+    start(node, thisBuild);
     awaitReady();
   }
 
-  void startJoiner() throws IOException {
-    start(JOINER, thisBuild());
+  void startJoiner() {
+    layout.server(JOINER).start(layout.joiner(JOINER, thisBuild, List.of(1)));
   }
 
-  /** Waits for a node to exit by itself, as it does once it has been removed. */
-  void awaitRemoval(int node) throws Exception {
-    Process process = requireNonNull(processes.get(node));
-    assertThat(process.waitFor(TIMEOUT)).as("n%s exits%s", node, logs()).isTrue();
-    assertThat(process.exitValue()).isZero();
-    processes.remove(node);
+  /** Waits for a node to exit automatically, as it does once it has been removed. */
+  void awaitRemoval(int node) {
+    assertThat(awaitExit(node)).isZero();
   }
 
   void downgrade(int node) throws Exception {
-    restart(node, List.of(earlierLauncher));
+    restart(node, earlier);
   }
 
-  private void restart(int node, List<String> program) throws Exception {
+  private void restart(int node, Program program) throws Exception {
     stop(node);
     start(node, program);
     awaitReady();
   }
 
-  /** Stops a node gracefully, so it hands over whatever it leads. */
-  void stop(int node) throws InterruptedException {
-    Process process = requireNonNull(processes.get(node));
-    process.destroy();
-    assertThat(process.waitFor(TIMEOUT)).as("n%s stops", node).isTrue();
-    processes.remove(node);
-  }
-
-  private void start(int node, List<String> program) throws IOException {
-    List<String> command = new ArrayList<>(program);
-    command.add("server");
-    command.addAll(flags(node));
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.redirectOutput(Redirect.appendTo(log(node).toFile()));
-    Map<String, String> environment = builder.environment();
-    environment.keySet().removeIf(name -> name.matches("TRIMARAN_(?!JAVA_HOME).*"));
-    environment.put("TRIMARAN_NO_BUILD", "1");
-    environment.put("TRIMARAN_JAVA_OPTS", JVM_FLAGS);
-    environment.put("TRIMARAN_EVENTS_MASTER_KEY", "0123456789abcdef".repeat(4));
-    processes.put(node, builder.start());
-  }
-
-  private List<String> flags(int node) {
-    List<String> flags = new ArrayList<>();
-    flags.add("--name=n" + node);
-    flags.add("--data-dir=" + directory.resolve("n" + node));
-    flags.add("--roles=kv,events" + (hasCache ? ",cache" : ""));
-    flags.add("--listen-client=" + address(node, Port.CLIENT));
-    flags.add("--listen-peer=" + address(node, Port.PEER));
-    flags.add("--events-listen=" + address(node, Port.EVENTS));
-    flags.add(
-        node == JOINER
-            ? "--join=" + address(1, Port.PEER)
-            : "--initial-cluster=n1=%s,n2=%s,n3=%s"
-                .formatted(address(1, Port.PEER), address(2, Port.PEER), address(3, Port.PEER)));
-    flags.add("--election-timeout-ms=2000"); // Leaders change only when the test says so.
-    flags.add("--snapshot-count=20"); // Each release gets to read the other's snapshots.
-    if (hasCache) {
-      flags.add("--cache-listen=" + address(node, Port.CACHE));
-      flags.add("--cache-cluster-listen=" + address(node, Port.CACHE_CLUSTER));
-      flags.add("--cache-bus-listen=" + address(node, Port.CACHE_BUS));
-      flags.add("--cache-vnodes=256");
-      flags.add("--cache-copies=3"); // The old node replicates every write.
-      flags.add("--cache-write-consistency=all");
-      flags.add("--cache-append-only=true");
-      flags.add("--cache-failure-timeout=3s");
-    }
-    return flags;
-  }
-
-  private Path log(int node) {
-    return directory.resolve("n" + node + ".log");
+  private void start(int node, Program program) {
+    layout.server(node).start(layout.founder(node, program));
   }
 
   void awaitReady() throws Exception {
-    for (int node : processes.keySet()) {
-      await(
-          "n" + node + " is ready", () -> isReady(node, Port.CLIENT) && isReady(node, Port.EVENTS));
+    for (int node : layout.running()) {
+      awaitReadyOn(node, Port.CLIENT, Port.EVENTS);
     }
   }
 
-  private boolean isReady(int node, Port port) throws InterruptedException {
-    URI probe = URI.create("http://" + address(node, port) + "/readyz");
-    try {
-      var request = HttpRequest.newBuilder(probe).timeout(TIMEOUT).build();
-      return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() < 300;
-    } catch (IOException _) {
-      return false;
-    }
-  }
-
-  /** Polls until the condition holds. Fails at once when a node has exited. */
-  void await(String what, Condition condition) throws Exception {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.holds()) {
-      if (System.nanoTime() > deadline || !processes.values().stream().allMatch(Process::isAlive)) {
-        throw new AssertionError("a node exited or time ran out before: " + what + logs());
-      }
-      requireNonNull(processes.get(1)).waitFor(POLL_MS, TimeUnit.MILLISECONDS);
-    }
-  }
-
-  private List<Integer> startedNodes() {
-    return Files.exists(log(JOINER)) ? List.of(1, 2, 3, JOINER) : NODES;
-  }
-
-  /** The last lines of each node's log. */
-  private String logs() throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (int node : startedNodes()) {
-      List<String> lines = Files.readAllLines(log(node));
-      text.append("\n--- n").append(node).append('\n');
-      text.append(String.join("\n", lines.subList(Math.max(0, lines.size() - 12), lines.size())));
-    }
-    return text.toString();
-  }
-
-  /** What the nodes have logged as errors, such as a record that they could not read. */
+  /** Returns the errors that the nodes have logged, such as a record that they could not read. */
   List<String> errors() throws IOException {
     List<String> errors = new ArrayList<>();
-    for (int node : startedNodes()) {
-      Files.readAllLines(log(node)).stream()
+    for (int node : List.of(1, 2, 3, JOINER)) {
+      layout.server(node).log().stream()
           .filter(line -> line.contains(" ERROR ") || line.contains("cannot use"))
           .forEach(line -> errors.add("n" + node + ": " + line));
     }
@@ -311,12 +190,5 @@ final class MixedCluster implements AutoCloseable {
     } catch (StatusRuntimeException _) {
       // That node does not lead, or a transfer is under way. The caller polls.
     }
-  }
-
-  @Override
-  public void close() {
-    processes.values().forEach(Process::destroyForcibly);
-    processes.values().forEach(process -> process.onExit().join());
-    http.close();
   }
 }

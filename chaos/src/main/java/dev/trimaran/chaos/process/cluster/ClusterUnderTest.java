@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,7 +33,8 @@ public final class ClusterUnderTest implements AutoCloseable {
 
   private final ClusterSpec spec;
   private final ServerGroup group;
-  private final CommandLines commandLines;
+  private final ClusterLayout layout;
+  private final Program program;
   private final FaultTrace trace;
 
   /** Has no relays unless the cluster is partitionable. */
@@ -50,7 +49,12 @@ public final class ClusterUnderTest implements AutoCloseable {
   private ClusterUnderTest(ClusterSpec spec, ServerGroup group) {
     this.spec = spec;
     this.group = group;
-    this.commandLines = new CommandLines(spec, group);
+    String host = spec.isPartitionable() ? SimulatedNetwork.HOST : "127.0.0.1";
+    this.layout = new ClusterLayout(group, spec.nodes(), spec.roles(), host);
+    this.program =
+        spec.runs(Role.CACHE)
+            ? spec.program().with("--cache-vnodes", Integer.toString(spec.vnodes()))
+            : spec.program();
     this.trace = new FaultTrace(group.directory());
   }
 
@@ -70,14 +74,11 @@ public final class ClusterUnderTest implements AutoCloseable {
    * @param directory the parent of the cluster's directory
    */
   public static ClusterUnderTest start(ClusterSpec spec, Path directory) throws IOException {
-    var cluster = new ClusterUnderTest(spec, ServerGroup.in(directory, spec.program().name()));
+    var cluster =
+        new ClusterUnderTest(spec, ServerGroup.in(directory, "chaos-" + spec.program().name()));
     try {
-      List<Ports> founders = new ArrayList<>();
-      while (founders.size() < spec.nodes()) {
-        founders.add(Ports.pick(founders.size() + 1));
-      }
-      for (Ports ports : founders) {
-        cluster.create(ports, cluster.commandLines.founder(ports, founders), true, State.MEMBER);
+      for (int number : cluster.layout.founders()) {
+        cluster.create(number, cluster.layout.founder(number, cluster.program), true, State.MEMBER);
       }
       for (Node node : cluster.nodes) {
         cluster.restart(node);
@@ -90,17 +91,18 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
   }
 
-  private Node create(Ports ports, List<String> commandLine, boolean isVoter, State state)
+  private Node create(int number, Program command, boolean isVoter, State state)
       throws IOException {
-    Map<String, String> environment = new HashMap<>(spec.program().environment());
+    String name = layout.member(number).name();
+    Program complete = command.withTraceFile(directory().resolve(name + ".ndjson"));
     if (spec.isPartitionable()) {
-      Path hosts = directory().resolve(ports.member().name() + ".hosts");
+      String hostsFlag = SimulatedNetwork.hostsFlag(number, directory().resolve(name + ".hosts"));
       String others = System.getenv().getOrDefault("JAVA_TOOL_OPTIONS", "");
-      environment.put(
-          "JAVA_TOOL_OPTIONS", others + " " + SimulatedNetwork.hostsFlag(ports.number(), hosts));
-      network.add(ports.number(), List.of(ports.member().peerPort(), ports.bus()));
+      complete = complete.withVariable("JAVA_TOOL_OPTIONS", others + " " + hostsFlag);
+      network.add(
+          number, List.of(layout.port(number, Port.PEER), layout.port(number, Port.CACHE_BUS)));
     }
-    var node = new Node(ports, group.add(ports.member(), commandLine, environment), isVoter, state);
+    var node = new Node(layout, number, complete, isVoter, state);
     node.use(connector);
     nodes.add(node);
     return node;
@@ -188,7 +190,7 @@ public final class ClusterUnderTest implements AutoCloseable {
       }
       case CUT -> {
         Checks.that(spec.isPartitionable(), "this cluster was started without a simulated network");
-        network.setPartitioned(node.ports().number(), true);
+        network.setPartitioned(node.number(), true);
         trace.record(node, "alive", nodes().stream().filter(other -> other != node).toList());
       }
     }
@@ -199,7 +201,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     switch (fault) {
       case KILL, WIPE -> restart(node);
       case PAUSE -> signal(node, ServerProcess::resume);
-      case CUT -> network.setPartitioned(node.ports().number(), false);
+      case CUT -> network.setPartitioned(node.number(), false);
     }
     if (fault == FaultKind.PAUSE || fault == FaultKind.CUT) {
       trace.record(node, "alive", List.of());
@@ -219,7 +221,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
   /** Kills the nodes at the same time and waits for them to exit. */
   public void kill(List<Node> victims) throws IOException {
-    victims.forEach(node -> network.stopListening(node.ports().number()));
+    victims.forEach(node -> network.stopListening(node.number()));
     victims.forEach(node -> node.process().signalKill());
     for (Node node : victims) {
       node.process().awaitExit();
@@ -229,7 +231,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
   /** Starts a stopped node without waiting for it to become ready. */
   public void restart(Node node) throws IOException {
-    network.listen(node.ports().number());
+    network.listen(node.number());
     node.start(extraFlags.apply(node));
     trace.record(node, "starting", List.of());
   }
@@ -237,7 +239,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   /** Shuts a node down gracefully and waits for it to exit. */
   public void stop(Node node) throws IOException {
     node.process().stop();
-    network.stopListening(node.ports().number());
+    network.stopListening(node.number());
     trace.record(node, "dead", List.of());
   }
 
@@ -260,7 +262,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   /** Deletes the data directory of a stopped server. */
   public void wipe(ServerProcess server) throws IOException {
     Checks.that(!server.isAlive(), "only a stopped server can be wiped");
-    ServerGroup.delete(group.data(server.member()));
+    ServerGroup.delete(layout.dataDirectory(node(server).number()));
   }
 
   /**
@@ -270,27 +272,27 @@ public final class ClusterUnderTest implements AutoCloseable {
    * @param replaced the member that leaves once the new member is a voter, or null
    */
   public Node addMember(@Nullable Node replaced) throws IOException, InterruptedException {
-    Ports ports = Ports.pick(nodes.size() + 1);
-    String name = ports.member().name();
+    int number = nodes.size() + 1;
+    String name = layout.member(number).name();
     String replaces = replaced == null ? "" : replaced.name();
-    List<Ports> peers = voters().stream().map(Node::ports).toList();
+    List<Integer> peers = voters().stream().map(Node::number).toList();
     MemberProbe service = memberService();
-    await(() -> service.add(name, commandLines.peerAddress(ports), replaces));
+    await(() -> service.add(name, layout.peerAddress(number), replaces));
     if (replaced != null) {
       replaced.advanceTo(State.LEAVING);
     }
-    Node node = create(ports, commandLines.joiner(ports, peers), true, State.JOINING);
+    Node node = create(number, layout.joiner(number, program, peers), true, State.JOINING);
     restart(node);
     return node;
   }
 
   /** Starts nodes that only store cache data, and waits until they are in the cache's ring. */
   public void addCacheNodes(int count) throws IOException, InterruptedException {
-    List<Ports> seeds = voters().stream().map(Node::ports).toList();
+    List<Integer> seeds = voters().stream().map(Node::number).toList();
     List<Node> added = new ArrayList<>();
     while (added.size() < count) {
-      Ports ports = Ports.pick(nodes.size() + 1);
-      added.add(create(ports, commandLines.cacheNode(ports, seeds), false, State.JOINING));
+      int number = nodes.size() + 1;
+      added.add(create(number, layout.cacheNode(number, program, seeds), false, State.JOINING));
       restart(added.getLast());
     }
     await(() -> firstReason(added, this::unreadyReason));
@@ -463,7 +465,7 @@ public final class ClusterUnderTest implements AutoCloseable {
       throw new UnavailableException(node + " failed while it was leaving:\n" + tail(process));
     }
     node.advanceTo(State.REMOVED);
-    network.remove(node.ports().number());
+    network.remove(node.number());
     node.probe().close();
     trace.record(node, "dead", List.of());
   }

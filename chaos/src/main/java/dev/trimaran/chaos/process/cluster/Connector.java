@@ -73,4 +73,18 @@ public final class Connector {
     connection.setReadTimeout(HTTP_TIMEOUT_MILLIS);
     return connection;
   }
+
+  /** Returns the status code of an HTTP GET request, or 0 if the server does not respond. */
+  public int httpStatus(String endpoint, String path) {
+    try {
+      HttpURLConnection connection = http(endpoint, path);
+      try {
+        return connection.getResponseCode();
+      } finally {
+        connection.disconnect();
+      }
+    } catch (IOException _) {
+      return 0;
+    }
+  }
 }

@@ -5,7 +5,6 @@ import dev.trimaran.events.client.gossip.MemberInfo;
 import dev.trimaran.events.client.shared.Empty;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,15 +41,7 @@ public final class EventProbe {
   }
 
   static boolean isReady(Node node) {
-    try {
-      HttpURLConnection connection = node.connector().http(node.member().events(), "/health/ready");
-      try {
-        return connection.getResponseCode() == HttpURLConnection.HTTP_NO_CONTENT;
-      } finally {
-        connection.disconnect();
-      }
-    } catch (IOException _) {
-      return false; // The server is not listening yet.
-    }
+    return node.connector().httpStatus(node.member().events(), "/health/ready")
+        == HttpURLConnection.HTTP_NO_CONTENT;
   }
 }

@@ -17,16 +17,4 @@ public record Member(String name, int clientPort, int peerPort, int eventPort) {
   public String events() {
     return "127.0.0.1:" + eventPort;
   }
-
-  String peer() {
-    return "127.0.0.1:" + peerPort;
-  }
-
-  String clientUrl() {
-    return "http://127.0.0.1:" + clientPort;
-  }
-
-  String peerUrl() {
-    return "http://127.0.0.1:" + peerPort;
-  }
 }

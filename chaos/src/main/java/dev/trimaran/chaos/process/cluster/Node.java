@@ -26,7 +26,9 @@ public final class Node {
     REMOVED
   }
 
-  private final Ports ports;
+  private final ClusterLayout layout;
+  private final int number;
+  private final Program command;
   private final ServerProcess process;
   private final boolean isVoter;
   private volatile State state;
@@ -34,10 +36,12 @@ public final class Node {
   private volatile NodeProbe probe;
   private boolean hasLostData;
 
-  Node(Ports ports, ServerProcess process, boolean isVoter, State state) {
-    this.ports = ports;
-    this.process = process;
-    this.probe = new NodeProbe(ports.member().endpoint());
+  Node(ClusterLayout layout, int number, Program command, boolean isVoter, State state) {
+    this.layout = layout;
+    this.number = number;
+    this.command = command;
+    this.process = layout.server(number);
+    this.probe = new NodeProbe(layout.address(number, Port.CLIENT));
     this.isVoter = isVoter;
     this.state = state;
   }
@@ -48,17 +52,17 @@ public final class Node {
 
   /** Returns the addresses of the key-value store and of the event store. */
   public Member member() {
-    return ports.member();
+    return layout.member(number);
   }
 
   /** Returns the cache's address for ordinary Redis clients. */
   public InetSocketAddress cacheAddress() {
-    return new InetSocketAddress(getLoopbackAddress(), ports.cache());
+    return new InetSocketAddress(getLoopbackAddress(), layout.port(number, Port.CACHE));
   }
 
   /** Returns the cache's address for Redis Cluster clients. */
   public InetSocketAddress cacheClusterAddress() {
-    return new InetSocketAddress(getLoopbackAddress(), ports.cacheCluster());
+    return new InetSocketAddress(getLoopbackAddress(), layout.port(number, Port.CACHE_CLUSTER));
   }
 
   /** Returns the address at which the other members connect to this node. */
@@ -68,7 +72,7 @@ public final class Node {
 
   /** Returns the address of the cache's cluster bus. */
   public InetSocketAddress busAddress() {
-    return new InetSocketAddress("127.0.0.1", ports.bus());
+    return new InetSocketAddress("127.0.0.1", layout.port(number, Port.CACHE_BUS));
   }
 
   /** Returns the way in which clients currently connect to this node. */
@@ -109,8 +113,8 @@ public final class Node {
     return probe;
   }
 
-  Ports ports() {
-    return ports;
+  int number() {
+    return number;
   }
 
   void advanceTo(State next) {
@@ -128,7 +132,7 @@ public final class Node {
     if (hasLostData) {
       all.addAll(List.of("--initial-cluster-state", "rejoin"));
     }
-    process.start(all.toArray(String[]::new));
+    process.start(command.with(all));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -38,9 +39,14 @@ public record Program(
     this(name, command, environment, Flags.ETCD);
   }
 
+  /** Returns a program whose command line is complete, so its style of flags is irrelevant. */
+  public static Program of(String name, List<String> command) {
+    return new Program(name, command, Map.of());
+  }
+
   /** Returns the etcd that is installed on this machine. */
   public static Program etcd() {
-    return new Program("etcd", List.of("etcd"), Map.of());
+    return of("etcd", List.of("etcd"));
   }
 
   /**
@@ -66,6 +72,24 @@ public record Program(
         Files.isExecutable(launcher),
         launcher + " is not the launcher; run ./trimaran chaos, or specify --launcher PATH");
     return List.of(launcher.toString(), subcommand);
+  }
+
+  /** Returns this program with an additional environment variable. */
+  public Program withVariable(String variable, String value) {
+    Map<String, String> extended = new HashMap<>(environment);
+    extended.put(variable, value);
+    return new Program(name, command, extended, flags);
+  }
+
+  /** Returns this program with the file in which it records a trace of its Raft groups. */
+  public Program withTraceFile(Path file) {
+    String variable = command.contains("etcd") ? "ETCD_TRACE_FILE" : "TRIMARAN_TRACE_FILE";
+    return withVariable(variable, file.toString());
+  }
+
+  /** Returns this program with additional flags. */
+  public Program with(String... flags) {
+    return with(List.of(flags));
   }
 
   /** Returns this program with additional flags. */

@@ -1,54 +1,156 @@
 package dev.trimaran.chaos.process.cluster;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A group of servers that share one directory for their logs and data. The processes are killed by
- * {@link #close} or, on Ctrl-C, by a shutdown hook.
+ * A group of servers that share one directory for their logs and data. The servers can be any
+ * programs. The processes are killed by {@link #close} or, on Ctrl-C, by a shutdown hook.
  */
 public final class ServerGroup implements AutoCloseable {
 
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** A condition that is polled. An exception ends the wait. */
+  @FunctionalInterface
+  public interface Condition<E extends Exception> {
+    boolean holds() throws E, InterruptedException;
+  }
+
   private final Path directory;
-  private final List<ServerProcess> servers = new CopyOnWriteArrayList<>();
-  private final Thread hook = new Thread(this::killAndDelete, "chaos-last-kill");
+  private final Map<String, ServerProcess> servers = new LinkedHashMap<>();
+  private final Thread hook = new Thread(this::killAndDelete, "server-group-shutdown");
+  private volatile boolean keepsFiles;
+  private boolean closed;
 
-  private ServerGroup(Path directory) {
+  private ServerGroup(Path directory, boolean keepsFiles) {
     this.directory = directory;
+    this.keepsFiles = keepsFiles;
+    Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /** Creates an empty group in a new directory under {@code parent}. */
+  /** Creates an empty group in a new directory under {@code parent}. Closing keeps the files. */
   public static ServerGroup in(Path parent, String name) throws IOException {
-    var group = new ServerGroup(Files.createTempDirectory(parent, "trimaran-chaos-" + name + "-"));
-    Runtime.getRuntime().addShutdownHook(group.hook);
-    return group;
+    return new ServerGroup(Files.createTempDirectory(parent, "trimaran-" + name + "-"), true);
   }
 
-  /** Adds a server without starting it. */
-  public ServerProcess add(
-      Member member, List<String> commandLine, Map<String, String> environment) {
-    Map<String, String> traced = new HashMap<>(environment);
-    String variable = commandLine.contains("etcd") ? "ETCD_TRACE_FILE" : "TRIMARAN_TRACE_FILE";
-    traced.put(variable, directory.resolve(member.name() + ".ndjson").toString());
-    var server =
-        new ServerProcess(member, commandLine, traced, directory.resolve(member.name() + ".log"));
-    servers.add(server);
+  /**
+   * Creates an empty group in a new temporary directory. Closing deletes the files, unless {@link
+   * #keepFiles} was called or a wait has failed.
+   */
+  public static ServerGroup temporary(String name) throws IOException {
+    return new ServerGroup(Files.createTempDirectory("trimaran-" + name + "-"), false);
+  }
+
+  /** Returns the server with this name. The first call adds the server without starting it. */
+  public synchronized ServerProcess server(String name) {
+    ServerProcess server =
+        servers.computeIfAbsent(
+            name, _ -> new ServerProcess(name, directory.resolve(name + ".log")));
+    if (closed) {
+      server.close();
+    }
     return server;
+  }
+
+  /** Returns the servers that {@linkplain ServerProcess#shouldRun should run}, oldest first. */
+  public List<ServerProcess> running() {
+    return servers().stream().filter(ServerProcess::shouldRun).toList();
+  }
+
+  private synchronized List<ServerProcess> servers() {
+    return List.copyOf(servers.values());
+  }
+
+  public List<Long> pids() {
+    return running().stream().map(ServerProcess::pid).toList();
   }
 
   public Path directory() {
     return directory;
   }
 
-  /** Returns the data directory of a server. */
-  public Path data(Member member) {
-    return directory.resolve(member.name());
+  /**
+   * Runs a tool to completion, such as a program that creates a data directory.
+   *
+   * @throws UnavailableException if the tool fails or times out
+   */
+  public void run(Program tool, Duration timeout) {
+    ServerProcess process = server(tool.name());
+    process.start(tool);
+    if (process.awaitExit(timeout) != 0) {
+      throw failure(tool.name() + " failed", List.of(process));
+    }
+  }
+
+  /** Polls a condition every 50 ms, as {@link #await(String, Duration, Duration, Condition)}. */
+  public <E extends Exception> void await(String goal, Duration timeout, Condition<E> condition)
+      throws E, InterruptedException {
+    await(goal, timeout, POLL_INTERVAL, condition);
+  }
+
+  /**
+   * Polls a condition until it holds.
+   *
+   * @param goal describes the condition in the error message, for example "n1 is ready"
+   * @throws UnavailableException on a timeout, or as soon as a server that should run has exited
+   */
+  public <E extends Exception> void await(
+      String goal, Duration timeout, Duration interval, Condition<E> condition)
+      throws E, InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (!condition.holds()) {
+      List<ServerProcess> crashed = crashed();
+      if (!crashed.isEmpty()) {
+        throw failure(crashed.getFirst().name() + " exited unexpectedly before " + goal, crashed);
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw failure(
+            "timed out after " + timeout.toSeconds() + " s of waiting until " + goal, running());
+      }
+      Thread.sleep(interval);
+    }
+  }
+
+  private List<ServerProcess> crashed() {
+    return running().stream().filter(server -> !server.isAlive()).toList();
+  }
+
+  /** Returns the last log lines of the servers that exited unexpectedly, or an empty string. */
+  public String crashReport() {
+    return tails(crashed());
+  }
+
+  private UnavailableException failure(String reason, List<ServerProcess> suspects) {
+    return new UnavailableException(reason + "; the logs are in " + keepFiles() + tails(suspects));
+  }
+
+  private static String tails(List<ServerProcess> servers) {
+    return servers.stream()
+        .map(server -> "\n--- " + server.name() + "\n" + server.tail())
+        .collect(joining());
+  }
+
+  /** Shuts all servers down at the same time, as {@link ServerProcess#shutDown} does. */
+  public void shutDown() {
+    List<ServerProcess> all = servers();
+    all.forEach(ServerProcess::signalStop);
+    all.forEach(ServerProcess::shutDown);
+  }
+
+  /** Prevents {@link #close} from deleting the logs and data, and returns their directory. */
+  public Path keepFiles() {
+    keepsFiles = true;
+    return directory;
   }
 
   /** Deletes the logs and data. The servers must have exited. */
@@ -70,8 +172,12 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   private void killAll() {
-    servers.forEach(ServerProcess::close);
-    servers.forEach(ServerProcess::awaitExit);
+    synchronized (this) {
+      closed = true;
+    }
+    List<ServerProcess> all = servers();
+    all.forEach(ServerProcess::close);
+    all.forEach(ServerProcess::awaitExit);
   }
 
   /**
@@ -86,7 +192,7 @@ public final class ServerGroup implements AutoCloseable {
     }
   }
 
-  /** Kills all servers and waits for them to exit. The files are kept. */
+  /** Kills all servers, waits for them to exit, and deletes the files unless they are kept. */
   @Override
   public void close() {
     killAll();
@@ -94,6 +200,13 @@ public final class ServerGroup implements AutoCloseable {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {
       // The JVM is already shutting down, so the hook cannot be removed.
+    }
+    try {
+      if (!keepsFiles) {
+        deleteFiles();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

@@ -1,15 +1,15 @@
 package dev.trimaran.chaos.process.cluster;
 
 import dev.trimaran.base.Checks;
-import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,50 +18,55 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerProcess {
 
-  private static final int EXIT_TIMEOUT_SECONDS = 20;
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
+  private static final int TAIL_LINES = 20;
 
-  private final Member member;
-  private final List<String> commandLine;
-  private final Map<String, String> environment;
+  private final String name;
   private final Path log;
   private @Nullable Process process;
+
+  /** The size of the log at the last start, in bytes. */
+  private long logOffset;
+
+  private boolean shouldRun;
   private boolean paused;
   private boolean closed;
 
-  ServerProcess(
-      Member member, List<String> commandLine, Map<String, String> environment, Path log) {
-    this.member = member;
-    this.commandLine = commandLine;
-    this.environment = environment;
+  ServerProcess(String name, Path log) {
+    this.name = name;
     this.log = log;
   }
 
-  public Member member() {
-    return member;
+  public String name() {
+    return name;
   }
 
-  /**
-   * Starts the process and appends its output to its log.
-   *
-   * @param flags additional flags for this start only
-   */
-  public synchronized void start(String... flags) {
-    Checks.that(process == null || !process.isAlive(), member.name() + " is already running");
+  /** Starts a process and appends its output to the log. Each start may use another program. */
+  public synchronized void start(Program program) {
+    Checks.that(!isAlive(), name + " is already running");
     if (closed) {
       return;
     }
-    ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(commandLine));
-    builder.command().addAll(List.of(flags));
-    builder.environment().putAll(environment);
+    ProcessBuilder builder = new ProcessBuilder(program.command());
+    builder.environment().putAll(program.environment());
     builder.redirectErrorStream(true);
-    builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    logOffset = log.toFile().length();
     try {
       process = builder.start();
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(e.getMessage(), e);
     }
+    shouldRun = true;
     paused = false;
+  }
+
+  /**
+   * Returns whether the process was started and nobody has awaited its exit. If such a process is
+   * not alive, it has exited unexpectedly.
+   */
+  public synchronized boolean shouldRun() {
+    return shouldRun;
   }
 
   /** Returns whether the process exists, even if it is paused. */
@@ -87,27 +92,78 @@ public final class ServerProcess {
     }
   }
 
+  /** Sends SIGTERM without waiting. */
+  public synchronized void signalStop() {
+    if (process != null) {
+      process.destroy();
+    }
+  }
+
   /** Sends SIGTERM, and waits until the process has shut down. */
   void stop() {
     signal("-TERM");
     awaitExit();
   }
 
+  /** Sends SIGTERM and waits. Kills the process if it has not exited after 20 seconds. */
+  public void shutDown() {
+    signalStop();
+    if (!exitsWithin(EXIT_TIMEOUT)) {
+      kill();
+    }
+  }
+
+  /** Sends SIGKILL, and waits for the process to exit. */
+  public void kill() {
+    signalKill();
+    awaitExit();
+  }
+
   /** Waits until the signalled process has exited. */
   public void awaitExit() {
-    Process dying;
+    Checks.that(exitsWithin(EXIT_TIMEOUT), name + " did not exit after the signal");
+  }
+
+  /**
+   * Waits for the process to exit, and returns its exit code.
+   *
+   * @throws UnavailableException if the timeout expires
+   */
+  public int awaitExit(Duration timeout) {
+    if (!exitsWithin(timeout)) {
+      throw new UnavailableException(
+          name + " did not exit within " + timeout.toSeconds() + " s:\n" + tail());
+    }
+    return started().exitValue();
+  }
+
+  private boolean exitsWithin(Duration timeout) {
+    Process exiting;
     synchronized (this) {
-      dying = process;
+      exiting = process;
     }
     try {
-      Checks.that(
-          dying == null || dying.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS),
-          member.name() + " did not exit after the signal");
+      if (exiting != null && !exiting.waitFor(timeout)) {
+        return false;
+      }
     } catch (InterruptedException e) {
+      signalKill();
       Thread.currentThread().interrupt();
-      throw new IllegalStateException(
-          "interrupted while waiting for " + member.name() + " to exit", e);
+      throw new IllegalStateException("interrupted while waiting for " + name + " to exit", e);
     }
+    synchronized (this) {
+      shouldRun = isAlive();
+    }
+    return true;
+  }
+
+  private synchronized Process started() {
+    return Objects.requireNonNull(process, name + " has not been started");
+  }
+
+  /** Writes a line to the standard input of the process. */
+  public void writeLine(String line) throws IOException {
+    started().outputWriter().append(line).append('\n').flush();
   }
 
   /**
@@ -132,36 +188,56 @@ public final class ServerProcess {
     signalKill();
   }
 
-  /** Returns the last lines of the log. */
+  /** Returns the lines that all starts have logged. */
+  public List<String> log() throws IOException {
+    return logFrom(0);
+  }
+
+  /** Returns the lines that the last start has logged. */
+  public synchronized List<String> logSinceStart() throws IOException {
+    return logFrom(logOffset);
+  }
+
+  private List<String> logFrom(long offset) throws IOException {
+    if (!Files.exists(log)) {
+      return List.of();
+    }
+    try (InputStream input = Files.newInputStream(log)) {
+      input.skipNBytes(offset);
+      return new String(input.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    }
+  }
+
+  /** Returns the last lines of the log, indented. */
   public String tail() {
     try {
-      List<String> lines = Files.readAllLines(log);
-      return "  "
-          + String.join("\n  ", lines.subList(Math.max(0, lines.size() - 15), lines.size()));
+      List<String> lines = log();
+      int from = Math.max(0, lines.size() - TAIL_LINES);
+      return "  " + String.join("\n  ", lines.subList(from, lines.size()));
     } catch (IOException e) {
       return "  (its log cannot be read: " + e.getMessage() + ")";
     }
   }
 
-  private synchronized void signal(String name) {
+  private synchronized void signal(String option) {
     Process target = process;
     if (target == null || !target.isAlive()) {
-      throw new UnavailableException(member.name() + " is not running");
+      throw new UnavailableException(name + " is not running");
     }
     try {
       Process kill =
-          new ProcessBuilder("kill", name, Long.toString(target.pid()))
+          new ProcessBuilder("kill", option, Long.toString(target.pid()))
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
       if (kill.waitFor() != 0) {
-        throw new UnavailableException("kill " + name + " failed for " + member.name());
+        throw new UnavailableException("kill " + option + " failed for " + name);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while signalling " + member.name(), e);
+      throw new IllegalStateException("interrupted while signalling " + name, e);
     }
   }
 }

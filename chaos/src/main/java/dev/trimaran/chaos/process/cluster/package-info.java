@@ -4,10 +4,14 @@
  * and no checkers, so a test can also use {@link
  * dev.trimaran.chaos.process.cluster.ClusterUnderTest} with clients of its own.
  *
+ * <p>Tests, benchmarks and the course start all their server processes through this package. Each
+ * layer can be used without the layers above it:
+ *
  * <pre>
- *   ClusterSpec ── ClusterUnderTest ──┬── Node               addresses, process, membership state
- *                                     ├── SimulatedNetwork   TCP proxies for network partitions
- *                                     └── probes             readiness, leaders, the member service
+ *   ClusterUnderTest   faults, membership changes, and probes for readiness and leaders
+ *   ClusterLayout      the names, free ports and command lines of Trimaran or etcd nodes
+ *   ServerGroup        any programs: one directory, waiting for a condition, cleanup
+ *   ServerProcess      one server: start, signals, exit code and log
  * </pre>
  */
 @NullMarked

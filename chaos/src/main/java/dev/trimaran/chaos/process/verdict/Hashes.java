@@ -25,7 +25,7 @@ public final class Hashes {
   public static List<String> violations(ClusterUnderTest cluster, long revision) {
     Map<String, String> answers = new LinkedHashMap<>();
     for (ServerProcess server : cluster.servers()) {
-      String name = server.member().name();
+      String name = server.name();
       try {
         HashKVResponse answer = cluster.probe(server).hashKv(revision);
         answers.put(
