@@ -1,17 +1,19 @@
 package dev.trimaran.benchmarks.cluster;
 
 import dev.trimaran.base.tls.Tls;
-import dev.trimaran.benchmarks.cluster.KvProgram.Member;
-import dev.trimaran.benchmarks.process.ServerProcess;
-import dev.trimaran.benchmarks.process.TempDirectory;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.Role;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A running key-value cluster on free loopback ports. */
@@ -19,85 +21,62 @@ public final class Cluster implements AutoCloseable {
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
-  private final KvProgram program;
-  private final TempDirectory scratch;
-  private final List<Member> members;
-  private final @Nullable ClusterTls tls;
-  private final List<ServerProcess> processes = new ArrayList<>();
+  /** The wait for a restart is measured, so it polls often. */
+  private static final Duration RESTART_POLL_INTERVAL = Duration.ofMillis(5);
 
-  private Cluster(
-      KvProgram program, TempDirectory scratch, List<Member> members, @Nullable ClusterTls tls) {
+  private final String name;
+  private final ServerGroup group;
+  private final ClusterLayout layout;
+  private final @Nullable ClusterTls tls;
+  private final List<Program> commands = new ArrayList<>();
+
+  private Cluster(KvProgram program, ServerGroup group, int nodes, @Nullable ClusterTls tls) {
+    this.name = program.name();
+    this.group = group;
+    this.layout = new ClusterLayout(group, nodes, Set.of(Role.KV));
     this.tls = tls;
-    this.program = program;
-    this.scratch = scratch;
-    this.members = members;
+    for (int number : layout.founders()) {
+      commands.add(
+          layout
+              .etcdMember(
+                  number, Program.of(name, program.command()), tls == null ? "http" : "https")
+              .with(tls == null ? List.of() : tls.flags()));
+    }
   }
 
   /** Starts the nodes and waits until each one responds and knows the leader. */
   public static Cluster start(KvProgram program, int nodes, boolean useTls)
       throws IOException, InterruptedException {
-    TempDirectory scratch = TempDirectory.create("trimaran-bench-" + program.name() + "-");
-    Cluster cluster =
-        new Cluster(
-            program,
-            scratch,
-            members(nodes, useTls ? "https" : "http"),
-            useTls ? ClusterTls.create(scratch.directory()) : null);
+    ServerGroup group = ServerGroup.temporary("bench-" + program.name());
     try {
+      var cluster =
+          new Cluster(program, group, nodes, useTls ? ClusterTls.create(group.directory()) : null);
       for (int i = 0; i < nodes; i++) {
-        cluster.processes.add(cluster.launch(i));
+        cluster.launch(i);
       }
       for (int i = 0; i < nodes; i++) {
         cluster.awaitServing(i);
       }
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      scratch.keep();
-      cluster.close();
+      group.close();
       throw e;
     }
   }
 
-  private static List<Member> members(int nodes, String scheme) throws IOException {
-    List<Integer> ports = FreePorts.pick(2 * nodes);
-    List<Member> members = new ArrayList<>();
-    for (int i = 0; i < nodes; i++) {
-      members.add(new Member("n" + (i + 1), scheme, ports.get(2 * i), ports.get(2 * i + 1)));
-    }
-    return members;
+  private void launch(int node) {
+    layout.server(node + 1).start(commands.get(node));
   }
 
-  private ServerProcess launch(int node) throws IOException {
-    Member self = members.get(node);
-    List<String> line =
-        program.commandLine(self, members, scratch.directory().resolve(self.name()));
-    if (tls != null) {
-      line.addAll(tls.flags());
-    }
-    return ServerProcess.start(line, scratch.directory().resolve(self.name() + ".log"));
-  }
-
-  private void awaitServing(int node) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+  private void awaitServing(int node) throws InterruptedException {
     try (StatusClient status = new StatusClient(endpoint(node), clientTls())) {
-      while (status.leader() == 0) {
-        if (!processes.get(node).isAlive() || System.nanoTime() > deadline) {
-          throw new IOException(program.name() + " did not start" + output(node));
-        }
-        TimeUnit.MILLISECONDS.sleep(50);
-      }
+      group.await(name + " has started", START_TIMEOUT, () -> status.leader() != 0);
     }
-  }
-
-  private String output(int node) throws IOException {
-    scratch.keep();
-    ServerProcess process = processes.get(node);
-    return "; its output is in " + process.log() + process.tail();
   }
 
   /** Returns the client address of a node as {@code 127.0.0.1:port}. */
   public String endpoint(int node) {
-    return members.get(node).endpoint();
+    return layout.address(node + 1, Port.CLIENT);
   }
 
   /** Returns the TLS configuration for clients, or null if the cluster uses clear text. */
@@ -106,23 +85,23 @@ public final class Cluster implements AutoCloseable {
   }
 
   public List<String> endpoints() {
-    return members.stream().map(Member::endpoint).toList();
+    return IntStream.range(0, commands.size()).mapToObj(this::endpoint).toList();
   }
 
   /** Returns the index of the leader. */
   public int leader() throws IOException {
-    for (int i = 0; i < members.size(); i++) {
+    for (int i = 0; i < commands.size(); i++) {
       try (StatusClient status = new StatusClient(endpoint(i), clientTls())) {
         if (status.isLeader()) {
           return i;
         }
       }
     }
-    throw new IOException(program.name() + " has no leader");
+    throw new IOException(name + " has no leader");
   }
 
   public List<Long> pids() {
-    return processes.stream().map(ServerProcess::pid).toList();
+    return group.pids();
   }
 
   /**
@@ -130,12 +109,12 @@ public final class Cluster implements AutoCloseable {
    * directory.
    */
   public Path keepFiles() {
-    return scratch.keep();
+    return group.keepFiles();
   }
 
   /** Returns the size of a node's data directory in bytes. */
   public long diskBytes(int node) throws IOException {
-    try (var files = Files.walk(scratch.directory().resolve(members.get(node).name()))) {
+    try (var files = Files.walk(layout.dataDirectory(node + 1))) {
       return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
     }
   }
@@ -145,25 +124,21 @@ public final class Cluster implements AutoCloseable {
    *
    * @return the nanoseconds from the start of the process to the response
    */
-  public long restart(int node) throws IOException, InterruptedException {
-    processes.get(node).stop();
+  public long restart(int node) throws InterruptedException {
+    layout.server(node + 1).shutDown();
     long from = System.nanoTime();
-    processes.set(node, launch(node));
+    launch(node);
     try (StatusClient status = new StatusClient(endpoint(node), clientTls())) {
-      while (!status.servesReads()) {
-        if (!processes.get(node).isAlive() || System.nanoTime() - from > START_TIMEOUT.toNanos()) {
-          throw new IOException(program.name() + " did not restart" + output(node));
-        }
-        TimeUnit.MILLISECONDS.sleep(5);
-      }
+      group.await(
+          name + " has restarted", START_TIMEOUT, RESTART_POLL_INTERVAL, status::servesReads);
     }
     return System.nanoTime() - from;
   }
 
   @Override
-  public void close() throws IOException {
-    processes.forEach(ServerProcess::requestStop);
-    processes.forEach(ServerProcess::stop);
-    scratch.close();
+  public void close() {
+    try (group) {
+      group.shutDown();
+    }
   }
 }

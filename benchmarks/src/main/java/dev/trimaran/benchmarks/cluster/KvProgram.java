@@ -2,8 +2,6 @@ package dev.trimaran.benchmarks.cluster;
 
 import dev.trimaran.benchmarks.process.ProgramVersion;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -58,40 +56,6 @@ public record KvProgram(String name, String version, List<String> command) {
               + "), but is needed as the baseline; install it (Debian: apt-get install"
               + " etcd-server), specify --etcd PATH, or skip it with --rivals trimaran",
           e);
-    }
-  }
-
-  /** Returns the complete command line of one node. */
-  List<String> commandLine(Member self, List<Member> all, Path data) {
-    var peers = new StringBuilder();
-    for (Member member : all) {
-      peers.append(peers.isEmpty() ? "" : ",").append(member.name()).append('=');
-      peers.append(member.peerUrl());
-    }
-    List<String> line = new ArrayList<>(command);
-    line.addAll(
-        List.of("--name", self.name(), "--data-dir", data.toString(), "--listen-client-urls"));
-    line.addAll(List.of(self.clientUrl(), "--advertise-client-urls", self.clientUrl()));
-    line.addAll(List.of("--listen-peer-urls", self.peerUrl()));
-    line.addAll(List.of("--initial-advertise-peer-urls", self.peerUrl()));
-    line.addAll(List.of("--initial-cluster", peers.toString()));
-    line.addAll(List.of("--initial-cluster-token", "bench", "--initial-cluster-state", "new"));
-    return line;
-  }
-
-  /** One node's name and addresses. */
-  record Member(String name, String scheme, int clientPort, int peerPort) {
-
-    String endpoint() {
-      return "127.0.0.1:" + clientPort;
-    }
-
-    String clientUrl() {
-      return scheme + "://127.0.0.1:" + clientPort;
-    }
-
-    String peerUrl() {
-      return scheme + "://127.0.0.1:" + peerPort;
     }
   }
 }

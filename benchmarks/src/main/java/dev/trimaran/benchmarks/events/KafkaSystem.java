@@ -2,9 +2,9 @@ package dev.trimaran.benchmarks.events;
 
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
-import dev.trimaran.benchmarks.process.ServerProcess;
-import dev.trimaran.benchmarks.process.TempDirectory;
 import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,13 +31,12 @@ final class KafkaSystem implements EventSystem {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
   private static final String TOPIC = "events";
 
-  private final TempDirectory scratch;
+  private final ServerGroup group;
   private final int port;
-  private final List<ServerProcess> processes = new ArrayList<>();
   private int dataBytes = 1;
 
-  private KafkaSystem(TempDirectory scratch, int port) {
-    this.scratch = scratch;
+  private KafkaSystem(ServerGroup group, int port) {
+    this.group = group;
     this.port = port;
   }
 
@@ -67,37 +66,29 @@ final class KafkaSystem implements EventSystem {
   }
 
   private static KafkaSystem start(Path jars) throws IOException, InterruptedException {
-    TempDirectory scratch = TempDirectory.create("trimaran-bench-kafka-");
+    ServerGroup group = ServerGroup.temporary("bench-kafka");
     List<Integer> ports = FreePorts.pick(2);
-    var system = new KafkaSystem(scratch, ports.getFirst());
+    var system = new KafkaSystem(group, ports.getFirst());
     try {
       system.launch(jars, ports.getLast());
       return system;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      scratch.keep();
       system.close();
       throw e;
     }
   }
 
   private void launch(Path jars, int controller) throws IOException, InterruptedException {
-    Path settings = scratch.directory().resolve("server.properties");
+    Path settings = group.directory().resolve("server.properties");
     Files.writeString(settings, settings(controller));
-    Path log = scratch.directory().resolve("server.log");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    List<String> line = List.of(java, "-Xmx1g", "-cp", jars + "/*");
-    List<String> format = new ArrayList<>(line);
-    format.addAll(List.of("kafka.tools.StorageTool", "format", "--standalone", "-t"));
-    format.addAll(List.of("MkU3OEVBNTcwNTJENDM2Qg", "-c", settings.toString()));
-    Process formatted =
-        new ProcessBuilder(format).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    if (formatted.waitFor() != 0) {
-      throw new IOException("formatting Kafka's data directory failed; the output is in " + log);
-    }
-    List<String> serve = new ArrayList<>(line);
-    serve.addAll(List.of("kafka.Kafka", settings.toString()));
-    processes.add(ServerProcess.start(serve, log));
-    awaitServing();
+    Program jvm = Program.of("kafka", List.of(java, "-Xmx1g", "-cp", jars + "/*"));
+    group.run(
+        jvm.with("kafka.tools.StorageTool", "format", "--standalone")
+            .with("-t", "MkU3OEVBNTcwNTJENDM2Qg", "-c", settings.toString()),
+        START_TIMEOUT);
+    group.server("server").start(jvm.with("kafka.Kafka", settings.toString()));
+    group.await("Kafka accepts a message", START_TIMEOUT, this::acceptsMessage);
   }
 
   private String settings(int controller) {
@@ -122,22 +113,15 @@ final class KafkaSystem implements EventSystem {
         controller,
         port,
         controller,
-        scratch.directory().resolve("data"));
+        group.directory().resolve("data"));
   }
 
-  private void awaitServing() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (true) {
-      try (KafkaProducer<byte[], byte[]> producer = producer()) {
-        producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get(5, TimeUnit.SECONDS);
-        return;
-      } catch (ExecutionException | TimeoutException e) {
-        ServerProcess process = processes.getFirst();
-        if (!process.isAlive() || System.nanoTime() > deadline) {
-          throw new IOException(
-              "did not start; its output is in " + process.log() + process.tail(), e);
-        }
-      }
+  private boolean acceptsMessage() throws InterruptedException {
+    try (KafkaProducer<byte[], byte[]> producer = producer()) {
+      producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get(5, TimeUnit.SECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException _) {
+      return false;
     }
   }
 
@@ -181,17 +165,18 @@ final class KafkaSystem implements EventSystem {
 
   @Override
   public List<Long> pids() {
-    return processes.stream().map(ServerProcess::pid).toList();
+    return group.pids();
   }
 
   @Override
   public Path keepFiles() {
-    return scratch.keep();
+    return group.keepFiles();
   }
 
   @Override
-  public void close() throws IOException {
-    processes.forEach(ServerProcess::stop);
-    scratch.close();
+  public void close() {
+    try (group) {
+      group.shutDown();
+    }
   }
 }

@@ -1,7 +1,9 @@
 package dev.trimaran.benchmarks.events;
 
-import dev.trimaran.benchmarks.process.ServerProcess;
 import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
+import dev.trimaran.chaos.process.cluster.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -12,7 +14,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -26,27 +27,26 @@ final class PostgresServers {
   private static final String USER = "bench";
 
   private final Path binaries;
-  private final Path directory;
+  private final ServerGroup group;
   private final PostgresUser user = PostgresUser.current();
-  private final List<ServerProcess> processes = new ArrayList<>();
   private int port;
 
   /**
    * Prepares the servers without starting them.
    *
    * @param binaries the directory of the PostgreSQL executables
-   * @param directory the directory for data and logs
+   * @param group owns the processes, the data and the logs
    */
-  PostgresServers(Path binaries, Path directory) {
+  PostgresServers(Path binaries, ServerGroup group) {
     this.binaries = binaries;
-    this.directory = directory;
+    this.group = group;
   }
 
   /**
    * Starts the servers with empty data directories and waits until all standbys are replicating.
    */
   void start(String schema, int standbys) throws IOException, InterruptedException {
-    user.takeOwnership(directory);
+    user.takeOwnership(group.directory());
     List<Integer> ports = FreePorts.pick(1 + standbys);
     port = ports.getFirst();
     create("initdb", "-D", data(0), "-U", USER, "-A", "trust", "--no-locale");
@@ -66,39 +66,26 @@ final class PostgresServers {
   }
 
   private String data(int server) {
-    return directory.resolve("data" + server).toString();
-  }
-
-  private Path log(int server) {
-    return directory.resolve("server" + server + ".log");
+    return group.directory().resolve("data" + server).toString();
   }
 
   /** Runs a PostgreSQL program that creates a data directory. */
-  private void create(String program, String... arguments)
-      throws IOException, InterruptedException {
-    Path log = directory.resolve(program + ".log");
-    Process process =
-        new ProcessBuilder(line(program, arguments))
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    if (process.waitFor() != 0) {
-      throw new IOException(program + " failed; its output is in " + log);
-    }
+  private void create(String program, String... arguments) {
+    group.run(command(program, arguments), START_TIMEOUT);
   }
 
-  private void serve(int server, int listenPort) throws IOException {
-    List<String> line =
-        line("postgres", "-D", data(server), "-p", Integer.toString(listenPort), "-h", "127.0.0.1");
-    line.addAll(List.of("-N", "300", "-k", directory.toString()));
-    processes.add(ServerProcess.start(line, log(server)));
+  private void serve(int server, int listenPort) {
+    Program postgres =
+        command("postgres", "-D", data(server), "-p", Integer.toString(listenPort))
+            .with("-h", "127.0.0.1", "-N", "300", "-k", group.directory().toString());
+    group.server("server" + server).start(postgres);
   }
 
-  private List<String> line(String program, String... arguments) {
+  private Program command(String program, String... arguments) {
     List<String> line = new ArrayList<>();
     line.add(binaries.resolve(program).toString());
     line.addAll(List.of(arguments));
-    return user.line(line);
+    return Program.of(program, user.line(line));
   }
 
   private void execute(String sql) throws IOException {
@@ -111,27 +98,17 @@ final class PostgresServers {
   }
 
   /** Waits until a query returns the given value. */
-  private void await(String query, int answer) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (true) {
-      String last;
-      try (Connection connection = connect();
-          Statement statement = connection.createStatement();
-          ResultSet row = statement.executeQuery(query)) {
-        if (row.next() && row.getInt(1) == answer) {
-          return;
-        }
-        last = "not " + answer + " yet";
-      } catch (SQLException e) {
-        last = String.valueOf(e.getMessage());
-      }
-      for (ServerProcess process : processes) {
-        if (!process.isAlive() || System.nanoTime() > deadline) {
-          throw new IOException(
-              query + ": " + last + "; output is in " + process.log() + process.tail());
-        }
-      }
-      TimeUnit.MILLISECONDS.sleep(50);
+  private void await(String query, int answer) throws InterruptedException {
+    group.await("\"" + query + "\" returns " + answer, START_TIMEOUT, () -> returns(query, answer));
+  }
+
+  private boolean returns(String query, int answer) {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
+      return row.next() && row.getInt(1) == answer;
+    } catch (SQLException _) {
+      return false; // The server is still starting, or its log has the reason.
     }
   }
 
@@ -143,7 +120,7 @@ final class PostgresServers {
 
   /** Returns the process IDs of all servers and their backend processes. */
   List<Long> pids() {
-    return processes.stream()
+    return group.running().stream()
         .flatMap(PostgresServers::processTree)
         .map(ProcessHandle::pid)
         .toList();
@@ -159,6 +136,6 @@ final class PostgresServers {
    * waits for its connected standbys.
    */
   void stop() {
-    processes.reversed().forEach(ServerProcess::stop);
+    group.running().reversed().forEach(ServerProcess::shutDown);
   }
 }

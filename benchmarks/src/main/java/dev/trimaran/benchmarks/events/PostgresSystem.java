@@ -3,7 +3,7 @@ package dev.trimaran.benchmarks.events;
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.process.ProgramVersion;
-import dev.trimaran.benchmarks.process.TempDirectory;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,13 +24,13 @@ final class PostgresSystem implements EventSystem {
   /** The location of the executables on Debian. */
   private static final String BINARIES = "/usr/lib/postgresql/15/bin";
 
-  private final TempDirectory scratch;
+  private final ServerGroup group;
   private final PostgresServers servers;
   private EventsPlan plan = EventsPlan.none();
   private int runs;
 
-  private PostgresSystem(TempDirectory scratch, PostgresServers servers) {
-    this.scratch = scratch;
+  private PostgresSystem(ServerGroup group, PostgresServers servers) {
+    this.group = group;
     this.servers = servers;
   }
 
@@ -58,13 +58,13 @@ final class PostgresSystem implements EventSystem {
 
   private static PostgresSystem start(Path binaries, int standbys)
       throws IOException, InterruptedException {
-    TempDirectory scratch = TempDirectory.create("trimaran-bench-postgres-");
-    var system = new PostgresSystem(scratch, new PostgresServers(binaries, scratch.directory()));
+    ServerGroup group = ServerGroup.temporary("bench-postgres");
+    var system = new PostgresSystem(group, new PostgresServers(binaries, group));
     try {
       system.servers.start(PostgresEvents.SCHEMA, standbys);
       return system;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      scratch.keep();
+      group.keepFiles();
       system.close();
       throw e;
     }
@@ -152,12 +152,12 @@ final class PostgresSystem implements EventSystem {
 
   @Override
   public Path keepFiles() {
-    return scratch.keep();
+    return group.keepFiles();
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     servers.stop();
-    scratch.close();
+    group.close();
   }
 }

@@ -5,9 +5,11 @@ import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.load.LoadShape;
 import dev.trimaran.benchmarks.load.Workload;
 import dev.trimaran.benchmarks.process.ProgramVersion;
-import dev.trimaran.benchmarks.process.ServerProcess;
-import dev.trimaran.benchmarks.process.TempDirectory;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.Role;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,10 +17,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * A Trimaran event store with one or three nodes. All requests are sent to the leader over
@@ -32,18 +33,15 @@ final class TrimaranSystem implements EventSystem {
   private static final Duration FILL_TIMEOUT = Duration.ofMinutes(10);
   private static final int MAX_CONNECTIONS = 16;
 
-  private final TempDirectory scratch;
-  private final List<Integer> ports;
+  private final ServerGroup group;
   private final boolean usesCallPerAppend;
-  private final List<ServerProcess> processes = new ArrayList<>();
   private final LoadGenerator generator = new LoadGenerator();
   private String leader = "";
   private EventsPlan plan = EventsPlan.none();
   private int runs;
 
-  private TrimaranSystem(TempDirectory scratch, List<Integer> ports, boolean usesCallPerAppend) {
-    this.scratch = scratch;
-    this.ports = ports;
+  private TrimaranSystem(ServerGroup group, boolean usesCallPerAppend) {
+    this.group = group;
     this.usesCallPerAppend = usesCallPerAppend;
   }
 
@@ -63,68 +61,33 @@ final class TrimaranSystem implements EventSystem {
 
   private static TrimaranSystem start(String launcher, int nodes, boolean usesCallPerAppend)
       throws IOException, InterruptedException {
-    TempDirectory scratch = TempDirectory.create("trimaran-bench-events-");
-    List<Integer> picked = FreePorts.pick(2 * nodes);
-    List<Integer> ports = picked.subList(0, nodes);
-    var system = new TrimaranSystem(scratch, ports, usesCallPerAppend);
+    var system = new TrimaranSystem(ServerGroup.temporary("bench-events"), usesCallPerAppend);
     try {
-      for (int i = 0; i < nodes; i++) {
-        system.processes.add(
-            ServerProcess.start(
-                commandLine(launcher, i, picked, scratch.directory()),
-                scratch.directory().resolve("n" + (i + 1) + ".log")));
-      }
-      system.leader = system.awaitLeader();
+      system.launch(
+          new Program("trimaran", List.of(launcher, "server"), Map.of(), Program.Flags.EVENTS),
+          nodes);
       return system;
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      scratch.keep();
+    } catch (InterruptedException | RuntimeException e) {
       system.close();
       throw e;
     }
   }
 
-  private static List<String> commandLine(
-      String launcher, int node, List<Integer> ports, Path directory) {
-    int nodes = ports.size() / 2;
-    String members =
-        Stream.iterate(0, i -> i < nodes, i -> i + 1)
-            .map(i -> "n" + (i + 1) + "=127.0.0.1:" + ports.get(nodes + i))
-            .reduce((a, b) -> a + "," + b)
-            .orElseThrow();
-    String name = "n" + (node + 1);
-    return List.of(
-        launcher,
-        "server",
-        "--roles",
-        "events",
-        "--name",
-        name,
-        "--data-dir",
-        directory.resolve(name).toString(),
-        "--events-listen",
-        "127.0.0.1:" + ports.get(node),
-        "--listen-peer",
-        "127.0.0.1:" + ports.get(nodes + node),
-        "--initial-cluster",
-        members);
+  private void launch(Program program, int nodes) throws InterruptedException {
+    var layout = new ClusterLayout(group, nodes, Set.of(Role.EVENTS));
+    layout.founders().forEach(node -> layout.server(node).start(layout.founder(node, program)));
+    group.await("the event store has a leader", START_TIMEOUT, () -> findLeader(layout));
   }
 
-  private String awaitLeader() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (true) {
-      for (int port : ports) {
-        if (isLeader(port)) {
-          return "127.0.0.1:" + port;
-        }
+  /** Sets {@link #leader} and returns true if a node reports itself as the leader. */
+  private boolean findLeader(ClusterLayout layout) throws InterruptedException {
+    for (int node : layout.founders()) {
+      if (isLeader(layout.port(node, Port.EVENTS))) {
+        leader = layout.address(node, Port.EVENTS);
+        return true;
       }
-      for (ServerProcess process : processes) {
-        if (!process.isAlive() || System.nanoTime() > deadline) {
-          throw new IOException(
-              "did not start; its output is in " + process.log() + process.tail());
-        }
-      }
-      TimeUnit.MILLISECONDS.sleep(50);
     }
+    return false;
   }
 
   /** Returns whether the node's {@code /info} page reports it as the leader. */
@@ -189,19 +152,19 @@ final class TrimaranSystem implements EventSystem {
 
   @Override
   public List<Long> pids() {
-    return processes.stream().map(ServerProcess::pid).toList();
+    return group.pids();
   }
 
   @Override
   public Path keepFiles() {
-    return scratch.keep();
+    return group.keepFiles();
   }
 
   @Override
-  public void close() throws IOException {
-    generator.close();
-    processes.forEach(ServerProcess::requestStop);
-    processes.forEach(ServerProcess::stop);
-    scratch.close();
+  public void close() {
+    try (group) {
+      generator.close();
+      group.shutDown();
+    }
   }
 }

@@ -1,4 +1,4 @@
-/** Manages the child processes and temporary directories of a benchmark. */
+/** Locates the programs that a benchmark compares. */
 @NullMarked
 package dev.trimaran.benchmarks.process;
 

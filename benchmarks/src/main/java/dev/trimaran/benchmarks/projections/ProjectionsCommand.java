@@ -1,6 +1,6 @@
 package dev.trimaran.benchmarks.projections;
 
-import dev.trimaran.benchmarks.process.TempDirectory;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -79,7 +79,7 @@ public final class ProjectionsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (TempDirectory scratch = TempDirectory.create("trimaran-bench-projections-")) {
+    try (ServerGroup scratch = ServerGroup.temporary("bench-projections")) {
       String file = "jdbc:sqlite:" + scratch.directory().resolve("balances.db");
       measure(url.isEmpty() ? file : url);
     }

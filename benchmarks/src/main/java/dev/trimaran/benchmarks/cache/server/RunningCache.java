@@ -1,9 +1,10 @@
 package dev.trimaran.benchmarks.cache.server;
 
 import dev.trimaran.benchmarks.machine.Memory;
-import dev.trimaran.benchmarks.process.ServerProcess;
-import dev.trimaran.benchmarks.process.TempDirectory;
 import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
+import dev.trimaran.chaos.process.cluster.ServerProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A standalone cache server that listens on the loopback interface and keeps its files in a
@@ -26,45 +26,28 @@ public final class RunningCache implements AutoCloseable {
   private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
   private final CacheProgram program;
-  private final TempDirectory scratch;
+  private final ServerGroup group;
   private final ServerProcess process;
   private final int port;
 
-  private RunningCache(
-      CacheProgram program, TempDirectory scratch, ServerProcess process, int port) {
+  private RunningCache(CacheProgram program) throws IOException {
     this.program = program;
-    this.scratch = scratch;
-    this.process = process;
-    this.port = port;
+    this.port = FreePorts.pick(1).getFirst();
+    this.group = ServerGroup.temporary("bench-" + program.name());
+    this.process = group.server("server");
   }
 
   /** Starts the program and waits until it responds. */
   public static RunningCache start(CacheProgram program) throws IOException, InterruptedException {
-    TempDirectory scratch = TempDirectory.create("trimaran-bench-" + program.name() + "-");
-    int port = FreePorts.pick(1).getFirst();
-    Path data = Files.createDirectory(scratch.directory().resolve("data"));
-    ServerProcess process =
-        ServerProcess.start(
-            program.commandLine(port, data), scratch.directory().resolve("server.log"));
-    var server = new RunningCache(program, scratch, process, port);
+    var server = new RunningCache(program);
     try {
-      server.awaitServing();
+      Path data = Files.createDirectory(server.group.directory().resolve("data"));
+      server.process.start(Program.of(program.name(), program.commandLine(server.port, data)));
+      server.group.await(program.name() + " has started", START_TIMEOUT, server::isResponding);
       return server;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      scratch.keep();
       server.close();
       throw e;
-    }
-  }
-
-  private void awaitServing() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (!isResponding()) {
-      if (!process.isAlive() || System.nanoTime() > deadline) {
-        throw new IOException(
-            program.name() + " did not start; its output is in " + process.log() + process.tail());
-      }
-      TimeUnit.MILLISECONDS.sleep(20);
     }
   }
 
@@ -116,13 +99,14 @@ public final class RunningCache implements AutoCloseable {
             + cause.getMessage()
             + (process.isAlive() ? "" : " (the process has exited)")
             + "; its log is kept in "
-            + scratch.keep(),
+            + group.keepFiles(),
         cause);
   }
 
   @Override
-  public void close() throws IOException {
-    process.stop();
-    scratch.close();
+  public void close() {
+    try (group) {
+      group.shutDown();
+    }
   }
 }
