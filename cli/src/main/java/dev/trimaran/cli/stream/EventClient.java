@@ -25,11 +25,11 @@ import dev.trimaran.events.client.subjects.ForgetReq;
 import dev.trimaran.events.client.subjects.ImportResp;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.client.subjects.SubjectsGrpc;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Iterator;
@@ -39,8 +39,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A connection to one node of an event store. */
-final class EventClient implements AutoCloseable {
+/** The requests that the CLI sends to one node of an event store. */
+final class EventClient {
 
   private static final int MAX_MESSAGE_BYTES = 64 << 20;
 
@@ -49,43 +49,31 @@ final class EventClient implements AutoCloseable {
 
   private static final int STATS_INTERVAL_MILLIS = 250;
 
-  private final ManagedChannel channel;
-  private final Metadata headers;
+  private final Channel channel;
   private final Duration timeout;
-  private final SendTracker sends;
 
-  private EventClient(
-      ManagedChannel channel, Metadata headers, Duration timeout, SendTracker sends) {
-    this.sends = sends;
+  EventClient(Channel channel, Duration timeout) {
     this.channel = channel;
-    this.headers = headers;
     this.timeout = timeout;
   }
 
-  /** Creates a client. No connection is made until the first request. */
-  static EventClient open(String address, Credentials credentials, Duration timeout) {
-    var sends = new SendTracker();
-    ManagedChannel channel =
-        NettyChannelBuilder.forTarget(address, ClientConfigs.grpc(credentials))
-            .maxInboundMessageSize(MAX_MESSAGE_BYTES)
-            .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-            .directExecutor()
-            .intercept(sends)
-            .build();
+  /** Creates a channel. No connection is made until the first request. */
+  static ManagedChannel channel(String address, Credentials credentials) {
+    return NettyChannelBuilder.forTarget(address, ClientConfigs.grpc(credentials))
+        .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+        .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+        .directExecutor()
+        .build();
+  }
+
+  /** Returns the headers of every request. */
+  static Metadata headers(Credentials credentials) {
     var headers = new Metadata();
     headers.put(key("connection-name"), "trimaran-cli");
     if (credentials.hasLogin()) {
       headers.put(key("authorization"), credentials.basicAuthorization());
     }
-    return new EventClient(channel, headers, timeout, sends);
-  }
-
-  /**
-   * Returns whether this client has sent any request. If it has not, a failed call is known to have
-   * had no effect.
-   */
-  boolean hasSent() {
-    return sends.hasSent();
+    return headers;
   }
 
   private static Metadata.Key<String> key(String name) {
@@ -93,8 +81,7 @@ final class EventClient implements AutoCloseable {
   }
 
   private StreamsGrpc.StreamsBlockingStub streams() {
-    return StreamsGrpc.newBlockingStub(channel)
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+    return StreamsGrpc.newBlockingStub(channel);
   }
 
   private StreamsGrpc.StreamsBlockingStub streamsWithDeadline() {
@@ -131,7 +118,6 @@ final class EventClient implements AutoCloseable {
     var future = new CompletableFuture<AppendResp>();
     StreamObserver<AppendReq> call =
         StreamsGrpc.newStub(channel)
-            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
             .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
             .append(new FutureObserver<>(future));
     messages.forEach(call::onNext);
@@ -175,7 +161,6 @@ final class EventClient implements AutoCloseable {
 
   private OperationsGrpc.OperationsBlockingStub operations() {
     return OperationsGrpc.newBlockingStub(channel)
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -197,7 +182,6 @@ final class EventClient implements AutoCloseable {
   /** Returns a continuous stream of the node's statistics. */
   Iterator<StatsResp> stats() {
     return MonitoringGrpc.newBlockingStub(channel)
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .stats(StatsReq.newBuilder().setRefreshTimePeriodInMs(STATS_INTERVAL_MILLIS).build());
   }
 
@@ -207,7 +191,6 @@ final class EventClient implements AutoCloseable {
    */
   PersistentSubscriptionsGrpc.PersistentSubscriptionsBlockingStub groups() {
     return PersistentSubscriptionsGrpc.newBlockingStub(channel)
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -217,7 +200,6 @@ final class EventClient implements AutoCloseable {
    */
   boolean forget(String subject) {
     return SubjectsGrpc.newBlockingStub(channel)
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .forget(ForgetReq.newBuilder().setSubject(subject).build())
         .getForgotten();
@@ -229,7 +211,6 @@ final class EventClient implements AutoCloseable {
    */
   Iterator<SubjectKey> exportKeys() {
     return SubjectsGrpc.newBlockingStub(channel)
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .export(ExportReq.newBuilder().setForgotten(true).build());
   }
 
@@ -237,9 +218,7 @@ final class EventClient implements AutoCloseable {
   ImportResp importKeys(List<SubjectKey> keys) {
     var future = new CompletableFuture<ImportResp>();
     StreamObserver<SubjectKey> call =
-        SubjectsGrpc.newStub(channel)
-            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-            .import_(new FutureObserver<>(future));
+        SubjectsGrpc.newStub(channel).import_(new FutureObserver<>(future));
     keys.forEach(call::onNext);
     call.onCompleted();
     return await(future);
@@ -247,13 +226,6 @@ final class EventClient implements AutoCloseable {
 
   /** Reads the event store's Raft log so that it can be backed up. The read has no timeout. */
   Iterator<ReadLogResp> log(ReadLogReq request) {
-    return BackupGrpc.newBlockingStub(channel)
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-        .read(request);
-  }
-
-  @Override
-  public void close() {
-    channel.shutdownNow();
+    return BackupGrpc.newBlockingStub(channel).read(request);
   }
 }

@@ -12,19 +12,26 @@ import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Endpoints;
 import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.events.client.failover.CallFailure;
+import dev.trimaran.events.client.failover.CallOutcome;
+import dev.trimaran.events.client.failover.FailoverClient;
+import dev.trimaran.events.client.failover.RetryPolicy;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -40,13 +47,6 @@ public final class EventOptions {
 
   private static final String ENDPOINTS_VARIABLE = "TRIMARAN_EVENTS_ENDPOINTS";
   private static final String DEFAULT_ENDPOINT = "127.0.0.1:2113";
-
-  /**
-   * A gRPC trailer that every response from a node contains. An exception without this trailer was
-   * therefore caused by a connection failure and was not sent by a node.
-   */
-  private static final Metadata.Key<String> CONTENT_TYPE =
-      Metadata.Key.of("content-type", Metadata.ASCII_STRING_MARSHALLER);
 
   @Option(
       names = {"--endpoints", "--endpoint"},
@@ -174,21 +174,39 @@ public final class EventOptions {
    * Runs {@code work} on the first available endpoint. A failure is thrown as a {@link CliError}.
    */
   <T> T execute(Function<EventClient, T> work) {
+    return execute(RetryPolicy.oneRound(CallFailure::isUnavailable), work);
+  }
+
+  private <T> T execute(RetryPolicy policy, Function<EventClient, T> work) {
     List<String> addresses = endpoints().addresses();
-    StatusRuntimeException reason = null;
-    for (int i = 0; ; i++) {
-      String address = addresses.get(i);
-      try (EventClient client = open(address)) {
-        return work.apply(client);
-      } catch (StatusRuntimeException e) {
-        if (e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
-          throw error(e, addresses);
+    Set<String> tried = new LinkedHashSet<>(addresses);
+    return switch (call(addresses, tried::add, policy, work)) {
+      case CallOutcome.Succeeded<T> succeeded -> succeeded.value();
+      case CallOutcome.Failed<T> failed -> {
+        if (failed.reason() != CallOutcome.Reason.NOT_RETRYABLE) {
+          throw error(failed.mostInformative(), List.copyOf(tried));
         }
-        reason = reason == null || isResponse(e) || !isResponse(reason) ? e : reason;
-        if (i == addresses.size() - 1) {
-          throw error(reason, addresses);
-        }
+        throw failed.last().isConnectionLost()
+            ? indefinite("the connection was lost")
+            : error(failed.last(), List.copyOf(tried));
       }
+    };
+  }
+
+  /** Runs {@code work}, and passes each address to {@code onConnect} before connecting to it. */
+  private <T> CallOutcome<T> call(
+      List<String> addresses,
+      Consumer<String> onConnect,
+      RetryPolicy policy,
+      Function<EventClient, T> work) {
+    Function<String, ManagedChannel> connect =
+        address -> {
+          onConnect.accept(address);
+          return open(address);
+        };
+    Metadata headers = EventClient.headers(credentials());
+    try (var client = new FailoverClient(() -> addresses, connect, headers)) {
+      return client.call(policy, channel -> work.apply(new EventClient(channel, timeout)));
     }
   }
 
@@ -197,18 +215,9 @@ public final class EventOptions {
    * received it.
    */
   <T> T executeWrite(Function<EventClient, T> work) {
-    return execute(client -> {
-      try {
-        return work.apply(client);
-      } catch (StatusRuntimeException e) {
-        if (e.getStatus().getCode() == Status.Code.UNAVAILABLE
-            && client.hasSent()
-            && !isResponse(e)) {
-          throw indefinite("the connection was lost");
-        }
-        throw e;
-      }
-    });
+    return execute(
+        RetryPolicy.oneRound(failure -> failure.isUnavailable() && !failure.isConnectionLost()),
+        work);
   }
 
   private static CliError indefinite(String reason) {
@@ -217,12 +226,6 @@ public final class EventOptions {
         "INDEFINITE",
         "the outcome is unknown, so a write may or may not have happened: " + reason,
         "check whether the write was applied before you retry it");
-  }
-
-  /** Returns whether the failure is a response from a node rather than a connection failure. */
-  private static boolean isResponse(StatusRuntimeException failure) {
-    Metadata trailers = failure.getTrailers();
-    return trailers != null && trailers.containsKey(CONTENT_TYPE);
   }
 
   /**
@@ -236,15 +239,18 @@ public final class EventOptions {
     boolean hasResponse = false;
     for (int i = 0; i < addresses.size(); i++) {
       String address = addresses.get(i);
-      try (EventClient client = open(address)) {
-        results.put(address, work.apply(address, client));
-        hasResponse = true;
-      } catch (StatusRuntimeException e) {
-        boolean isUnreachable = e.getStatus().getCode() == Status.Code.UNAVAILABLE;
-        if (!isUnreachable || !hasResponse && i == addresses.size() - 1) {
-          throw error(e, addresses);
+      RetryPolicy once = RetryPolicy.oneRound(_ -> false);
+      switch (call(List.of(address), _ -> {}, once, client -> work.apply(address, client))) {
+        case CallOutcome.Succeeded<T> succeeded -> {
+          results.put(address, succeeded.value());
+          hasResponse = true;
         }
-        results.put(address, unreachableResult);
+        case CallOutcome.Failed<T> failed -> {
+          if (!failed.last().isUnavailable() || !hasResponse && i == addresses.size() - 1) {
+            throw error(failed.last(), addresses);
+          }
+          results.put(address, unreachableResult);
+        }
       }
     }
     return results;
@@ -255,29 +261,7 @@ public final class EventOptions {
    * the request, the request is sent to the leader.
    */
   <T> T executeOnLeader(Function<EventClient, T> work) {
-    List<String> addresses = new ArrayList<>(endpoints().addresses());
-    StatusRuntimeException reason = null;
-    for (int i = 0; ; i++) {
-      try (EventClient client = open(addresses.get(i))) {
-        return work.apply(client);
-      } catch (StatusRuntimeException e) {
-        if (e.getStatus().getCode() != Status.Code.UNAVAILABLE && !kind(e).equals("not-leader")) {
-          throw error(e, addresses);
-        }
-        String host = trailer(e, "leader-endpoint-host");
-        String leader =
-            (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host)
-                + ":"
-                + trailer(e, "leader-endpoint-port");
-        if (!host.isEmpty() && !addresses.contains(leader)) {
-          addresses.add(leader);
-        }
-        reason = reason == null || isResponse(e) || !isResponse(reason) ? e : reason;
-        if (i == addresses.size() - 1) {
-          throw error(reason, addresses);
-        }
-      }
-    }
+    return execute(RetryPolicy.oneRound(CallFailure::isUnavailable).followingLeader(), work);
   }
 
   /**
@@ -289,26 +273,9 @@ public final class EventOptions {
         ClientConfigs.remote(endpoints().addresses(), credentials()).withTimeout(timeout));
   }
 
-  /**
-   * Returns the error type that the server sent in the gRPC trailer named "exception", or an empty
-   * string if there is no such trailer.
-   */
-  static String kind(StatusRuntimeException failure) {
-    return trailer(failure, "exception");
-  }
-
-  private static String trailer(StatusRuntimeException failure, String name) {
-    Metadata trailers = failure.getTrailers();
-    String value =
-        trailers == null
-            ? null
-            : trailers.get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER));
-    return value == null ? "" : value;
-  }
-
-  private EventClient open(String address) {
+  private ManagedChannel open(String address) {
     try {
-      return EventClient.open(address, credentials(), timeout);
+      return EventClient.channel(address, credentials());
     } catch (IllegalArgumentException _) {
       throw new CliError(
           ExitCode.USAGE,
@@ -318,9 +285,9 @@ public final class EventOptions {
     }
   }
 
-  private CliError error(StatusRuntimeException failure, List<String> addresses) {
-    Status status = failure.getStatus();
-    String kind = kind(failure);
+  private CliError error(CallFailure failure, List<String> addresses) {
+    Status status = failure.cause().getStatus();
+    String kind = CallFailure.kind(failure.cause());
     String text = String.valueOf(status.getDescription());
     if (kind.startsWith("stream-")
         || kind.startsWith("persistent-subscription-")
@@ -331,7 +298,7 @@ public final class EventOptions {
       return new CliError(
           ExitCode.NOT_FOUND, errorCode(kind), text, "read the stream, then try again");
     }
-    if (TransportErrors.isOtherProtocol(failure) && !isTrimaranExtension(text)) {
+    if (TransportErrors.isOtherProtocol(failure.cause()) && !isTrimaranExtension(text)) {
       return Service.EVENTS.wrongProtocolError(String.join(", ", addresses));
     }
     return switch (status.getCode()) {
@@ -352,9 +319,10 @@ public final class EventOptions {
     return text.contains("trimaran.");
   }
 
-  private CliError unreachable(StatusRuntimeException failure, List<String> addresses) {
-    if (isResponse(failure)) {
-      String reason = trailer(failure, "reason");
+  private CliError unreachable(CallFailure call, List<String> addresses) {
+    StatusRuntimeException failure = call.cause();
+    if (call.isResponse()) {
+      String reason = CallFailure.trailer(failure, "reason");
       return new CliError(
           ExitCode.FAILED,
           "UNAVAILABLE",

@@ -3,6 +3,7 @@ package dev.trimaran.cli.stream;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;
 import dev.trimaran.events.client.shared.Empty;
@@ -50,7 +51,7 @@ final class SubscriptionListCommand implements Runnable {
           .list(ListReq.newBuilder().setOptions(all).build())
           .getSubscriptionsList();
     } catch (StatusRuntimeException e) {
-      if (EventOptions.kind(e).equals("persistent-subscription-does-not-exist")
+      if (CallFailure.kind(e).equals("persistent-subscription-does-not-exist")
           && e.getStatus().getCode() == Status.Code.NOT_FOUND) {
         return List.of();
       }

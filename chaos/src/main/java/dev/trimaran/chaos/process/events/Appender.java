@@ -69,8 +69,8 @@ final class Appender implements Runnable {
           ids.add(new java.util.UUID(random.nextLong(), random.nextLong()).toString());
         }
         ledger.recordAttempt(ids);
-        while (!tryAppend(ids)) {
-          connection.disconnect();
+        if (connection.call(channel -> appendAndRecord(channel, ids)).isEmpty()) {
+          return; // The test has closed the connection.
         }
         Thread.sleep(pause);
       } while (!stopped);
@@ -79,25 +79,14 @@ final class Appender implements Runnable {
     }
   }
 
-  /**
-   * Sends an append and returns false if it must be retried. Returns true if the append was
-   * acknowledged or if the test has closed the connection.
-   */
-  private boolean tryAppend(List<String> ids) throws InterruptedException {
-    Channel channel = connection.channel();
-    if (channel == null) {
-      stopped = true;
-      return true;
-    }
+  /** Makes one attempt to append the events, and records the acknowledgment. */
+  private AppendResp appendAndRecord(Channel channel, List<String> ids) {
     long startNanos = System.nanoTime();
     AppendResp response;
     try {
       response = append(channel, ids).join();
     } catch (CompletionException e) {
-      if (e.getCause() instanceof StatusRuntimeException) {
-        return false;
-      }
-      throw e;
+      throw e.getCause() instanceof StatusRuntimeException failure ? failure : e;
     }
     AppendResp.Success success = response.getSuccess();
     ledger.acknowledged(
@@ -105,7 +94,7 @@ final class Appender implements Runnable {
         new Ledger.EventLocation(
             stream, success.getCurrentRevision(), success.getPosition().getCommitPosition()));
     meter.recordAcknowledgment(startNanos, System.nanoTime());
-    return true;
+    return response;
   }
 
   private CompletableFuture<AppendResp> append(Channel channel, List<String> ids) {

@@ -4,7 +4,6 @@ import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
 import dev.trimaran.events.client.persistent.ReadReq;
 import dev.trimaran.events.client.persistent.ReadResp;
 import dev.trimaran.events.client.shared.UUID;
-import io.grpc.Channel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.concurrent.CountDownLatch;
@@ -26,19 +25,16 @@ final class CompetingConsumer implements Runnable {
 
   @Override
   public void run() {
-    try {
-      for (Channel channel = connection.channel();
-          channel != null;
-          channel = connection.channel()) {
-        Call call = new Call();
-        var requests = PersistentSubscriptionsGrpc.newStub(channel).read(call);
-        requests.onNext(ConsumerGroup.connectRequest());
+    connection.keepSubscribed(channel -> {
+      Call call = new Call();
+      var requests = PersistentSubscriptionsGrpc.newStub(channel).read(call);
+      requests.onNext(ConsumerGroup.connectRequest());
+      try {
         call.ended.await();
-        connection.disconnectAndPause();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
       }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    });
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.trimaran.chaos.process.events;
 
 import dev.trimaran.events.client.persistent.CreateReq;
+import dev.trimaran.events.client.persistent.CreateResp;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc.PersistentSubscriptionsBlockingStub;
 import dev.trimaran.events.client.persistent.ReadReq;
@@ -9,8 +10,8 @@ import dev.trimaran.events.client.shared.Empty;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * The consumer group (persistent subscription) that the fault test uses. The group subscribes to
@@ -31,7 +32,7 @@ final class ConsumerGroup {
    * Creates the group. It is not an error if the group already exists, because an earlier attempt
    * may have created it even though the response was lost.
    */
-  static void create(Connection connection) throws InterruptedException {
+  static void create(Connection connection, Duration timeout) {
     CreateReq request =
         CreateReq.newBuilder()
             .setOptions(
@@ -49,15 +50,16 @@ final class ConsumerGroup {
                                     .setMax(32)
                                     .setCheckpointIntervalMultiplier(1))))
             .build();
-    retryUntilDone(
-        connection,
-        stub -> {
+    connection.call(
+        timeout,
+        channel -> {
           try {
-            stub.create(request);
+            return stub(channel).create(request);
           } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
               throw e;
             }
+            return CreateResp.getDefaultInstance();
           }
         });
   }
@@ -76,7 +78,7 @@ final class ConsumerGroup {
   }
 
   /** Redelivers all parked messages, which are the messages that consumers failed to process. */
-  static void replayParked(Connection connection) throws InterruptedException {
+  static void replayParked(Connection connection, Duration timeout) {
     ReplayParkedReq request =
         ReplayParkedReq.newBuilder()
             .setOptions(
@@ -85,22 +87,12 @@ final class ConsumerGroup {
                     .setAll(EMPTY)
                     .setNoLimit(EMPTY))
             .build();
-    retryUntilDone(connection, stub -> stub.replayParked(request));
+    connection.call(timeout, channel -> stub(channel).replayParked(request));
   }
 
-  private static void retryUntilDone(
-      Connection connection, Consumer<PersistentSubscriptionsBlockingStub> call)
-      throws InterruptedException {
-    for (Channel channel = connection.channel(); channel != null; channel = connection.channel()) {
-      try {
-        call.accept(
-            PersistentSubscriptionsGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS));
-        return;
-      } catch (StatusRuntimeException _) {
-        connection.disconnect(); // Discover the leader again, and then retry.
-      }
-    }
+  private static PersistentSubscriptionsBlockingStub stub(Channel channel) {
+    return PersistentSubscriptionsGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Returns the request with which a consumer joins the group. */

@@ -89,10 +89,9 @@ final class EventLoad implements AutoCloseable {
    * @param limit the timeout for creating the group. If it expires, the consumers receive no
    *     events, and the checker later reports that as a violation
    */
-  void start(Duration limit) throws InterruptedException {
+  void start(Duration limit) {
     Connection leader = connection(Connection.Preference.LEADER);
-    leader.expireAfter(limit);
-    ConsumerGroup.create(leader);
+    ConsumerGroup.create(leader, limit);
     for (Appender appender : appenders) {
       writerThreads.add(Thread.ofVirtual().name("writer " + writerThreads.size()).start(appender));
     }
@@ -148,11 +147,10 @@ final class EventLoad implements AutoCloseable {
   void awaitAcknowledgments(Collection<String> ids, Duration limit) throws InterruptedException {
     replies.acknowledgeAll();
     Connection leader = connection(Connection.Preference.LEADER);
-    leader.expireAfter(limit);
     long deadline = System.nanoTime() + limit.toNanos();
     while (replies.undelivered(ids) + replies.unacknowledged(ids) > 0
         && System.nanoTime() - deadline < 0) {
-      ConsumerGroup.replayParked(leader);
+      ConsumerGroup.replayParked(leader, Duration.ofNanos(deadline - System.nanoTime()));
       Thread.sleep(REPLAY_INTERVAL);
     }
   }

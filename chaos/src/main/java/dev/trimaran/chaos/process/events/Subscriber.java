@@ -3,7 +3,6 @@ package dev.trimaran.chaos.process.events;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import io.grpc.Channel;
-import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -18,6 +17,9 @@ final class Subscriber implements Runnable {
   private final Connection connection;
   private final List<String> received = new ArrayList<>();
   private int calls;
+
+  /** The position of the last event or checkpoint. Only the subscribing thread uses it. */
+  private long last = -1;
 
   Subscriber(ReadScope scope, Connection connection) {
     this.scope = scope;
@@ -44,38 +46,22 @@ final class Subscriber implements Runnable {
 
   @Override
   public void run() {
-    long last = -1;
-    try {
-      for (Channel channel = connection.channel();
-          channel != null;
-          channel = connection.channel()) {
-        last = follow(channel, last);
-        connection.disconnect();
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    connection.keepSubscribed(this::follow);
   }
 
-  private long follow(Channel channel, long after) {
-    long last = after;
+  private void follow(Channel channel) {
     synchronized (this) {
       calls++;
     }
-    try {
-      Iterator<ReadResp> messages =
-          StreamsGrpc.newBlockingStub(channel).read(scope.subscribeRequest(after));
-      while (messages.hasNext()) {
-        ReadResp message = messages.next();
-        last = scope.after(message, last);
-        if (message.hasEvent()) {
-          recordEvent(message.getEvent().getEvent());
-        }
+    Iterator<ReadResp> messages =
+        StreamsGrpc.newBlockingStub(channel).read(scope.subscribeRequest(last));
+    while (messages.hasNext()) {
+      ReadResp message = messages.next();
+      last = scope.after(message, last);
+      if (message.hasEvent()) {
+        recordEvent(message.getEvent().getEvent());
       }
-    } catch (StatusRuntimeException _) {
-      return last; // The node has failed or is no longer the leader.
     }
-    return last;
   }
 
   private synchronized void recordEvent(ReadResp.ReadEvent.RecordedEvent event) {

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.remote;
 
+import dev.trimaran.events.client.failover.CallOutcome;
 import dev.trimaran.events.client.log.AppendEventsResponse;
 import dev.trimaran.events.client.log.DeleteStreamRequest;
 import dev.trimaran.events.client.log.EventLogGrpc;
@@ -91,10 +92,10 @@ final class Deletions {
     if (expected.equals(ExpectedRevision.NO_STREAM)) {
       return LogMessages.result(guard, calls.call(PROBE, request, timeout));
     }
-    RetryingCalls.CallResult<AppendEventsResponse> reply =
+    CallOutcome.Succeeded<AppendEventsResponse> reply =
         calls.callWithOutcome(DELETE, request, timeout);
-    AppendResult result = LogMessages.result(guard, reply.response());
-    if (result instanceof AppendResult.Refused && !reply.certainlyNoEffect()) {
+    AppendResult result = LogMessages.result(guard, reply.value());
+    if (result instanceof AppendResult.Refused && reply.mayBeDuplicate()) {
       throw new EventLogException(
           Kind.INDEFINITE,
           "%s is no longer at the expected revision, and an earlier response was lost; %s"

@@ -3,43 +3,37 @@ package dev.trimaran.events.toolkit.remote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.tls.Tls;
+import dev.trimaran.events.client.failover.CallOutcome;
+import dev.trimaran.events.client.failover.FailoverClient;
+import dev.trimaran.events.client.failover.RetryPolicy;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
-import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
-/**
- * Holds a gRPC channel to each cluster node and tracks which node currently receives calls. This
- * class is thread-safe.
- */
+/** The gRPC channels to the nodes of a cluster, and the client that fails over between them. */
 final class NodeChannels implements AutoCloseable {
 
   /** The keepalive ping interval for connections that are in use. */
   private static final long PING_SECONDS = 10;
 
   private final List<ManagedChannel> channels;
-  private final List<Channel> interceptedChannels;
+  private final FailoverClient client;
   private final Optional<Tls> tls;
-  private final AtomicInteger currentIndex = new AtomicInteger();
-  private volatile boolean closed;
 
   private NodeChannels(List<ManagedChannel> channels, Metadata headers, Optional<Tls> tls) {
     this.tls = tls;
     this.channels = List.copyOf(channels);
-    this.interceptedChannels =
-        channels.stream()
-            .map(channel ->
-                ClientInterceptors.intercept(
-                    channel, MetadataUtils.newAttachHeadersInterceptor(headers)))
-            .toList();
+    // A channel that the application created has no known address, so indexes serve as names.
+    List<String> names = IntStream.range(0, channels.size()).mapToObj(Integer::toString).toList();
+    this.client =
+        new FailoverClient(() -> names, name -> this.channels.get(Integer.parseInt(name)), headers);
   }
 
   /** Wraps existing channels. Closing the returned object closes them. */
@@ -76,28 +70,10 @@ final class NodeChannels implements AutoCloseable {
     return channels.size();
   }
 
-  /** Returns the index of the node that currently receives calls. */
-  int current() {
-    return currentIndex.get();
-  }
-
-  /** Directs calls to the next node after a failure, unless another call has already done so. */
-  void markFailed(int node) {
-    currentIndex.compareAndSet(node, (node + 1) % channels.size());
-  }
-
-  /**
-   * Returns the channel to a node. If the channel is waiting to reconnect after a failure, the wait
-   * is canceled.
-   */
-  Channel channel(int node) {
+  <T> CallOutcome<T> call(RetryPolicy policy, Function<Channel, T> work) {
     // A resumed TLS session consults neither keys nor trust, so it would not notice changed files.
     tls.ifPresent(Tls::reloadIfDue);
-    ManagedChannel channel = channels.get(node);
-    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-      channel.resetConnectBackoff();
-    }
-    return interceptedChannels.get(node);
+    return client.call(policy, work);
   }
 
   /** Returns the cause of a rejected TLS handshake, or empty if the failure is of another kind. */
@@ -105,13 +81,9 @@ final class NodeChannels implements AutoCloseable {
     return tls.flatMap(used -> Handshakes.rejection(used, failure));
   }
 
-  boolean isClosed() {
-    return closed;
-  }
-
   @Override
   public void close() {
-    closed = true;
+    client.close();
     channels.forEach(ManagedChannel::shutdownNow);
     for (ManagedChannel channel : channels) {
       try {

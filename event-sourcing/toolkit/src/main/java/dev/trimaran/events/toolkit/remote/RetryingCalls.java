@@ -1,9 +1,13 @@
 package dev.trimaran.events.toolkit.remote;
 
+import dev.trimaran.events.client.failover.CallFailure;
+import dev.trimaran.events.client.failover.CallOutcome;
+import dev.trimaran.events.client.failover.RetryPolicy;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventLogException.Kind;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import io.grpc.CallOptions;
+import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -11,15 +15,18 @@ import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
-/** Makes idempotent calls, trying each node in turn until one responds or the timeout elapses. */
+/**
+ * Makes idempotent calls, which are retried until the timeout elapses, and converts their failures
+ * to {@link EventLogException}.
+ */
 final class RetryingCalls {
 
-  private static final long FIRST_PAUSE_MILLIS = 10;
-  private static final long MAX_PAUSE_MILLIS = 250;
+  private static final Duration MIN_PAUSE = Duration.ofMillis(10);
+  private static final Duration MAX_PAUSE = Duration.ofMillis(250);
 
   private final NodeChannels channels;
   private final Duration attemptTimeout;
@@ -44,18 +51,11 @@ final class RetryingCalls {
   }
 
   /**
-   * A node's response.
-   *
-   * @param certainlyNoEffect whether it is certain that no earlier attempt took effect
-   */
-  record CallResult<R>(R response, boolean certainlyNoEffect) {}
-
-  /**
    * Calls a method and returns only the response. Use this form if it does not matter whether an
    * earlier, failed attempt took effect.
    */
   <Q, R> R call(Method<Q, R> method, Q request, Duration timeout) {
-    return callWithOutcome(method, request, timeout).response();
+    return callWithOutcome(method, request, timeout).value();
   }
 
   /**
@@ -64,47 +64,34 @@ final class RetryingCalls {
    *
    * @throws EventLogException if no node responds in time, or a node rejects the request
    */
-  <Q, R> CallResult<R> callWithOutcome(Method<Q, R> method, Q request, Duration timeout) {
-    long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    boolean certainlyNoEffect = true;
-    int rejectedHandshakes = 0;
-    for (int attempt = 1; ; attempt++) {
-      int node = channels.current();
-      var tracer = new SendTracer();
-      try {
-        R response =
-            ClientCalls.blockingUnaryCall(
-                channels.channel(node),
-                method.descriptor(),
-                options(method, deadline).withStreamTracerFactory(tracer),
-                request);
-        return new CallResult<>(response, certainlyNoEffect);
-      } catch (StatusRuntimeException e) {
-        Failure failure = Failure.of(e, tracer.isSent());
-        certainlyNoEffect &= failure.certainlyNoEffect();
-        Kind kind = method.isWrite() && !certainlyNoEffect ? Kind.INDEFINITE : Kind.UNAVAILABLE;
-        if (failure.permanent()) {
-          throw new EventLogException(failure.kind(), text(e), e);
-        }
-        if (channels.isClosed()) {
-          throw new EventLogException(kind, "the event log was closed", e);
-        }
-        channels.markFailed(node);
-        // Waiting does not repair a certificate, but a node that is down may return with a valid
-        // one.
-        rejectedHandshakes = channels.rejectedHandshake(e).isPresent() ? rejectedHandshakes + 1 : 0;
-        if (rejectedHandshakes >= channels.size()) {
-          throw new EventLogException(kind, text(e), e);
-        }
-        pause(attempt, deadline);
-        if (Thread.currentThread().isInterrupted()) {
-          throw new EventLogException(kind, "the thread was interrupted", e);
-        }
-        if (deadline - System.nanoTime() <= 0) {
-          throw new EventLogException(kind, timeoutMessage(method, attempt, timeout, kind, e), e);
-        }
-      }
-    }
+  <Q, R> CallOutcome.Succeeded<R> callWithOutcome(
+      Method<Q, R> method, Q request, Duration timeout) {
+    Deadline deadline = Deadline.after(Timeouts.clamp(timeout).toNanos(), TimeUnit.NANOSECONDS);
+    var backoff = new RetryPolicy.Backoff(MIN_PAUSE, MAX_PAUSE, deadline);
+    CallOutcome<R> outcome =
+        channels.call(
+            RetryPolicy.repeating(retryableFailures(), backoff),
+            channel ->
+                ClientCalls.blockingUnaryCall(
+                    channel, method.descriptor(), options(method, deadline), request));
+    return switch (outcome) {
+      case CallOutcome.Succeeded<R> succeeded -> succeeded;
+      case CallOutcome.Failed<R> failed -> throw exception(method, failed, timeout);
+    };
+  }
+
+  /**
+   * Returns the retry condition for one call. Waiting does not repair a certificate, but a node
+   * that is down may return with a valid one. A call therefore stops once all nodes in succession
+   * have rejected the TLS handshake.
+   */
+  private Predicate<CallFailure> retryableFailures() {
+    var rejectedHandshakes = new AtomicInteger();
+    return failure -> {
+      boolean isRejected = channels.rejectedHandshake(failure.cause()).isPresent();
+      int rejections = rejectedHandshakes.updateAndGet(count -> isRejected ? count + 1 : 0);
+      return !failure.isPermanent() && rejections < channels.size();
+    };
   }
 
   /**
@@ -112,55 +99,49 @@ final class RetryingCalls {
    *
    * @throws EventLogException if the attempt fails
    */
-  <Q> void callOnce(MethodDescriptor<Q, ?> method, Q request, Duration timeout) {
-    try {
-      var unused =
-          ClientCalls.blockingUnaryCall(
-              channels.channel(channels.current()),
-              method,
-              CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS),
-              request);
-    } catch (StatusRuntimeException e) {
-      Failure failure = Failure.of(e, true);
-      throw new EventLogException(
-          failure.permanent() ? failure.kind() : Kind.UNAVAILABLE, text(e), e);
+  <Q, R> void callOnce(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
+    var options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    CallOutcome<R> outcome =
+        channels.call(
+            RetryPolicy.oneRound(_ -> false),
+            channel -> ClientCalls.blockingUnaryCall(channel, method, options, request));
+    if (outcome instanceof CallOutcome.Failed<R> failed) {
+      throw exception(new Method<>(method, "", Duration.ZERO), failed, timeout);
     }
   }
 
-  private CallOptions options(Method<?, ?> method, long deadline) {
-    long remaining = deadline - System.nanoTime();
+  private CallOptions options(Method<?, ?> method, Deadline deadline) {
     long attemptNanos = method.serverWait().plus(attemptTimeout).toNanos();
-    return CallOptions.DEFAULT.withDeadlineAfter(
-        channels.size() > 1 ? Math.min(remaining, attemptNanos) : remaining, TimeUnit.NANOSECONDS);
+    Deadline attempt = Deadline.after(attemptNanos, TimeUnit.NANOSECONDS);
+    return CallOptions.DEFAULT.withDeadline(
+        channels.size() > 1 ? deadline.minimum(attempt) : deadline);
   }
 
-  /**
-   * Waits before the next attempt if every node has just been tried. Attempts within one round of
-   * the nodes are made without a delay.
-   */
-  private void pause(int attempts, long deadline) {
-    if (attempts % channels.size() == 0) {
-      int doublings = Math.min(5, attempts / channels.size() - 1);
-      long max = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << doublings);
-      long nanos = TimeUnit.MILLISECONDS.toNanos(max);
-      long pause = nanos / 2 + ThreadLocalRandom.current().nextLong(nanos / 2);
-      LockSupport.parkNanos(Math.min(pause, deadline - System.nanoTime()));
+  private EventLogException exception(
+      Method<?, ?> method, CallOutcome.Failed<?> failed, Duration timeout) {
+    StatusRuntimeException cause = failed.last().cause();
+    if (failed.last().isPermanent()) {
+      return new EventLogException(
+          failed.last().isDenied() ? Kind.DENIED : Kind.INVALID, text(cause), cause);
     }
-  }
-
-  private String timeoutMessage(
-      Method<?, ?> method, int attempts, Duration timeout, Kind kind, StatusRuntimeException e) {
-    String remedy =
-        kind == Kind.INDEFINITE
-            ? method.unknownOutcomeAdvice()
-            : "the request had no effect: try again later";
-    return String.format(
-        Locale.ROOT,
-        "no node responded within %s after %d attempts (last error: %s); %s",
-        timeout,
-        attempts,
-        text(e),
-        remedy);
+    boolean isIndefinite = method.isWrite() && !failed.isDefinite();
+    String message =
+        switch (failed.reason()) {
+          case NOT_RETRYABLE -> text(cause);
+          case CLOSED -> "the event log was closed";
+          case INTERRUPTED -> "the thread was interrupted";
+          case EXHAUSTED ->
+              String.format(
+                  Locale.ROOT,
+                  "no node responded within %s after %d attempts (last error: %s); %s",
+                  timeout,
+                  failed.attempts(),
+                  text(cause),
+                  isIndefinite
+                      ? method.unknownOutcomeAdvice()
+                      : "the request had no effect: try again later");
+        };
+    return new EventLogException(isIndefinite ? Kind.INDEFINITE : Kind.UNAVAILABLE, message, cause);
   }
 
   private String text(StatusRuntimeException e) {

@@ -1,5 +1,6 @@
-package dev.trimaran.cli.stream;
+package dev.trimaran.events.client.failover;
 
+import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -8,7 +9,10 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 
-/** Records whether any request on a gRPC channel has been sent over the network. */
+/**
+ * Records whether any request of an attempt was sent. A request that is still waiting for a
+ * connection counts as not sent.
+ */
 final class SendTracker extends ClientStreamTracer.Factory implements ClientInterceptor {
 
   private volatile boolean hasSent;
@@ -28,7 +32,7 @@ final class SendTracker extends ClientStreamTracer.Factory implements ClientInte
       ClientStreamTracer.StreamInfo info, Metadata headers) {
     return new ClientStreamTracer() {
       @Override
-      public void outboundHeaders() {
+      public void streamCreated(Attributes transport, Metadata sentHeaders) {
         hasSent = true;
       }
     };

@@ -1,0 +1,95 @@
+package dev.trimaran.events.client.failover;
+
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The classification of a failed request to one node.
+ *
+ * @param wasSent whether any part of the request may have been sent
+ */
+public record CallFailure(StatusRuntimeException cause, boolean wasSent) {
+
+  /** Returns the value of a gRPC trailer, or an empty string if the trailer is missing. */
+  public static String trailer(StatusRuntimeException failure, String name) {
+    Metadata trailers = Objects.requireNonNullElseGet(failure.getTrailers(), Metadata::new);
+    return Objects.requireNonNullElse(
+        trailers.get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER)), "");
+  }
+
+  /** Returns KurrentDB's name for the error, such as {@code not-leader}, or an empty string. */
+  public static String kind(StatusRuntimeException failure) {
+    return trailer(failure, "exception");
+  }
+
+  public Status.Code code() {
+    return cause.getStatus().getCode();
+  }
+
+  /** Returns whether a node sent the error. Every gRPC response has a content type. */
+  public boolean isResponse() {
+    return !trailer(cause, "content-type").isEmpty();
+  }
+
+  /** Returns whether the node is unreachable or cannot serve requests at present. */
+  public boolean isUnavailable() {
+    return code() == Status.Code.UNAVAILABLE;
+  }
+
+  /** Returns whether the connection failed after the request was sent. */
+  public boolean isConnectionLost() {
+    return isUnavailable() && wasSent && !isResponse();
+  }
+
+  /** Returns whether a follower rejected a request that only the leader serves. */
+  public boolean isNotLeader() {
+    return kind(cause).equals("not-leader");
+  }
+
+  /** Returns whether authentication or authorization failed. */
+  public boolean isDenied() {
+    return code() == Status.Code.UNAUTHENTICATED || code() == Status.Code.PERMISSION_DENIED;
+  }
+
+  /** Returns whether a retry is pointless because every node would respond in the same way. */
+  public boolean isPermanent() {
+    return switch (code()) {
+      case NOT_FOUND -> !isNotLeader();
+      // The server returns RESOURCE_EXHAUSTED when a message is too large, not when it is busy.
+      case INVALID_ARGUMENT,
+          ALREADY_EXISTS,
+          FAILED_PRECONDITION,
+          OUT_OF_RANGE,
+          RESOURCE_EXHAUSTED,
+          UNIMPLEMENTED,
+          UNAUTHENTICATED,
+          PERMISSION_DENIED ->
+          true;
+      case OK, CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, ABORTED, INTERNAL, UNAVAILABLE, DATA_LOSS ->
+          false;
+    };
+  }
+
+  /**
+   * Returns whether the request definitely had no effect and never will. Otherwise its outcome is
+   * unknown.
+   */
+  public boolean isDefinite() {
+    return !wasSent
+        || isPermanent()
+        || isNotLeader()
+        || trailer(cause, "trimaran-written").equals("none");
+  }
+
+  /** Returns the {@code host:port} of the leader, if the node named one. */
+  Optional<String> leader() {
+    String host = trailer(cause, "leader-endpoint-host");
+    String bracketed = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+    return host.isEmpty()
+        ? Optional.empty()
+        : Optional.of(bracketed + ":" + trailer(cause, "leader-endpoint-port"));
+  }
+}

@@ -1,0 +1,46 @@
+package dev.trimaran.events.client.failover;
+
+import io.grpc.Deadline;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules for retrying a call. A call proceeds in rounds, and each round tries every node once,
+ * without pauses.
+ *
+ * @param isRetryable decides after each failed attempt whether another node may be tried
+ * @param followsLeader whether to also try a leader that a follower names in its error
+ * @param backoff the timing of further rounds, or null if there is only one round
+ */
+public record RetryPolicy(
+    Predicate<CallFailure> isRetryable, boolean followsLeader, @Nullable Backoff backoff) {
+
+  /** Exponential backoff with jitter between rounds, until a deadline. */
+  public record Backoff(Duration minPause, Duration maxPause, Deadline deadline) {
+
+    private static final int MAX_DOUBLINGS = 10;
+
+    long pauseNanos(int completedRounds) {
+      long min = minPause.toNanos();
+      long max = Math.min(maxPause.toNanos(), min << Math.min(MAX_DOUBLINGS, completedRounds - 1));
+      return ThreadLocalRandom.current().nextLong(Math.max(min, max / 2), max + 1);
+    }
+  }
+
+  /** Returns a policy that tries each node at most once. */
+  public static RetryPolicy oneRound(Predicate<CallFailure> isRetryable) {
+    return new RetryPolicy(isRetryable, false, null);
+  }
+
+  /** Returns a policy that repeats its rounds until the deadline of the backoff. */
+  public static RetryPolicy repeating(Predicate<CallFailure> isRetryable, Backoff backoff) {
+    return new RetryPolicy(isRetryable, false, backoff);
+  }
+
+  /** Returns this policy for a request that only the leader serves. */
+  public RetryPolicy followingLeader() {
+    return new RetryPolicy(isRetryable.or(CallFailure::isNotLeader), true, backoff);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimaran.events.client.failover;
+
+import org.jspecify.annotations.NullMarked;
