@@ -2,8 +2,8 @@ package dev.trimaran.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.cluster.FreePorts;
 import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.cli.cluster.PortChoice;
 import dev.trimaran.cli.etcd.EtcdClient;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
@@ -146,7 +146,7 @@ public final class DemoCommand implements Callable<Integer> {
     long startNanos = System.nanoTime();
     new Output(console, OutputFormat.table).updateProgress("starting " + NODES + " nodes ...");
     for (int attempt = 1; ; attempt++) {
-      FreePorts ports = FreePorts.choose(NODES, portBase);
+      PortChoice ports = PortChoice.choose(NODES, portBase);
       List<String> words =
           new ArrayList<>(
               List.of("up", "--chaos", "--cache-vnodes=256", "--timeout=1h", "--output=json"));

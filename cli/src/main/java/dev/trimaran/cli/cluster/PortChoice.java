@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * @param options the port options for {@code trimaran up}
  * @param taken the default ports that are already in use
  */
-public record FreePorts(List<String> options, List<Integer> taken) {
+public record PortChoice(List<String> options, List<Integer> taken) {
 
   private static final int PORT_STEP = 100;
 
@@ -27,11 +27,11 @@ public record FreePorts(List<String> options, List<Integer> taken) {
    * Chooses free ports at or above the default ports that {@code trimaran up} derives from {@code
    * portBase}.
    */
-  public static FreePorts choose(int nodes, int portBase) {
+  public static PortChoice choose(int nodes, int portBase) {
     return choose(nodes, portBase, PortCheck::isFree);
   }
 
-  static FreePorts choose(int nodes, int portBase, IntPredicate isFree) {
+  static PortChoice choose(int nodes, int portBase, IntPredicate isFree) {
     Layout preferred =
         new Layout(
             nodes, "127.0.0.1", portBase, Layout.cachePort(portBase), Layout.eventsPort(portBase));
@@ -47,7 +47,7 @@ public record FreePorts(List<String> options, List<Integer> taken) {
             "--cache-cluster-port="
                 + search.firstFreeBasePort(
                     Layout.clusterPort(portBase), port -> List.of(port, port + 1)));
-    return new FreePorts(options, List.copyOf(search.taken()));
+    return new PortChoice(options, List.copyOf(search.taken()));
   }
 
   private record Search(int nodes, IntPredicate isFree, Set<Integer> chosen, List<Integer> taken) {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-class FreePortsTest {
+class PortChoiceTest {
 
   @Test
   void onlyTheServiceWhosePortIsTakenMoves() {
-    FreePorts ports = FreePorts.choose(3, 2379, port -> port != 6389);
+    PortChoice ports = PortChoice.choose(3, 2379, port -> port != 6389);
     assertThat(ports.options())
         .containsExactly(
             "--port-base=2379",
@@ -21,19 +21,19 @@ class FreePortsTest {
 
   @Test
   void theDashboardMovesWithThePortBase() {
-    assertThat(FreePorts.choose(3, 2379, port -> port != 7090).options())
+    assertThat(PortChoice.choose(3, 2379, port -> port != 7090).options())
         .contains("--port-base=2479");
   }
 
   @Test
   void servicesNeverShareAPort() {
-    assertThat(FreePorts.choose(3, 2379, port -> port >= 7000).options())
+    assertThat(PortChoice.choose(3, 2379, port -> port >= 7000).options())
         .contains("--port-base=7079", "--cache-port=7179");
   }
 
   @Test
   void noFreePortIsAnError() {
-    assertThatThrownBy(() -> FreePorts.choose(3, 2379, _ -> false))
+    assertThatThrownBy(() -> PortChoice.choose(3, 2379, _ -> false))
         .hasMessageContaining("no free ports");
   }
 }
