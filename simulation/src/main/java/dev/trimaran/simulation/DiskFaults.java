@@ -14,14 +14,17 @@ public final class DiskFaults {
 
   private final SimulatedNode node;
   private final Trace trace;
+  private final FaultSchedule faults;
 
-  DiskFaults(SimulatedNode node, Trace trace) {
+  DiskFaults(SimulatedNode node, Trace trace, FaultSchedule faults) {
     this.node = node;
     this.trace = trace;
+    this.faults = faults;
   }
 
   /** Changes the latencies, failure rates and capacity of the disk. */
   public void settings(DiskSettings settings) {
+    faults.describe("set the disk of node " + node.id + " to " + settings);
     node.image.settings = settings;
   }
 
@@ -35,6 +38,9 @@ public final class DiskFaults {
    * those in subdirectories. Pass null to clear the fault.
    */
   public void failSyncsOf(@Nullable String directory) {
+    if (directory != null) {
+      faults.describeFault("fail the syncs of " + directory + " on node " + node.id);
+    }
     node.image.unsyncable = directory;
   }
 
@@ -55,18 +61,22 @@ public final class DiskFaults {
 
   /** Silently inverts one stored bit. Bit 0 is the least significant bit of the byte. */
   public void flipBit(String path, long position, int bit) {
+    faults.describeFault("flip a bit at byte " + position + " of " + path + " on node " + node.id);
     trace.record(node.id.value(), Trace.Kind.ROT, position * 8 + bit);
     file(path).flip(position, bit);
   }
 
   /** Makes reads of the sector at this position fail until the sector is written again. */
   public void breakSector(String path, long position) {
+    faults.describeFault(
+        "break the sector at byte " + position + " of " + path + " on node " + node.id);
     trace.record(node.id.value(), Trace.Kind.ROT, position);
     file(path).breakSector(position);
   }
 
   /** Replaces the disk with an empty one. The node must be down. */
   public void wipe() {
+    faults.describeFault("wipe the disk of node " + node.id);
     trace.record(node.id.value(), Trace.Kind.DELETE, 0);
     node.image.wipe();
   }

@@ -14,32 +14,40 @@ public final class NetworkFaults {
   private final Fabric fabric;
   private final Function<NodeId, SimulatedNode> nodes;
   private final Collection<SimulatedNode> all;
+  private final FaultSchedule faults;
 
   NetworkFaults(
-      Fabric fabric, Function<NodeId, SimulatedNode> nodes, Collection<SimulatedNode> all) {
+      Fabric fabric,
+      Function<NodeId, SimulatedNode> nodes,
+      Collection<SimulatedNode> all,
+      FaultSchedule faults) {
     this.fabric = fabric;
     this.nodes = nodes;
     this.all = all;
+    this.faults = faults;
   }
 
   /** Changes the default settings, which apply to every link without settings of its own. */
   public void settings(LinkSettings settings) {
+    faults.describe("set all links to " + settings);
     fabric.settings = settings;
   }
 
   /** Changes the settings of the link from one node to another. */
   public void settings(NodeId from, NodeId to, LinkSettings settings) {
+    faults.describe("set the link from node " + from + " to node " + to + " to " + settings);
     link(from, to).settings = settings;
   }
 
   /** Drops all frames between two nodes, in both directions. Frames in flight are lost too. */
   public void cut(NodeId one, NodeId other) {
-    cutOneWay(one, other);
-    cutOneWay(other, one);
+    faults.describeFault("block the link between nodes " + one + " and " + other);
+    block(one, other);
   }
 
   /** Drops every frame from {@code from} to {@code to}. */
   public void cutOneWay(NodeId from, NodeId to) {
+    faults.describeFault("block the link from node " + from + " to node " + to);
     link(from, to).cut = true;
   }
 
@@ -48,9 +56,10 @@ public final class NetworkFaults {
    * have to be running yet.
    */
   public void isolate(NodeId node) {
+    faults.describeFault("isolate node " + node);
     for (SimulatedNode other : List.copyOf(all)) {
       if (!other.id.equals(node)) {
-        cut(node, other.id);
+        block(node, other.id);
       }
     }
   }
@@ -60,11 +69,12 @@ public final class NetworkFaults {
    * group are unaffected.
    */
   public void partition(List<List<NodeId>> groups) {
+    faults.describeFault("partition the network into " + groups);
     for (int i = 0; i < groups.size(); i++) {
       for (int j = i + 1; j < groups.size(); j++) {
         for (NodeId one : groups.get(i)) {
           for (NodeId other : groups.get(j)) {
-            cut(one, other);
+            block(one, other);
           }
         }
       }
@@ -73,12 +83,14 @@ public final class NetworkFaults {
 
   /** Restores the link between two nodes, in both directions. */
   public void heal(NodeId one, NodeId other) {
+    faults.describe("heal the link between nodes " + one + " and " + other);
     link(one, other).cut = false;
     link(other, one).cut = false;
   }
 
   /** Restores all links and removes per-link settings. The default settings are unchanged. */
   public void heal() {
+    faults.describe("heal the network");
     for (SimulatedNode from : all) {
       for (SimulatedNode to : all) {
         Fabric.Link link = fabric.link(from, to);
@@ -86,6 +98,11 @@ public final class NetworkFaults {
         link.settings = null;
       }
     }
+  }
+
+  private void block(NodeId one, NodeId other) {
+    link(one, other).cut = true;
+    link(other, one).cut = true;
   }
 
   private Fabric.Link link(NodeId from, NodeId to) {

@@ -1,14 +1,31 @@
 package dev.trimaran.simulation;
 
 import dev.trimaran.base.Checks;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a simulation scenario is deterministic. This class runs the scenario twice for each
- * seed and compares the {@link Trace} hashes of the two runs. Different hashes mean that the
- * scenario depends on something other than its seed, such as hash iteration order, a real clock or
- * thread scheduling. Failures of such a scenario cannot be replayed.
+ * Runs a simulation scenario with a range of seeds, and reports a failure with a minimal list of
+ * faults and the command that replays it. Faults that the scenario passes to {@link
+ * FaultSchedule#inject} are removed for as long as the scenario fails in the same way. A failing
+ * scenario therefore runs many times, and must not keep state between runs.
+ *
+ * <p>{@link #run} and {@link #twice} also check that the scenario is deterministic, by comparing
+ * the {@link Trace} hashes of two runs. Different hashes mean that the scenario depends on
+ * something other than its seed, such as hash iteration order, a real clock or thread scheduling.
+ * Failures of such a scenario cannot be replayed.
+ *
+ * <p>These system properties apply:
+ *
+ * <ul>
+ *   <li>{@code sim.seed} replaces the range of seeds in {@link #run}.
+ *   <li>{@code sim.faults} lists the only faults to inject for that seed, such as {@code 3,7} or
+ *       {@code none}. The scenario first runs with all faults, to record their random choices.
+ *   <li>{@code sim.shrinkRuns} (default 300) and {@code sim.shrinkSeconds} (default 60) limit the
+ *       shrinking of one seed. A value of 0 disables shrinking.
+ * </ul>
  */
 public final class SeedRunner {
 
@@ -25,6 +42,11 @@ public final class SeedRunner {
    */
   public static void run(long firstSeed, int count, Consumer<Simulation> scenario) {
     Checks.argument(count > 0, "count must be positive");
+    Optional<Long> selected = Replay.seed();
+    if (selected.isPresent()) {
+      twice(selected.get(), scenario);
+      return;
+    }
     for (long seed = firstSeed; seed < firstSeed + count; seed++) {
       twice(seed, scenario);
     }
@@ -46,25 +68,50 @@ public final class SeedRunner {
     return first;
   }
 
+  /**
+   * Runs {@code scenario} without checking that it is deterministic.
+   *
+   * @return the trace hash
+   * @throws AssertionError if the scenario fails; the message includes the seed, the faults and the
+   *     command that replays the run
+   */
+  public static long once(long seed, Consumer<Simulation> scenario) {
+    return runOnce(seed, scenario, null);
+  }
+
   private static long runOnce(
       long seed, Consumer<Simulation> scenario, Trace.@Nullable Listener listener) {
-    Simulation simulation = new Simulation(seed);
-    if (listener != null) {
-      simulation.trace().listen(listener);
+    Optional<List<Integer>> selected = Replay.faults(seed);
+    Consumer<Simulation> observed =
+        simulation -> {
+          if (listener != null) {
+            simulation.trace().listen(listener);
+          }
+          scenario.accept(simulation);
+        };
+    ScenarioRun run =
+        ScenarioRun.of(new Simulation(seed), selected.isEmpty() ? observed : scenario);
+    if (selected.isPresent()) {
+      run = replay(run, selected.get(), observed);
     }
-    try {
-      scenario.accept(simulation);
-    } catch (RuntimeException | AssertionError e) {
-      throw new AssertionError(
-          "seed "
-              + seed
-              + " after "
-              + simulation.nowNanos() / 1_000_000
-              + " ms of virtual time: "
-              + e.getMessage(),
-          e);
+    if (run.failure() == null) {
+      return run.simulation().trace().hash();
     }
-    return simulation.trace().hash();
+    throw selected.isPresent()
+        ? FailureReport.withoutShrinking(run)
+        : FailureReport.shrink(run, scenario, FailureReport.Limits.fromSystemProperties());
+  }
+
+  private static ScenarioRun replay(
+      ScenarioRun full, List<Integer> faults, Consumer<Simulation> scenario) {
+    List<Integer> available = full.simulation().faults().injected();
+    // A test may also run scripted scenarios, to which the selection does not apply.
+    if (!available.isEmpty() && !available.containsAll(faults)) {
+      throw new IllegalArgumentException(
+          "-Dsim.faults selects %s, but this seed has the faults 1 to %s; run the seed without -Dsim.faults"
+              .formatted(faults, available.size()));
+    }
+    return full.reducedTo(faults, scenario, Long.MAX_VALUE);
   }
 
   private static String describeDivergence(long seed, Consumer<Simulation> scenario) {

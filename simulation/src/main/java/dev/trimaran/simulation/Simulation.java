@@ -32,20 +32,21 @@ public final class Simulation {
   private final Trace trace = new Trace(scheduler);
   private final Failures failures = new Failures();
   private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
-  private final SeededRandomness harnessRandom;
+  private final FaultSchedule faults;
   private final SimulationContext context;
   private final NetworkFaults networkFaults;
   private Runnable hook = () -> {};
   private long events;
+  private long maxEvents = Long.MAX_VALUE;
 
   /** Creates a simulation in which every random choice is derived from {@code seed}. */
   public Simulation(long seed) {
     this.seed = seed;
     SeededRandomness random = new SeededRandomness(seed);
-    this.harnessRandom = random.split();
+    this.faults = new FaultSchedule(scheduler, random.split());
     Fabric fabric = new Fabric(nodes, scheduler, trace, random.split());
     this.context = new SimulationContext(scheduler, trace, random, fabric, failures);
-    this.networkFaults = new NetworkFaults(fabric, this::node, nodes.values());
+    this.networkFaults = new NetworkFaults(fabric, this::node, nodes.values(), faults);
   }
 
   /** Returns the seed that reproduces this run. */
@@ -73,9 +74,14 @@ public final class Simulation {
     return failures;
   }
 
+  /** Returns the schedule through which a scenario injects the faults that shrinking may remove. */
+  public FaultSchedule faults() {
+    return faults;
+  }
+
   /** Returns a random generator for the test harness, independent of the nodes' generators. */
   public Randomness randomness() {
-    return harnessRandom;
+    return faults.randomness;
   }
 
   /**
@@ -88,6 +94,7 @@ public final class Simulation {
     if (incarnation == null) {
       incarnation = new Incarnation(node, context);
       node.incarnation = incarnation;
+      faults.describe("start node " + id);
       trace.record(id.value(), Trace.Kind.START, 0);
     }
     return incarnation.world;
@@ -105,6 +112,7 @@ public final class Simulation {
   public void crash(NodeId id) {
     SimulatedNode node = node(id);
     if (end(node)) {
+      faults.describeFault("crash node " + id);
       node.image.crash();
     }
   }
@@ -116,6 +124,7 @@ public final class Simulation {
   public void kill(NodeId id) {
     SimulatedNode node = node(id);
     if (end(node)) {
+      faults.describeFault("kill node " + id);
       node.image.reopen();
     }
   }
@@ -143,6 +152,7 @@ public final class Simulation {
     Incarnation incarnation = node(id).incarnation;
     Checks.argument(incarnation != null, "only a running node can be paused");
     if (incarnation != null && !incarnation.paused()) {
+      faults.describeFault("pause node " + id);
       trace.record(id.value(), Trace.Kind.PAUSE, 0);
       incarnation.pause();
     }
@@ -155,6 +165,7 @@ public final class Simulation {
   public void resume(NodeId id) {
     Incarnation incarnation = node(id).incarnation;
     if (incarnation != null && incarnation.paused()) {
+      faults.describe("resume node " + id);
       trace.record(id.value(), Trace.Kind.RESUME, 0);
       incarnation.resume();
     }
@@ -162,12 +173,14 @@ public final class Simulation {
 
   /** Makes a node's clocks run at {@code rate} times the true speed. A rate of 1 means no drift. */
   public void clockRate(NodeId id, double rate) {
+    faults.describe("set the clock rate of node " + id + " to " + (float) rate);
     trace.record(id.value(), Trace.Kind.CLOCK, Double.doubleToLongBits(rate));
     node(id).clock.rate(rate);
   }
 
   /** Moves a node's wall clock, but not its monotonic clock. */
   public void clockJump(NodeId id, Duration by) {
+    faults.describeFault("move the clock of node " + id + " by " + by.toMillis() + " ms");
     trace.record(id.value(), Trace.Kind.CLOCK, by.toMillis());
     node(id).clock.jump(by.toMillis());
   }
@@ -179,7 +192,7 @@ public final class Simulation {
 
   /** Returns the fault injector for a node's disk. */
   public DiskFaults disk(NodeId id) {
-    return new DiskFaults(node(id), trace);
+    return new DiskFaults(node(id), trace, faults);
   }
 
   /** Schedules a test action to run after {@code delay}. */
@@ -233,10 +246,15 @@ public final class Simulation {
     return true;
   }
 
+  void limitEvents(long max) {
+    maxEvents = max;
+  }
+
   private boolean stepUntil(long end) {
     while (scheduler.nextTime() <= end && scheduler.nextTime() != Long.MAX_VALUE) {
       if (scheduler.runNext()) {
         events++;
+        Checks.that(events <= maxEvents, "the run exceeds its maximum number of events");
         hook.run();
         return true;
       }

@@ -6,6 +6,7 @@
  *   Simulation
  *     ├ Scheduler       the queue of events, ordered by virtual time
  *     ├ Trace           a running hash of all events
+ *     ├ FaultSchedule   the injected faults, which shrinking can remove
  *     └ SimulatedNode   one machine; its clock and disk content survive a crash
  *         └ Incarnation   one process, from its start to its crash
  *             └ World       clock, randomness, disk, network, event loops
@@ -19,6 +20,7 @@
  *
  * <p>All delays, losses and failures are derived from one seed. The same seed and the same code
  * produce the same run and the same trace hash, so every failure can be replayed and debugged.
+ * {@link dev.trimaran.simulation.SeedRunner} reduces the faults of a failed run to a minimal list.
  *
  * <p>A simulated crash behaves like a power failure: the disk keeps all synced data and a random
  * part of the unsynced data. {@link dev.trimaran.simulation.Swarm} chooses which kinds of faults a

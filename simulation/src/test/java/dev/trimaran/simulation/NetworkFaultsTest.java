@@ -116,7 +116,11 @@ class NetworkFaultsTest {
                   run.run(Duration.ofSeconds(2));
                   throw new AssertionError("broken");
                 }))
-        .hasMessage("seed 3 after 2000 ms of virtual time: broken");
+        .hasMessage(
+            """
+            seed 3 after 2000 ms of virtual time: broken
+            Replay the whole run: mvn test -Dtest=NetworkFaultsTest#aFailureNamesItsSeed -Dsim.seed=3\
+            """);
   }
 
   @Test

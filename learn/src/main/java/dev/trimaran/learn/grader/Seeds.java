@@ -2,11 +2,10 @@ package dev.trimaran.learn.grader;
 
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
-import java.util.ArrayList;
+import dev.trimaran.simulation.Shrinker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Runs a test with many random seeds. Each seed generates a plan, which is a list of actions such
@@ -42,7 +41,8 @@ public final class Seeds {
       Function<List<A>, Optional<Rule>> trial = part -> violatedRule(attempt, seed, part, play);
       Optional<Rule> rule = trial.apply(plan);
       if (rule.isPresent()) {
-        List<A> shortest = shrink(plan, part -> trial.apply(part).equals(rule));
+        List<A> shortest =
+            Shrinker.shrink(plan, MAX_SHRINK_ATTEMPTS, part -> trial.apply(part).equals(rule));
         attempt.startRun(seed, true);
         play.play(seed, shortest, attempt.story());
         throw new Violation(
@@ -62,25 +62,5 @@ public final class Seeds {
     } catch (RuntimeException | AssertionError e) {
       return Optional.of(attempt.violation(e).rule());
     }
-  }
-
-  /**
-   * Shortens a failing plan. Tries to remove blocks of actions, first large blocks and then smaller
-   * ones, and keeps each removal after which the plan still fails.
-   */
-  private static <A> List<A> shrink(List<A> plan, Predicate<List<A>> fails) {
-    List<A> best = plan;
-    int trials = 0;
-    for (int size = Math.max(1, plan.size() / 2); size > 0; size /= 2) {
-      for (int end = best.size(); end > 0 && trials < MAX_SHRINK_ATTEMPTS; end -= size) {
-        List<A> rest = new ArrayList<>(best);
-        rest.subList(Math.max(0, end - size), end).clear();
-        trials++;
-        if (fails.test(rest)) {
-          best = rest;
-        }
-      }
-    }
-    return best;
   }
 }

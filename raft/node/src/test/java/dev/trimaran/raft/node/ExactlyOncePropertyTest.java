@@ -55,8 +55,9 @@ class ExactlyOncePropertyTest {
             .propose(running.get(random.nextInt(running.size())), command)
             .thenAccept(result -> acknowledged.add(command));
       }
-      cluster.simulation.run(Duration.ofMillis(random.nextInt(100)));
-      disturb(cluster, random);
+      cluster.simulation.run(
+          Duration.ofMillis(simulation.faults().draw(() -> random.nextInt(100))));
+      simulation.faults().inject(() -> disturb(cluster, random));
     }
     heal(cluster);
     List<String> applied = cluster.commands(cluster.ids.getFirst());

@@ -18,37 +18,38 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Random runs of a cluster; see {@link SeededRun}. {@code -Dsim.seeds=N -Dsim.firstSeed=S} selects
- * the seeds, {@code -Dsim.kind=OUTAGE} only those of one kind, and {@code -Dcluster.print=true}
- * prints the faults and the nodes' logs.
+ * the seeds, {@code -Dsim.seed=N} a single seed, {@code -Dsim.kind=OUTAGE} only those of one kind,
+ * and {@code -Dcluster.print=true} prints the faults and the nodes' logs.
  */
 final class ClusterSimulationTest {
 
-  private static final long FIRST_SEED = Long.getLong("sim.firstSeed", 1);
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 8);
+  private static final long FIRST_SEED = Long.getLong("sim.seed", Long.getLong("sim.firstSeed", 1));
+  private static final int SEEDS =
+      Long.getLong("sim.seed") == null ? Integer.getInteger("sim.seeds", 8) : 1;
   private static final String KIND = System.getProperty("sim.kind", "");
   private static final int MAX_SEEDS_PER_BUG = 1000;
+
+  /** Each failure is shrunk, which can take a minute. */
+  private static final int MAX_FAILURES = 3;
 
   @Test
   void allInvariantsHold() {
     List<AssertionError> failures = new ArrayList<>();
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed = FIRST_SEED;
+        seed < FIRST_SEED + SEEDS && failures.size() < MAX_FAILURES;
+        seed++) {
       if (!SeededRun.Kind.of(seed).name().startsWith(KIND)) {
         continue;
       }
-      Simulation simulation = new Simulation(seed);
       try {
-        SeededRun.run(simulation, Set.of());
-      } catch (AssertionError | RuntimeException e) {
-        String text =
-            "seed %s (%s) after %s ms: %s"
-                .formatted(seed, SeededRun.Kind.of(seed), simulation.nowNanos() / 1_000_000, e);
-        System.out.println(text.replace('\n', ' '));
-        failures.add(new AssertionError(text, e));
+        SeedRunner.once(seed, simulation -> SeededRun.run(simulation, Set.of()));
+      } catch (AssertionError e) {
+        System.out.println(SeededRun.Kind.of(seed) + " " + e.getMessage());
+        failures.add(e);
       }
     }
     if (!failures.isEmpty()) {
-      throw new AssertionError(
-          failures.size() + " of " + SEEDS + " seeds failed", failures.getFirst());
+      throw new AssertionError("failed seeds: " + failures.size(), failures.getFirst());
     }
   }
 

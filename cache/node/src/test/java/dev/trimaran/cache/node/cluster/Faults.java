@@ -40,10 +40,10 @@ final class Faults {
 
   private void next(int paceMs) {
     simulation.at(
-        Duration.ofMillis(random.nextInt(2 * paceMs)),
+        Duration.ofMillis(simulation.faults().draw(() -> random.nextInt(2 * paceMs))),
         () -> {
           if (!over) {
-            strike();
+            simulation.faults().inject(this::strike);
             next(paceMs);
           }
         });
@@ -93,6 +93,7 @@ final class Faults {
   /** Sends a command to one node's cluster port, where it applies only to that node. */
   private void operate(String name, String command) {
     cluster.note(command + " on " + name);
+    simulation.faults().describe(command + " on " + name);
     SimulatedClient operator = new SimulatedClient(cluster.cache(name), Session.Port.CLUSTER);
     operator.ask(command, _ -> operator.close());
   }
@@ -230,6 +231,7 @@ final class Faults {
    */
   private void lasting(String name, String what, Runnable begin, Runnable end) {
     cluster.note(what + " " + name);
+    simulation.faults().describe((what + " " + name).strip());
     busy.add(name);
     begin.run();
     after(

@@ -94,7 +94,7 @@ final class SeededRun {
     int outageSecond = kind == Kind.OUTAGE ? random.nextInt(seconds - 1) : -1;
     for (int second = 0; second < seconds; second++) {
       if (second == outageSecond) {
-        faults.outage();
+        cluster.simulation.faults().inject(faults::outage);
       }
       cluster.simulation.run(Duration.ofSeconds(1));
       cluster.checkReplicas();

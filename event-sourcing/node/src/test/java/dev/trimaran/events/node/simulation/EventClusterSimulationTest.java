@@ -14,6 +14,7 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.model.EventReader;
+import dev.trimaran.simulation.FaultSchedule;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
@@ -53,10 +54,9 @@ class EventClusterSimulationTest {
 
   @Test
   void acknowledgedIsKeptOnceInOrderEverywhere() {
-    Long only = Long.getLong("sim.seed");
     SeedRunner.run(
-        only == null ? Long.getLong("sim.firstSeed", 1) : only,
-        only == null ? Integer.getInteger("sim.seeds", SEEDS) : 1,
+        Long.getLong("sim.firstSeed", 1),
+        Integer.getInteger("sim.seeds", SEEDS),
         simulation -> run(simulation, Set.of(), 150));
   }
 
@@ -80,6 +80,7 @@ class EventClusterSimulationTest {
   private static void run(Simulation simulation, Set<PlantedBug> bugs, int rounds) {
     EventCluster cluster = new EventCluster(simulation, bugs);
     Randomness random = simulation.randomness();
+    FaultSchedule faults = simulation.faults();
     Clients clients = new Clients(cluster);
     List<Follower> followers =
         List.of(
@@ -100,7 +101,7 @@ class EventClusterSimulationTest {
       for (int i = random.nextInt(5); i > 0; i--) {
         clients.begin();
       }
-      simulation.run(Duration.ofMillis(random.nextInt(150)));
+      simulation.run(Duration.ofMillis(faults.draw(() -> random.nextInt(150))));
       requireSound(simulation, clients);
       follow(cluster, followers, random);
       // The others can lag for a whole run. This one passes from history to live in every round.
@@ -111,10 +112,10 @@ class EventClusterSimulationTest {
             .findAny()
             .ifPresent(node -> ofStreams.forEach(f -> f.read(node)));
       }
-      if (random.nextInt(3) == 0) {
-        cluster.disturb(random);
+      if (faults.draw(() -> random.nextInt(3)) == 0) {
+        faults.inject(() -> cluster.disturb(random));
       }
-      if (random.nextInt(30) == 0) {
+      if (faults.draw(() -> random.nextInt(30)) == 0) {
         cluster.scavenge(random);
       }
     }

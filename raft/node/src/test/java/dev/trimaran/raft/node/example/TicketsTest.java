@@ -11,6 +11,7 @@ import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.example.Tickets.Ticket;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
+import dev.trimaran.simulation.FaultSchedule;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import java.io.IOException;
@@ -50,6 +51,7 @@ class TicketsTest {
             .withSnapshots(new SnapshotPolicy(20, 1 << 20, 5));
     RaftCluster<Tickets> cluster = new RaftCluster<>(config, simulation::world, machines);
     Randomness random = simulation.randomness();
+    FaultSchedule faults = simulation.faults();
     List<Long> taken = new ArrayList<>();
     startAll(cluster);
     for (int round = 0; round < 100; round++) {
@@ -57,16 +59,18 @@ class TicketsTest {
         node.propose(new byte[0]).thenAccept(result -> taken.add(((Ticket) result).number()));
       }
       simulation.run(Duration.ofMillis(200));
-      NodeId victim = VOTERS.get(random.nextInt(VOTERS.size()));
-      switch (random.nextInt(4)) {
-        case 0 -> {
-          cluster.kill(victim);
-          simulation.crash(victim); // a power failure: what was not synced may be lost
+      faults.inject(() -> {
+        NodeId victim = VOTERS.get(random.nextInt(VOTERS.size()));
+        switch (random.nextInt(4)) {
+          case 0 -> {
+            cluster.kill(victim);
+            simulation.crash(victim); // a power failure: unsynced writes may be lost
+          }
+          case 1 -> simulation.network().isolate(victim);
+          case 2 -> simulation.network().heal();
+          default -> startAll(cluster);
         }
-        case 1 -> simulation.network().isolate(victim);
-        case 2 -> simulation.network().heal();
-        default -> startAll(cluster);
-      }
+      });
     }
     simulation.network().heal();
     startAll(cluster);
@@ -100,9 +104,24 @@ class TicketsTest {
   @Test
   void aSnapshotThatIsNotReadBackIsFound() {
     assertThatThrownBy(
-            () -> SeedRunner.run(1, 20, simulation -> play(simulation, ForgetfulTickets::new)))
+            () -> {
+              for (long seed = 1; seed <= 20; seed++) {
+                play(new Simulation(seed), ForgetfulTickets::new);
+              }
+            })
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("duplicate");
+  }
+
+  @Test
+  @Tag("long")
+  void theFailureIsReportedWithItsFaults() {
+    assertThatThrownBy(
+            () -> SeedRunner.run(1, 20, simulation -> play(simulation, ForgetfulTickets::new)))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("duplicate")
+        .hasMessageContaining(
+            "Replay only these faults: .ci/tests raft/node TicketsTest#theFailure");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.model.ClusterMember.State;
 import dev.trimaran.raft.node.model.MemberList;
+import dev.trimaran.simulation.FaultSchedule;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
@@ -36,6 +37,7 @@ class MemberListSeedsTest {
 
   private static final class Run {
     private final SimulatedMembers cluster;
+    private final FaultSchedule faults;
     private final Randomness random;
 
     /** The members for which a removal has completed, or that the list shows as removed. */
@@ -45,6 +47,7 @@ class MemberListSeedsTest {
     private int lastId;
 
     Run(Simulation simulation) {
+      faults = simulation.faults();
       random = simulation.randomness();
       lastId = 1 + random.nextInt(4);
       cluster = SimulatedMembers.started(simulation, lastId);
@@ -53,9 +56,9 @@ class MemberListSeedsTest {
 
     void play() {
       for (int round = 0; round < 60; round++) {
-        change();
-        fault();
-        for (int step = random.nextInt(10); step >= 0; step--) {
+        faults.inject(this::change);
+        faults.inject(this::fault);
+        for (int step = faults.draw(() -> random.nextInt(10)); step >= 0; step--) {
           cluster.simulation.run(Duration.ofMillis(100));
           observe();
         }
@@ -103,7 +106,9 @@ class MemberListSeedsTest {
       Membership via = pick(new ArrayList<>(cluster.members.values()));
       NodeId target = pick(newest.active()).id();
       boolean room = newest.active().size() < 6;
-      switch (random.nextInt(room ? 8 : 5)) {
+      int kind = random.nextInt(room ? 8 : 5);
+      faults.describe("change of kind " + kind + " with the target node " + target);
+      switch (kind) {
         case 0, 1 -> via.remove(target).thenRun(() -> released.add(target));
         case 2 -> via.promote(target);
         case 3, 4 -> cluster.nodes(1).forEach(node -> node.propose(new byte[1]));
@@ -115,7 +120,9 @@ class MemberListSeedsTest {
 
     private void fault() {
       NodeId victim = pick(newest.members()).id();
-      switch (random.nextInt(10)) {
+      int kind = random.nextInt(10);
+      faults.describe("fault of kind " + kind + " with the target node " + victim);
+      switch (kind) {
         case 0 -> {
           if (cluster.members.containsKey(victim)) {
             cluster.crash(victim);

@@ -61,14 +61,7 @@ class ClusterSeedsTest {
     try {
       return new ClusterRun(simulation, options, RealNodes.FACTORY).run();
     } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError(
-          e.getMessage()
-              + "\nwith "
-              + options
-              + "\nreplay: ./build -q -pl raft/node -am test -Dtest=ClusterSeedsTest"
-              + " -Dsurefire.failIfNoSpecifiedTests=false -Dsim.seed="
-              + simulation.seed(),
-          e);
+      throw new AssertionError(e.getMessage() + "\nwith " + options, e);
     }
   }
 

@@ -51,11 +51,6 @@ class GroupsSeedsTest {
 
   @Test
   void eachGroupIsSafeAndLive() {
-    Long seed = Long.getLong("sim.seed");
-    if (seed != null) {
-      SeedRunner.twice(seed, simulation -> new Run(simulation).play());
-      return;
-    }
     SeedRunner.run(
         Long.getLong("sim.firstSeed", 1),
         Integer.getInteger("sim.seeds", SEEDS),
@@ -88,8 +83,11 @@ class GroupsSeedsTest {
       NODES.stream().sorted().forEach(this::start);
       simulation.network().settings(LinkSettings.CALM.withLoss(0.02).withReordering(0.2));
       for (int step = 0; step < 40; step++) {
-        simulation.run(Duration.ofMillis(50 + random.nextInt(400)));
-        fault(new NodeId(1 + random.nextInt(3)), new NodeId(1 + random.nextInt(3)));
+        simulation.run(Duration.ofMillis(50 + simulation.faults().draw(() -> random.nextInt(400))));
+        simulation
+            .faults()
+            .inject(
+                () -> fault(new NodeId(1 + random.nextInt(3)), new NodeId(1 + random.nextInt(3))));
         propose();
       }
       simulation.network().heal();

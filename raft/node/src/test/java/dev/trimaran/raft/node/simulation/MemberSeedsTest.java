@@ -22,7 +22,9 @@ class MemberSeedsTest {
 
   private static final long[] RECORDED = {1, 2};
   private static final int MIN_SEEDS_FOR_COVERAGE = 200;
-  private static final int MAX_FAILURES = 8;
+
+  /** Each failure is shrunk, which can take a minute. */
+  private static final int MAX_FAILURES = 3;
 
   @Test
   void everySeedIsSafeAndLive() {
@@ -36,7 +38,9 @@ class MemberSeedsTest {
     Map<Long, String> failures = new TreeMap<>();
     for (int i = 0; i < seeds.length && failures.size() < MAX_FAILURES; i++) {
       try {
-        run(new Simulation(seeds[i])).forEach(event -> seen.merge(event, 1, Integer::sum));
+        SeedRunner.once(
+            seeds[i],
+            simulation -> run(simulation).forEach(event -> seen.merge(event, 1, Integer::sum)));
       } catch (AssertionError e) {
         failures.put(seeds[i], e.getMessage() + "\n");
       }
@@ -62,16 +66,7 @@ class MemberSeedsTest {
       return run.run();
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError(
-          "seed "
-              + simulation.seed()
-              + " at "
-              + simulation.nowNanos() / 1_000_000
-              + " ms: "
-              + e
-              + "\nafter "
-              + run.members().notes()
-              + "\nwith "
-              + run.members().cluster().options(),
+          e + "\nafter " + run.members().notes() + "\nwith " + run.members().cluster().options(),
           e);
     }
   }

@@ -25,7 +25,7 @@ public final class Nemesis {
 
   public void start() {
     if (!faults.isEmpty()) {
-      simulation.at(drawn(cluster.options().meanGap().multipliedBy(2)), this::act);
+      scheduleNext();
     }
   }
 
@@ -36,12 +36,18 @@ public final class Nemesis {
 
   private void act() {
     if (running) {
-      inflict(faults.get(random.nextInt(faults.size())));
-      simulation.at(drawn(cluster.options().meanGap().multipliedBy(2)), this::act);
+      simulation.faults().inject(() -> inflict(faults.get(random.nextInt(faults.size()))));
+      scheduleNext();
     }
   }
 
+  private void scheduleNext() {
+    Duration maxGap = cluster.options().meanGap().multipliedBy(2);
+    simulation.at(simulation.faults().draw(() -> drawn(maxGap)), this::act);
+  }
+
   private void inflict(Fault fault) {
+    simulation.faults().describe(fault.name());
     Member any = any();
     switch (fault) {
       case CUT -> cut();
@@ -177,6 +183,7 @@ public final class Nemesis {
     cluster
         .leader()
         .ifPresent(leader -> {
+          simulation.faults().describe("from node " + leader.id() + " to node " + target.id());
           leader.node().transferLeadership(target.id());
         });
   }
@@ -195,8 +202,10 @@ public final class Nemesis {
   }
 
   private void later(Runnable mend) {
+    Duration duration = drawn(Duration.ofSeconds(3));
+    simulation.faults().describe("repair after " + duration.toMillis() + " ms");
     simulation.at(
-        drawn(Duration.ofSeconds(3)),
+        duration,
         () -> {
           if (running) {
             mend.run();

@@ -10,6 +10,7 @@ import dev.trimaran.raft.node.model.NewMember;
 import dev.trimaran.raft.node.simulation.cluster.FileDamage;
 import dev.trimaran.raft.node.simulation.cluster.Member;
 import dev.trimaran.raft.node.simulation.model.Invariant;
+import dev.trimaran.simulation.FaultSchedule;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ final class Operator {
   private static final int VOTERS_TO_SURVIVE_A_LOSS = 3;
 
   private final ChangingCluster cluster;
+  private final FaultSchedule faults;
   private final Randomness random;
   private final boolean losesData;
   private final int maxGapMillis;
@@ -44,6 +46,7 @@ final class Operator {
 
   Operator(ChangingCluster cluster) {
     this.cluster = cluster;
+    this.faults = cluster.simulation().faults();
     this.random = cluster.simulation().randomness();
     this.losesData = random.nextInt(3) > 0;
     this.maxGapMillis = 400 + random.nextInt(1000);
@@ -63,10 +66,10 @@ final class Operator {
     cluster
         .simulation()
         .at(
-            upTo(maxGapMillis),
+            faults.draw(() -> upTo(maxGapMillis)),
             () -> {
               if (running) {
-                act();
+                faults.inject(this::act);
               }
               start();
             });
@@ -85,18 +88,22 @@ final class Operator {
       case 0, 1 -> {
         if (hasRoom) {
           NewMember added = newMember(new NodeId(++lastId));
-          request(Event.ADDED, through.add(random.nextInt(3) == 0 ? added.asLearner() : added));
+          request(
+              Event.ADDED,
+              new NodeId(lastId),
+              through.add(random.nextInt(3) == 0 ? added.asLearner() : added));
         }
       }
       case 2 -> {
         if (hasRoom) {
-          request(Event.REPLACED, through.replace(target, newMember(new NodeId(++lastId))));
+          request(Event.REPLACED, target, through.replace(target, newMember(new NodeId(++lastId))));
         }
       }
       case 3 ->
           list.active().stream()
               .filter(member -> member.state() == ClusterMember.State.LEARNER)
-              .forEach(learner -> request(Event.PROMOTED, through.promote(learner.id())));
+              .forEach(
+                  learner -> request(Event.PROMOTED, learner.id(), through.promote(learner.id())));
       case 4, 5 -> remove(through, target);
       case 6 -> restartRemovedNode();
       default -> loseData(target);
@@ -112,11 +119,12 @@ final class Operator {
             .count();
     if (!losesData || list.voters().size() - others > VOTERS_TO_SURVIVE_A_LOSS) {
       doomed.add(target);
-      request(Event.REMOVED, through.remove(target));
+      request(Event.REMOVED, target, through.remove(target));
     }
   }
 
-  private void request(Event event, CompletableFuture<?> result) {
+  private void request(Event event, NodeId node, CompletableFuture<?> result) {
+    faults.describe("request that node " + node + " be " + event);
     boolean duringChange = !cluster.list().isSettled();
     boolean duringRejoin = victim != null && !victim.isSound();
     result.whenComplete((_, failure) -> {
