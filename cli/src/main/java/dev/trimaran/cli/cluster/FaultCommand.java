@@ -1,5 +1,6 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
@@ -126,8 +127,8 @@ public final class FaultCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    requireInRange("--for", seconds, 3_600);
-    requireInRange("--delay", delayMs, 10_000);
+    requireInRange("--for", seconds, LinkFault.MAX_SECONDS);
+    requireInRange("--delay", delayMs, LinkFault.MAX_DELAY_MS);
     requireInRange("--loss", lossPercent, 100);
     if (node.isEmpty() && fault != Fault.heal) {
       throw usage("the fault " + fault + " requires a node", "trimaran fault " + fault + " leader");
@@ -219,13 +220,10 @@ public final class FaultCommand implements Callable<Integer> {
       case pause -> processes.pause(victim, seconds);
       case resume -> processes.resume(victim);
       case restart -> processes.restart(victim);
-      case cut -> network.injectBothWays(victim, others, new NetworkFaults.Link(100, 0, seconds));
-      case oneway ->
-          network.injectOutgoing(victim, others, new NetworkFaults.Link(100, 0, seconds));
-      case slow ->
-          network.injectBothWays(victim, others, new NetworkFaults.Link(0, delayMs, seconds));
-      case lossy ->
-          network.injectBothWays(victim, others, new NetworkFaults.Link(lossPercent, 0, seconds));
+      case cut -> network.injectBothWays(victim, others, LinkFault.CUT, seconds);
+      case oneway -> network.injectOutgoing(victim, others, LinkFault.CUT, seconds);
+      case slow -> network.injectBothWays(victim, others, LinkFault.slow(delayMs), seconds);
+      case lossy -> network.injectBothWays(victim, others, LinkFault.lossy(lossPercent), seconds);
       case heal -> {
         processes.resume(victim);
         network.heal(victim, others);
@@ -248,7 +246,7 @@ public final class FaultCommand implements Callable<Integer> {
                     "specify a node by name, or end all faults with: trimaran fault heal")));
   }
 
-  private static void requireInRange(String option, long value, int max) {
+  private static void requireInRange(String option, long value, long max) {
     if (value < 1 || value > max) {
       throw usage(
           option + " is " + value + ", but must be from 1 to " + max, "trimaran fault --help");

@@ -2,11 +2,11 @@ package dev.trimaran.cli.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Json;
 import dev.trimaran.cli.transport.ClientConfigs;
 import dev.trimaran.cli.transport.Credentials;
 import java.io.IOException;
@@ -15,7 +15,6 @@ import java.net.Proxy;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import javax.net.ssl.HttpsURLConnection;
 
 /**
@@ -29,14 +28,9 @@ record NetworkFaults(ClusterDirectory cluster) {
   /** Allows for the first TLS handshake of this process. */
   private static final int TLS_TIMEOUT_MS = 5_000;
 
-  /**
-   * A fault that affects one direction of a link. The sending node ends the fault after {@code
-   * seconds}.
-   */
-  record Link(int lossPercent, long delayMs, long seconds) {}
-
-  void injectOutgoing(Member victim, List<Member> others, Link link) {
-    if (!configureLinks(victim, others, link)) {
+  /** Injects the fault into the messages that the victim sends, for {@code seconds}. */
+  void injectOutgoing(Member victim, List<Member> others, LinkFault link, long seconds) {
+    if (!configureLinks(victim, others, link, seconds)) {
       throw ProcessFaults.notRunning(victim);
     }
   }
@@ -45,37 +39,28 @@ record NetworkFaults(ClusterDirectory cluster) {
    * Injects the fault in both directions. Peers that are not running are skipped, because they send
    * nothing.
    */
-  void injectBothWays(Member victim, List<Member> others, Link link) {
-    injectOutgoing(victim, others, link);
-    others.forEach(other -> configureLinks(other, List.of(victim), link));
+  void injectBothWays(Member victim, List<Member> others, LinkFault link, long seconds) {
+    injectOutgoing(victim, others, link, seconds);
+    others.forEach(other -> configureLinks(other, List.of(victim), link, seconds));
   }
 
   void heal(Member victim, List<Member> others) {
-    var none = new Link(0, 0, 0);
-    configureLinks(victim, others, none);
-    others.forEach(other -> configureLinks(other, List.of(victim), none));
+    configureLinks(victim, others, LinkFault.NONE, 0);
+    others.forEach(other -> configureLinks(other, List.of(victim), LinkFault.NONE, 0));
   }
 
-  /**
-   * Configures the sender's links, and returns false if the sender does not respond. Each receiver
-   * is listed by both name and address, because Raft identifies a peer by its name, whereas the
-   * cache identifies a peer by its bus address.
-   */
-  private boolean configureLinks(Member sender, List<Member> receivers, Link link) {
+  /** Configures the sender's links, and returns false if the sender does not respond. */
+  private boolean configureLinks(
+      Member sender, List<Member> receivers, LinkFault link, long seconds) {
     List<String> peers = new ArrayList<>();
     for (Member peer : receivers) {
       peers.addAll(List.of(peer.name(), peer.bus(), Spawner.LOOPBACK_PREFIX + peer.busPort()));
     }
-    Map<String, Object> request =
-        Map.of(
-            "peers", String.join(",", peers.stream().filter(peer -> !peer.isEmpty()).toList()),
-            "loss", link.lossPercent(),
-            "delay", link.delayMs(),
-            "seconds", link.seconds());
+    peers.removeIf(String::isEmpty);
     try {
       Credentials credentials = credentials();
       String scheme = credentials.usesTls() ? "https://" : "http://";
-      URI uri = URI.create(scheme + cluster.requireLayout().dashboard(sender) + "/api/links");
+      URI uri = URI.create(scheme + cluster.requireLayout().dashboard(sender) + LinkFault.PATH);
       var call = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
       if (call instanceof HttpsURLConnection encrypted) {
         encrypted.setSSLSocketFactory(ClientConfigs.sslContext(credentials).getSocketFactory());
@@ -84,7 +69,7 @@ record NetworkFaults(ClusterDirectory cluster) {
       call.setReadTimeout(credentials.usesTls() ? TLS_TIMEOUT_MS : TIMEOUT_MS);
       call.setDoOutput(true);
       call.setRequestProperty("Authorization", credentials.basicAuthorization());
-      call.getOutputStream().write(Json.write(request).getBytes(UTF_8));
+      call.getOutputStream().write(link.request(peers, seconds).getBytes(UTF_8));
       if (call.getResponseCode() != HttpURLConnection.HTTP_OK) {
         throw new CliError(
             ExitCode.DENIED,

@@ -1,5 +1,6 @@
 package dev.trimaran.server.dashboard;
 
+import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.base.port.LinkFaults;
 import java.util.Map;
 import java.util.SortedMap;
@@ -9,15 +10,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The network faults that {@code trimaran fault} has injected into this node's outgoing traffic.
- * This class is thread-safe.
+ * The network faults that {@code trimaran fault} or a chaos test has injected into this node's
+ * outgoing traffic. This class is thread-safe.
  */
 final class InjectedFaults implements LinkFaults {
 
-  static final long MAX_SECONDS = 3_600;
-  private static final long MAX_DELAY_MS = 10_000;
-
-  private record Fault(long lossPercent, long delayMs, long endNanos) {}
+  private record Fault(LinkFault link, long endNanos) {}
 
   private final Map<String, Fault> faults = new ConcurrentHashMap<>();
 
@@ -27,7 +25,8 @@ final class InjectedFaults implements LinkFaults {
     if (fault == null || hasExpired(fault)) {
       return 0;
     }
-    return ThreadLocalRandom.current().nextInt(100) < fault.lossPercent() ? LOST : fault.delayMs();
+    LinkFault link = fault.link();
+    return ThreadLocalRandom.current().nextInt(100) < link.lossPercent() ? LOST : link.delayMs();
   }
 
   private static boolean hasExpired(Fault fault) {
@@ -43,11 +42,13 @@ final class InjectedFaults implements LinkFaults {
     long seconds = request.number("seconds", 0);
     long loss = request.number("loss", 0);
     long delayMs = request.number("delay", 0);
-    if (seconds > MAX_SECONDS || loss > 100 || delayMs > MAX_DELAY_MS) {
+    if (seconds > LinkFault.MAX_SECONDS || loss > 100 || delayMs > LinkFault.MAX_DELAY_MS) {
       throw new RejectedRequestException(
           400, "a fault is limited to a duration of 3600 s, a loss of 100% and a delay of 10 s");
     }
-    var fault = new Fault(loss, delayMs, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
+    var fault =
+        new Fault(
+            new LinkFault(loss, delayMs), System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
     for (String peer : request.text("peers").split(",", -1)) {
       faults.put(peer, fault);
     }
@@ -60,8 +61,7 @@ final class InjectedFaults implements LinkFaults {
     SortedMap<String, String> activeFaults = new TreeMap<>();
     faults.forEach((peer, fault) -> {
       if (!peer.contains(":")) {
-        long loss = fault.lossPercent();
-        activeFaults.put(peer, loss == 100 ? "cut" : loss > 0 ? "lossy" : "slow");
+        activeFaults.put(peer, fault.link().name());
       }
     });
     return activeFaults;

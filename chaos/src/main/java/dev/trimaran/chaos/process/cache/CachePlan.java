@@ -10,8 +10,7 @@ import java.util.List;
  * The settings of a cache fault test. The test has three stages, in which the cluster has three
  * nodes, then five nodes, and then three nodes again.
  *
- * @param program the program under test, which must accept the flags of {@code trimaran server} and
- *     run on a JVM
+ * @param program the program under test, which must accept the flags of {@code trimaran server}
  * @param vnodes the number of virtual nodes (shards), 1 or 256
  * @param faults the faults; each is injected at least once in every stage
  * @param duration the minimum total duration of the three stages

@@ -24,7 +24,6 @@ public final class ClusterLayout {
   private final ServerGroup group;
   private final List<Integer> founders;
   private final Set<Role> roles;
-  private final String advertisedHost;
   private final Map<Integer, List<Integer>> ports = new ConcurrentHashMap<>();
 
   /**
@@ -34,14 +33,9 @@ public final class ClusterLayout {
    * @param roles the systems that every member runs
    */
   public ClusterLayout(ServerGroup group, int founders, Set<Role> roles) {
-    this(group, founders, roles, LOOPBACK);
-  }
-
-  ClusterLayout(ServerGroup group, int founders, Set<Role> roles, String advertisedHost) {
     this.group = group;
     this.founders = IntStream.rangeClosed(1, founders).boxed().toList();
     this.roles = Set.copyOf(roles);
-    this.advertisedHost = advertisedHost;
   }
 
   /** Returns the numbers of the initial members. */
@@ -110,7 +104,6 @@ public final class ClusterLayout {
   /** Returns the command of a member that joins a running cluster through {@code members}. */
   public Program joiner(int node, Program program, List<Integer> members) {
     List<String> flags = memberFlags(node);
-    advertise(flags, "--advertise-peer", node, Port.PEER);
     add(flags, "--join", list(members, this::peerAddress));
     return program.with(flags);
   }
@@ -119,7 +112,7 @@ public final class ClusterLayout {
   public Program cacheNode(int node, Program program, List<Integer> seeds) {
     List<String> flags = new ArrayList<>();
     addCacheCluster(flags, node);
-    add(flags, "--cache-seeds", list(seeds, seed -> advertised(seed, Port.CACHE_BUS)));
+    add(flags, "--cache-seeds", list(seeds, seed -> address(seed, Port.CACHE_BUS)));
     return standaloneCache(node, program).with(flags);
   }
 
@@ -133,18 +126,7 @@ public final class ClusterLayout {
 
   /** Returns the address at which the other members reach a node. */
   String peerAddress(int node) {
-    return advertised(node, Port.PEER);
-  }
-
-  private String advertised(int node, Port port) {
-    return advertisedHost + ":" + port(node, port);
-  }
-
-  /** Adds an advertised address, unless it is the listen address, which is the default. */
-  private void advertise(List<String> flags, String flag, int node, Port port) {
-    if (!advertised(node, port).equals(address(node, port))) {
-      add(flags, flag, advertised(node, port));
-    }
+    return address(node, Port.PEER);
   }
 
   private List<String> identityFlags(int node) {
@@ -172,7 +154,6 @@ public final class ClusterLayout {
   private void addCacheCluster(List<String> flags, int node) {
     add(flags, "--cache-cluster-listen", address(node, Port.CACHE_CLUSTER));
     add(flags, "--cache-bus-listen", address(node, Port.CACHE_BUS));
-    advertise(flags, "--cache-bus-advertise", node, Port.CACHE_BUS);
   }
 
   private static List<Integer> pickPorts() {

@@ -10,8 +10,8 @@ import java.util.Set;
  * @param roles the systems that every member runs
  * @param nodes the number of initial members
  * @param vnodes the number of the cache's virtual nodes (shards), 1 or 256
- * @param isPartitionable whether traffic between nodes passes through proxies, which {@link
- *     FaultKind#CUT} requires. The program must then run on a JVM
+ * @param isPartitionable whether the nodes run with {@code --chaos}, which {@link FaultKind#CUT}
+ *     requires
  * @param timeout the maximum time to wait for the cluster to recover from a fault or to complete a
  *     membership change
  */

@@ -36,9 +36,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   private final ClusterLayout layout;
   private final Program program;
   private final FaultTrace trace;
-
-  /** Has no relays unless the cluster is partitionable. */
-  private final SimulatedNetwork network = new SimulatedNetwork();
+  private final Partitions partitions;
 
   /** All nodes that have ever belonged to the cluster. Names and ports are not reused. */
   private final List<Node> nodes = new CopyOnWriteArrayList<>();
@@ -49,8 +47,8 @@ public final class ClusterUnderTest implements AutoCloseable {
   private ClusterUnderTest(ClusterSpec spec, ServerGroup group) {
     this.spec = spec;
     this.group = group;
-    String host = spec.isPartitionable() ? SimulatedNetwork.HOST : "127.0.0.1";
-    this.layout = new ClusterLayout(group, spec.nodes(), spec.roles(), host);
+    this.layout = new ClusterLayout(group, spec.nodes(), spec.roles());
+    this.partitions = new Partitions(layout);
     this.program =
         spec.runs(Role.CACHE)
             ? spec.program().with("--cache-vnodes", Integer.toString(spec.vnodes()))
@@ -91,16 +89,11 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
   }
 
-  private Node create(int number, Program command, boolean isVoter, State state)
-      throws IOException {
+  private Node create(int number, Program command, boolean isVoter, State state) {
     String name = layout.member(number).name();
     Program complete = command.withTraceFile(directory().resolve(name + ".ndjson"));
     if (spec.isPartitionable()) {
-      String hostsFlag = SimulatedNetwork.hostsFlag(number, directory().resolve(name + ".hosts"));
-      String others = System.getenv().getOrDefault("JAVA_TOOL_OPTIONS", "");
-      complete = complete.withVariable("JAVA_TOOL_OPTIONS", others + " " + hostsFlag);
-      network.add(
-          number, List.of(layout.port(number, Port.PEER), layout.port(number, Port.CACHE_BUS)));
+      complete = partitions.enable(number, complete);
     }
     var node = new Node(layout, number, complete, isVoter, state);
     node.use(connector);
@@ -176,7 +169,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   }
 
   /** Injects a fault and returns once it is in effect. */
-  public void inject(FaultKind fault, Node node) throws IOException {
+  public void inject(FaultKind fault, Node node) throws IOException, InterruptedException {
     switch (fault) {
       case KILL -> kill(List.of(node));
       case WIPE -> {
@@ -189,19 +182,21 @@ public final class ClusterUnderTest implements AutoCloseable {
         trace.record(node, "silent", List.of());
       }
       case CUT -> {
-        Checks.that(spec.isPartitionable(), "this cluster was started without a simulated network");
-        network.setPartitioned(node.number(), true);
+        Checks.that(spec.isPartitionable(), "this cluster was started without --chaos");
+        // A node that is still starting accepts no faults, and may need its peers to finish.
+        await(() -> firstReason(nodesIn(State.JOINING), partitions::check));
+        await(() -> partitions.isolate(node, nodes()));
         trace.record(node, "alive", nodes().stream().filter(other -> other != node).toList());
       }
     }
   }
 
   /** Ends a fault without waiting for the node to recover. */
-  public void heal(FaultKind fault, Node node) throws IOException {
+  public void heal(FaultKind fault, Node node) throws IOException, InterruptedException {
     switch (fault) {
       case KILL, WIPE -> restart(node);
       case PAUSE -> signal(node, ServerProcess::resume);
-      case CUT -> network.setPartitioned(node.number(), false);
+      case CUT -> await(() -> partitions.heal(node, nodes()));
     }
     if (fault == FaultKind.PAUSE || fault == FaultKind.CUT) {
       trace.record(node, "alive", List.of());
@@ -221,7 +216,6 @@ public final class ClusterUnderTest implements AutoCloseable {
 
   /** Kills the nodes at the same time and waits for them to exit. */
   public void kill(List<Node> victims) throws IOException {
-    victims.forEach(node -> network.stopListening(node.number()));
     victims.forEach(node -> node.process().signalKill());
     for (Node node : victims) {
       node.process().awaitExit();
@@ -231,7 +225,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
   /** Starts a stopped node without waiting for it to become ready. */
   public void restart(Node node) throws IOException {
-    network.listen(node.number());
+    Checks.that(partitions.isEmpty(), "a node that starts during a partition would ignore it");
     node.start(extraFlags.apply(node));
     trace.record(node, "starting", List.of());
   }
@@ -239,7 +233,6 @@ public final class ClusterUnderTest implements AutoCloseable {
   /** Shuts a node down gracefully and waits for it to exit. */
   public void stop(Node node) throws IOException {
     node.process().stop();
-    network.stopListening(node.number());
     trace.record(node, "dead", List.of());
   }
 
@@ -398,7 +391,10 @@ public final class ClusterUnderTest implements AutoCloseable {
       return node.name() + " is not serving events:\n" + node.process().tail();
     }
     boolean isMissing = spec.runs(Role.CACHE) && !CacheProbe.hasJoined(node);
-    return isMissing ? node.name() + " has not joined the cache cluster" : "";
+    if (isMissing) {
+      return node.name() + " has not joined the cache cluster";
+    }
+    return spec.isPartitionable() ? partitions.check(node) : "";
   }
 
   /** Waits until a joining member has reached its peers and has opened its client port. */
@@ -465,7 +461,6 @@ public final class ClusterUnderTest implements AutoCloseable {
       throw new UnavailableException(node + " failed while it was leaving:\n" + tail(process));
     }
     node.advanceTo(State.REMOVED);
-    network.remove(node.number());
     node.probe().close();
     trace.record(node, "dead", List.of());
   }
@@ -536,7 +531,6 @@ public final class ClusterUnderTest implements AutoCloseable {
   @Override
   public void close() {
     group.close();
-    network.close();
     nodes.forEach(node -> node.probe().close());
   }
 }

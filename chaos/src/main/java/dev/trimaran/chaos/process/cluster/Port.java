@@ -13,5 +13,7 @@ public enum Port {
   /** The cache's port for Redis Cluster clients. */
   CACHE_CLUSTER,
   /** The port of the cache's cluster bus. */
-  CACHE_BUS
+  CACHE_BUS,
+  /** The dashboard's port, on which a node also accepts network faults. */
+  DASHBOARD
 }

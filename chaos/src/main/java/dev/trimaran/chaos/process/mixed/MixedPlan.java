@@ -10,8 +10,7 @@ import java.util.List;
 /**
  * The settings of a test of all three systems.
  *
- * @param program the program under test, which must accept the flags of {@code trimaran server} and
- *     run on a JVM
+ * @param program the program under test, which must accept the flags of {@code trimaran server}
  * @param vnodes the number of the cache's virtual nodes (shards), 1 or 256
  * @param faults the kinds of faults to inject; may be empty
  * @param every the minimum duration of a step, and of its fault
