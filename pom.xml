@@ -41,6 +41,7 @@
     <module>chaos</module>
     <module>learn</module>
     <module>server</module>
+    <module>testcluster</module>
     <module>cli</module>
     <module>benchmarks</module>
     <module>build-rules</module>

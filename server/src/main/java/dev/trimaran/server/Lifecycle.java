@@ -5,6 +5,7 @@ import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeRemovedException;
+import dev.trimaran.server.node.CacheHeap;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
 import dev.trimaran.server.node.KvServer;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,6 +41,9 @@ final class Lifecycle {
       ServerConfig config, Dialect dialect, List<String> warnings, PrintStream out) {
     warnings.forEach(LOG::warn);
     disableLeakDetection();
+    if (config.roles().equals(Set.of(ServerConfig.Role.CACHE))) {
+      CacheHeap.tune();
+    }
     String name = config.member().name();
     RunningRoles node;
     try {

@@ -6,6 +6,7 @@ import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.dashboard.Dashboard;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
+import dev.trimaran.server.node.Instruments;
 import dev.trimaran.server.node.KvServer;
 import dev.trimaran.server.node.MemberPort;
 import dev.trimaran.server.node.RaftHost;
@@ -22,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The roles that run in this process: key-value store, cache and event store. */
-final class RunningRoles implements AutoCloseable {
+/** The running roles of one server: key-value store, cache and event store. */
+public final class RunningRoles implements AutoCloseable {
 
   private @Nullable CacheServer cache;
   private @Nullable RaftHost host;
@@ -48,8 +49,22 @@ final class RunningRoles implements AutoCloseable {
    */
   static RunningRoles start(ServerConfig config) throws IOException {
     RunningRoles running = new RunningRoles(config);
+    return start(running, config, running.dashboard.instruments());
+  }
+
+  /**
+   * Starts the roles inside another program, with that program's fault injection hooks instead of
+   * the dashboard's. Unlike {@link Main}, this method changes no setting of the JVM.
+   */
+  public static RunningRoles start(ServerConfig config, Instruments instruments)
+      throws IOException {
+    return start(new RunningRoles(config), config, instruments);
+  }
+
+  private static RunningRoles start(
+      RunningRoles running, ServerConfig config, Instruments instruments) throws IOException {
     try {
-      running.startAll(config);
+      running.startAll(config, instruments);
       running.dashboard.serve(
           new Dashboard.Systems(running.store, running.cache, running.events),
           running.host == null ? null : running.host.members());
@@ -60,21 +75,20 @@ final class RunningRoles implements AutoCloseable {
     }
   }
 
-  private void startAll(ServerConfig config) throws IOException {
+  private void startAll(ServerConfig config, Instruments instruments) throws IOException {
     List<Consumer<PrometheusRegistry>> metrics = new ArrayList<>();
     metrics.add(ServerTls.of(config)::register);
     Map<String, Supplier<String>> checks = Map.of();
     // Open the Raft host first. It detects a data directory that belongs to another node, and this
     // must happen before the cache creates files there.
-    RaftHost opened =
-        config.runsRaftGroup() ? RaftHost.open(config, dashboard.instruments()) : null;
+    RaftHost opened = config.runsRaftGroup() ? RaftHost.open(config, instruments) : null;
     host = opened;
     if (opened != null) {
       membershipEnded = opened.ended();
       metrics.add(Scrubs.metrics(opened));
     }
     if (config.roles().contains(Role.CACHE)) {
-      CacheServer started = CacheServer.start(config, opened, dashboard.instruments().faults());
+      CacheServer started = CacheServer.start(config, opened, instruments.faults());
       cache = started;
       metrics.add(started.metrics()::register);
       checks = started.checks();
@@ -102,7 +116,7 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /** Returns the host of the Raft groups, or null if this node runs none. */
-  @Nullable RaftHost host() {
+  public @Nullable RaftHost host() {
     return host;
   }
 
@@ -112,12 +126,12 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /** Returns the cache, or null if this node does not have that role. */
-  @Nullable CacheServer cache() {
+  public @Nullable CacheServer cache() {
     return cache;
   }
 
   /** Returns the event store, or null if this node does not have that role. */
-  @Nullable EventServer events() {
+  public @Nullable EventServer events() {
     return events;
   }
 
@@ -126,7 +140,7 @@ final class RunningRoles implements AutoCloseable {
    * serving requests and this member has published its addresses to the cluster. The future fails
    * if a role has already stopped, for example because the cluster rejected the node.
    */
-  CompletableFuture<Void> ready() {
+  public CompletableFuture<Void> ready() {
     CompletableFuture<Void> first =
         events == null ? CompletableFuture.completedFuture(null) : events.ready();
     CompletableFuture<Void> all =
@@ -142,7 +156,7 @@ final class RunningRoles implements AutoCloseable {
    * Returns a future that completes when any role stops or this node is removed from its cluster.
    * It completes exceptionally if the role stopped because of a fatal error.
    */
-  CompletableFuture<Void> anyStopped() {
+  public CompletableFuture<Void> anyStopped() {
     CompletableFuture<Void> any = new CompletableFuture<>();
     List<CompletableFuture<Void>> causes = new ArrayList<>(stopFutures());
     causes.add(membershipEnded);
@@ -186,6 +200,17 @@ final class RunningRoles implements AutoCloseable {
   /** Returns whether {@link #close} is still handing over the cache's data or saving it to disk. */
   boolean isSaving() {
     return cache != null && (cache.isLeaving() || cache.isSaving());
+  }
+
+  /** Stops all roles as a crash would, without any handover, and releases their resources. */
+  public void abort() {
+    if (host != null) {
+      host.abort();
+    }
+    if (cache != null) {
+      cache.abort();
+    }
+    close();
   }
 
   /**

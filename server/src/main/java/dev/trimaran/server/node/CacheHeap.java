@@ -14,7 +14,7 @@ import java.util.Map;
  * <p>The cache needs little free heap, because it creates almost no garbage. Periodic garbage
  * collection is also cheap, because the data is stored in a few large arrays.
  */
-final class CacheHeap {
+public final class CacheHeap {
 
   /**
    * The JVM options, in the order in which they are set. The minimum ratio comes first, because it
@@ -29,7 +29,7 @@ final class CacheHeap {
   private CacheHeap() {}
 
   /** Applies the settings, unless any of them was set on the JVM's command line. */
-  static void tune() {
+  public static void tune() {
     HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     if (vm == null) {
       return;

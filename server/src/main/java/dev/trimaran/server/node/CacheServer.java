@@ -132,9 +132,7 @@ public final class CacheServer implements AutoCloseable {
   public static CacheServer start(ServerConfig config, @Nullable RaftHost host, LinkFaults faults)
       throws IOException {
     boolean isOnlyRole = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
-    if (isOnlyRole) {
-      CacheHeap.tune();
-    }
+
     long heap = Runtime.getRuntime().maxMemory();
     long share = isOnlyRole ? heap : heap / HEAP_PARTS * 2;
     ServerConfig.Ring ring = config.cache().ring().orElse(null);
@@ -306,6 +304,18 @@ public final class CacheServer implements AutoCloseable {
   /** Returns the number of cluster nodes that this node considers alive, including itself. */
   public Optional<Long> ringNodesAlive() {
     return node.ring().map(ring -> ring.numbers().get("ring_nodes_alive"));
+  }
+
+  /** Returns the state of the cache cluster as this node sees it, or empty if it is standalone. */
+  public Optional<RingStatus> ring() {
+    return node.ring();
+  }
+
+  /**
+   * Stops the cache as a crash would, without a handover or a snapshot. Call {@link #close} next.
+   */
+  public void abort() {
+    node.abort();
   }
 
   /** Returns the addresses that Redis clients connect to. */

@@ -162,7 +162,9 @@ public final class EventServer implements AutoCloseable {
                   MAX_CALLS,
                   Optional.of(kurrent.calls()),
                   KEEPALIVE_TIME),
-              access.guard(services.definitions(others(host, services, access), this::statistics)),
+              host.instrument(
+                  access.guard(
+                      services.definitions(others(host, services, access), this::statistics))),
               routes(others, access));
     } catch (IOException e) {
       groups.close();

@@ -1,19 +1,30 @@
 package dev.trimaran.server.node;
 
 import dev.trimaran.base.port.LinkFaults;
+import io.grpc.ServerServiceDefinition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tracing and fault injection hooks of a node.
  *
  * @param trace the consumer of the trace lines of all Raft groups, or null if tracing is disabled
+ * @param services wraps each gRPC service of the key-value store and the event store
  */
-public record Instruments(@Nullable Consumer<String> trace, LinkFaults faults) {
+public record Instruments(
+    @Nullable Consumer<String> trace,
+    LinkFaults faults,
+    UnaryOperator<ServerServiceDefinition> services) {
 
   public static final Instruments NONE = new Instruments(null, LinkFaults.NONE);
+
+  /** Creates hooks that leave the gRPC services unchanged. */
+  public Instruments(@Nullable Consumer<String> trace, LinkFaults faults) {
+    this(trace, faults, UnaryOperator.identity());
+  }
 
   /** Returns the timestamp for a trace line, in microseconds since the Unix epoch. */
   public static long micros() {

@@ -112,7 +112,7 @@ public final class KvServer implements AutoCloseable {
     this.health = new Health(node, machine.reader(), checks, api.auth()::pendingReason);
     KvMetrics metrics =
         new KvMetrics(new KvMetrics.Sources(node, machine.reader(), api, quotaBytes), version);
-    List<ServerServiceDefinition> services = services(host.memberService());
+    List<ServerServiceDefinition> services = host.instrument(services(host.memberService()));
     GrpcMetrics calls = new GrpcMetrics(services);
     Exposition exposition =
         new Exposition(registry -> {

@@ -23,6 +23,7 @@ import dev.trimaran.server.identity.NodeIdentity;
 import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.metrics.PeerMetrics;
 import dev.trimaran.server.tls.ServerTls;
+import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
@@ -81,12 +82,14 @@ public final class RaftHost implements AutoCloseable {
   private final Set<ServerConfig.Role> roles;
   private final PeerUrls peerUrls;
   private final MemberAccess memberAccess;
+  private final Instruments instruments;
   private @Nullable MemberService memberService;
 
   private RaftHost(
       NodeIdentity identity, RealWorld world, ServerConfig config, Instruments instruments)
       throws IOException {
     this.world = world;
+    this.instruments = instruments;
     this.raft = config.raft();
     this.roles = config.roles();
     this.peerUrls =
@@ -302,6 +305,31 @@ public final class RaftHost implements AutoCloseable {
    */
   public boolean repairClusterFile() throws IOException {
     return keeper.repair();
+  }
+
+  /** Returns this node's member of the key-value store's group. */
+  public RaftNode storeGroup() {
+    return Objects.requireNonNull(groups.node(HostedGroups.KV), "the node has no key-value store");
+  }
+
+  /** Returns this node's member of the event store's group. */
+  public RaftNode eventGroup() {
+    return Objects.requireNonNull(groups.node(HostedGroups.EVENTS), "the node has no event store");
+  }
+
+  /** Stops all groups as a crash would, without a leadership transfer. Call {@link #close} next. */
+  public void abort() {
+    var cause = new IllegalStateException("the node was killed");
+    for (long group = 1; group <= MemberList.GROUP; group++) {
+      RaftNode node = groups.node(group);
+      if (node != null) {
+        node.fail(cause);
+      }
+    }
+  }
+
+  List<ServerServiceDefinition> instrument(List<ServerServiceDefinition> services) {
+    return services.stream().map(instruments.services()).toList();
   }
 
   PeerUrls peerUrls() {

@@ -369,6 +369,17 @@ public final class CacheNode implements AutoCloseable {
     stopped.complete(null);
   }
 
+  /**
+   * Stops the cache as a crash would: it hands no data over to other nodes, and writes no final
+   * snapshot. This method is intended for tests.
+   */
+  public void abort() {
+    synchronized (closeLock) {
+      shutDown(false);
+    }
+    stopped.complete(null);
+  }
+
   /** Returns whether {@link #close} is currently writing the final snapshot. */
   public boolean isSaving() {
     return execution.isSaving();

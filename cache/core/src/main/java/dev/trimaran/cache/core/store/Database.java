@@ -426,7 +426,8 @@ final class Database implements Keyspace {
    * Evicts an entry. If the entry has already expired, it is counted as expired rather than
    * evicted.
    */
-  void evict(long handle) {
+  @Override
+  public void evict(long handle) {
     if (isExpired(records.meta(handle))) {
       expire(handle);
       return;

@@ -160,6 +160,11 @@ final class NaiveKeyspace implements Keyspace {
   }
 
   @Override
+  public void evict(long place) {
+    throw new UnsupportedOperationException("the model has no eviction");
+  }
+
+  @Override
   public void remove(long place) {
     Entry gone = entry(place);
     entries.remove(place);

@@ -49,6 +49,8 @@ final class DebugCommand {
           "    Return a digest of each value, or zeros if the key does not exist.",
           "ERROR <string>",
           "    Reply with the given error.",
+          "EVICT <key>",
+          "    Evict a key as a shortage of memory would. Return 1, or 0 if it does not exist.",
           "LOADAOF",
           "    Sync the append-only log to disk, and reload all keys from it.",
           "OBJECT <key>",
@@ -104,6 +106,7 @@ final class DebugCommand {
       }
       case "DIGEST 0" -> call.reply().simple(Digest.of(call.databases()).toString());
       case "SLEEP 1" -> sleep(call);
+      case "EVICT 1" -> evict(call);
       case "OBJECT 1" -> object(call);
       case "ERROR 1" -> throw new CommandException(call.arguments().text(2));
       case "SET-ACTIVE-EXPIRE 1" -> {
@@ -162,6 +165,14 @@ final class DebugCommand {
       }
       call.reply().simple(digest.toString());
     }
+  }
+
+  private static void evict(Call call) {
+    long handle = call.find(2, Access.PEEK);
+    if (handle != Keyspace.ABSENT) {
+      call.keys().evict(handle);
+    }
+    call.reply().integer(handle == Keyspace.ABSENT ? 0 : 1);
   }
 
   private static void object(Call call) {

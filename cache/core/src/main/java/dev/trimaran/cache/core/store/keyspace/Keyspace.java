@@ -131,6 +131,9 @@ public interface Keyspace {
   /** Removes an entry. */
   void remove(long handle);
 
+  /** Removes an entry as a shortage of memory would, which also notifies the listeners. */
+  void evict(long handle);
+
   /** Moves an entry, with its value and TTL, to a key that must not exist yet. */
   long rename(long handle, byte[] key, int offset, int length);
 

@@ -1,0 +1,68 @@
+package dev.trimaran.testcluster;
+
+import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testcluster.spi.Interceptor.Fault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A fault that waits for matching requests. A JUnit test fails if one of its faults has neither
+ * fired nor been removed, because the test has then not tested what it claims to.
+ */
+public final class RequestFault {
+
+  private final String description;
+  private final Predicate<Request> condition;
+  private final int times;
+  private final Fault fault;
+  private final List<Request> failed = new ArrayList<>();
+  private int toSkip;
+  private boolean isRemoved;
+
+  RequestFault(
+      String description, Predicate<Request> condition, int skipped, int times, Fault fault) {
+    this.description = description;
+    this.condition = condition;
+    this.toSkip = skipped;
+    this.times = times;
+    this.fault = fault;
+  }
+
+  /** Returns the requests into which this fault has been injected. */
+  public synchronized List<Request> requests() {
+    return List.copyOf(failed);
+  }
+
+  /** Returns whether this fault has been injected into a request. */
+  public synchronized boolean hasFired() {
+    return !failed.isEmpty();
+  }
+
+  /** Lets all further requests succeed. */
+  public synchronized void remove() {
+    isRemoved = true;
+  }
+
+  synchronized boolean isWaiting() {
+    return !isRemoved && failed.size() < times;
+  }
+
+  synchronized Optional<Fault> apply(Request request) {
+    if (!isWaiting() || !condition.test(request)) {
+      return Optional.empty();
+    }
+    if (toSkip > 0) {
+      toSkip--;
+      return Optional.empty();
+    }
+    failed.add(request);
+    return Optional.of(fault);
+  }
+
+  @Override
+  public String toString() {
+    return description + ": " + fault.mode().description();
+  }
+}

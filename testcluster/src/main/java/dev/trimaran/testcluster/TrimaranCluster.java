@@ -1,0 +1,341 @@
+package dev.trimaran.testcluster;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.trimaran.testcluster.model.ConnectionProperties;
+import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testcluster.model.Service;
+import dev.trimaran.testcluster.spi.ClusterPlan;
+import dev.trimaran.testcluster.spi.Engine;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Real Trimaran nodes inside this JVM, on free loopback ports. If JUnit Jupiter is on the class
+ * path, a cluster is also an extension, which starts and stops the nodes and resets them before
+ * each test.
+ *
+ * {@snippet :
+ * @RegisterExtension
+ * static TrimaranCluster cluster = TrimaranCluster.builder().nodes(3).cache().build();
+ * }
+ *
+ * <p>Without JUnit, use it in a try-with-resources statement. The nodes start with the first call
+ * that needs them. A method that concerns a system which the cluster does not run, or that exceeds
+ * the {@linkplain ClusterBuilder#timeout timeout}, throws {@link IllegalStateException}. This class
+ * is thread-safe, but tests that share a cluster must not run in parallel.
+ */
+public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
+
+  private static final String HOST = "127.0.0.1";
+
+  final RequestFaults faults = new RequestFaults();
+
+  private final ClusterPlan plan;
+  private final List<TrimaranNode> nodes;
+  private @Nullable Engine engine;
+  private boolean isStarted;
+
+  TrimaranCluster(ClusterPlan plan) {
+    this.plan = plan;
+    nodes = IntStream.range(0, plan.nodes()).mapToObj(i -> new TrimaranNode(this, i)).toList();
+  }
+
+  /** Returns a builder for a cluster of one node. */
+  public static ClusterBuilder builder() {
+    return new ClusterBuilder();
+  }
+
+  /**
+   * Starts the nodes unless they are running, and returns once they serve requests. A closed
+   * cluster starts again without data, on the same ports.
+   */
+  public TrimaranCluster start() {
+    engine();
+    return this;
+  }
+
+  synchronized Engine engine() {
+    if (engine == null) {
+      engine = ServerLoader.newEngine(plan, faults);
+    }
+    if (!isStarted) {
+      engine.start();
+      isStarted = true;
+    }
+    return engine;
+  }
+
+  Engine engine(Service service) {
+    if (!runs(service)) {
+      String method =
+          switch (service) {
+            case CACHE -> "cache";
+            case KEY_VALUE_STORE -> "keyValueStore";
+            case EVENT_STORE -> "eventStore";
+          };
+      throw new IllegalStateException(
+          "this cluster does not run %s; add %s() to its builder".formatted(service, method));
+    }
+    return engine();
+  }
+
+  private boolean runs(Service service) {
+    return plan.services().containsKey(service);
+  }
+
+  /**
+   * Returns one address for the cache, which survives the loss of a node, like the endpoint of a
+   * managed Redis. Each new connection leads to a running node, preferably the primary.
+   */
+  public URI redisUri() {
+    return uri("redis", engine(Service.CACHE).redisPort());
+  }
+
+  /** Returns each node's address for ordinary Redis clients. Every node serves all keys. */
+  public List<URI> redisUris() {
+    return nodes.stream().map(TrimaranNode::redisUri).toList();
+  }
+
+  /** Returns each node's address for Redis Cluster clients. A standalone cache has none. */
+  public List<URI> redisClusterUris() {
+    Engine running = engine(Service.CACHE);
+    return nodes.stream().map(node -> uri("redis", running.redisClusterPort(node.index))).toList();
+  }
+
+  /** Returns each node's address for etcd clients, such as {@code http://127.0.0.1:21000}. */
+  public List<URI> etcdEndpoints() {
+    return nodes.stream().map(TrimaranNode::etcdEndpoint).toList();
+  }
+
+  /** Returns each node's address for event store clients, as {@code host:port}. */
+  public List<String> eventStoreEndpoints() {
+    return nodes.stream().map(TrimaranNode::eventStoreEndpoint).toList();
+  }
+
+  /** Returns the connection string for KurrentDB's clients. */
+  public String kurrentConnectionString() {
+    return "kurrentdb://" + String.join(",", eventStoreEndpoints()) + "?tls=false";
+  }
+
+  @Override
+  public Map<String, String> properties() {
+    Map<String, String> properties = new LinkedHashMap<>();
+    if (runs(Service.CACHE)) {
+      properties.put("spring.data.redis.url", redisUri().toString());
+      properties.put("spring.data.redis.host", HOST);
+      properties.put("spring.data.redis.port", Integer.toString(redisUri().getPort()));
+    }
+    if (runs(Service.KEY_VALUE_STORE)) {
+      properties.put(
+          "trimaran.test.etcd-endpoints",
+          etcdEndpoints().stream().map(URI::toString).collect(joining(",")));
+    }
+    if (runs(Service.EVENT_STORE)) {
+      properties.put("trimaran.events.endpoints", String.join(",", eventStoreEndpoints()));
+      properties.put("trimaran.test.kurrent-connection-string", kurrentConnectionString());
+    }
+    return properties;
+  }
+
+  static URI uri(String scheme, int port) {
+    return URI.create(scheme + "://" + HOST + ":" + port);
+  }
+
+  /** Returns all nodes, including killed ones. Their names are {@code n1}, {@code n2} and so on. */
+  public List<TrimaranNode> nodes() {
+    return nodes;
+  }
+
+  /**
+   * Returns the node with a name.
+   *
+   * @throws IllegalArgumentException if there is no such node
+   */
+  public TrimaranNode node(String name) {
+    return nodes.stream()
+        .filter(node -> node.name().equals(name))
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalArgumentException("no node is named " + name + "; choose one of " + nodes));
+  }
+
+  /** Returns the primary of a cache key, and waits for a failover if necessary. */
+  public TrimaranNode cachePrimary(String key) {
+    return nodes.get(engine(Service.CACHE).cachePrimary(key));
+  }
+
+  /**
+   * Kills the cache's primary and returns it, without waiting for the failover. A sharded cache has
+   * several primaries, so use {@link #cachePrimary} to choose the primary of a particular key.
+   */
+  public TrimaranNode killCachePrimary() {
+    return cachePrimary("").kill();
+  }
+
+  /** Returns the leader of the key-value store, and waits for an election if necessary. */
+  public TrimaranNode keyValueLeader() {
+    return nodes.get(engine(Service.KEY_VALUE_STORE).leader(Service.KEY_VALUE_STORE));
+  }
+
+  /** Returns the leader of the event store, and waits for an election if necessary. */
+  public TrimaranNode eventStoreLeader() {
+    return nodes.get(engine(Service.EVENT_STORE).leader(Service.EVENT_STORE));
+  }
+
+  /**
+   * Ends the faults of all nodes, as {@link TrimaranNode#heal} does. Does not wait for recovery.
+   */
+  public void heal() {
+    nodes.forEach(TrimaranNode::healLinks);
+    nodes.forEach(TrimaranNode::resume);
+  }
+
+  /**
+   * Waits until every system serves reads and writes on each node that is running and can reach a
+   * majority. If no node has a fault, also waits until the cache has all its replicas again.
+   */
+  public void awaitRecovery() {
+    engine().awaitRecovery();
+  }
+
+  /**
+   * Selects requests for a fault, by the name of a Redis command or gRPC method, such as {@code
+   * INCRBY}, {@code Put} or {@code Append}. A command inside {@code MULTI} selects its {@code
+   * EXEC}.
+   */
+  public RequestSelector onRequest(String command) {
+    return new RequestSelector(faults, command, request -> request.hasCommand(command));
+  }
+
+  /**
+   * Selects any request for a fault, except for {@linkplain Request#isRoutine routine} requests.
+   */
+  public RequestSelector onAnyRequest() {
+    return new RequestSelector(faults, "any request", request -> !request.isRoutine());
+  }
+
+  /** Selects requests for a fault by a condition, which the servers' threads evaluate. */
+  public RequestSelector onRequest(Predicate<Request> condition) {
+    return new RequestSelector(faults, "a request that meets the condition", condition);
+  }
+
+  /**
+   * Runs a test's setup or assertions. Meanwhile, no request of any thread fails or counts as a
+   * call for {@link EveryCallFails}. The faults of nodes stay in effect.
+   */
+  public void withoutFaults(Runnable action) {
+    faults.whileSuspended(() -> {
+      action.run();
+      return true;
+    });
+  }
+
+  /** Like {@link #withoutFaults(Runnable)}, but returns the result of the action. */
+  public <T extends @Nullable Object> T withoutFaults(Supplier<T> action) {
+    return faults.whileSuspended(action);
+  }
+
+  /**
+   * Evicts a key from the cache's database 0, as a shortage of memory would.
+   *
+   * @throws IllegalStateException if the key does not exist
+   */
+  public void evict(String key) {
+    if (!engine(Service.CACHE).evict(key)) {
+      throw new IllegalStateException("cannot evict " + key + ", because the key does not exist");
+    }
+  }
+
+  /**
+   * Ends a lease of the key-value store as its expiry would. Its keys are deleted, and its holder
+   * learns nothing before the next keep-alive.
+   *
+   * @throws IllegalStateException if the lease does not exist
+   */
+  public void expireLease(long id) {
+    if (!engine(Service.KEY_VALUE_STORE).expireLease(id)) {
+      throw new IllegalStateException("cannot expire lease " + id + ", because it does not exist");
+    }
+  }
+
+  /**
+   * Ends all leases, as {@link #expireLease} does.
+   *
+   * @throws IllegalStateException if there is no lease
+   */
+  public void expireLeases() {
+    Engine running = engine(Service.KEY_VALUE_STORE);
+    if (running.leases().stream().filter(running::expireLease).toList().isEmpty()) {
+      throw new IllegalStateException("cannot expire any lease, because the store has none");
+    }
+  }
+
+  /**
+   * Makes all watches of the key-value store miss events. This method breaks the watch streams,
+   * runs the action, compacts the history, and only then lets the clients reconnect. A watch that
+   * resumes from its last revision is canceled with etcd's "compacted" error.
+   *
+   * @param meanwhile makes the changes that the watches miss; it must not create a watch
+   * @throws IllegalStateException if no watch stream is open
+   */
+  public void compactUnderWatches(Runnable meanwhile) {
+    ClassLoader testLoader = Thread.currentThread().getContextClassLoader();
+    engine(Service.KEY_VALUE_STORE)
+        .compactUnderWatches(() -> {
+          ClassLoader serverLoader = Thread.currentThread().getContextClassLoader();
+          Thread.currentThread().setContextClassLoader(testLoader);
+          try {
+            meanwhile.run();
+          } finally {
+            Thread.currentThread().setContextClassLoader(serverLoader);
+          }
+        });
+  }
+
+  /**
+   * Breaks all event store subscriptions and etcd watch streams with the status {@code
+   * UNAVAILABLE}, and closes all Redis connections that have subscribed to a channel.
+   *
+   * @throws IllegalStateException if there is no subscription
+   */
+  public void dropSubscriptions() {
+    if (engine().dropSubscriptions() == 0) {
+      throw new IllegalStateException("cannot drop a subscription, because no client has one");
+    }
+  }
+
+  /** Ends all faults, waits for recovery, and deletes all data. The addresses stay the same. */
+  public void reset() {
+    endFaults();
+    engine().clear();
+  }
+
+  void endFaults() {
+    faults.clear();
+    engine().dropDelayedRequests();
+    heal();
+    awaitRecovery();
+  }
+
+  /** Returns the most recent log lines of the servers in this JVM, since this cluster started. */
+  public synchronized List<String> logs() {
+    return engine == null ? List.of() : engine.logs();
+  }
+
+  /** Stops the nodes and deletes their files. */
+  @Override
+  public synchronized void close() {
+    faults.clear();
+    if (engine != null && isStarted) {
+      isStarted = false;
+      engine.stop();
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package dev.trimaran.testcluster.engine;
+
+import dev.trimaran.cache.node.cluster.RingStatus;
+import dev.trimaran.testcluster.engine.Layout.Port;
+import dev.trimaran.testcluster.spi.Interceptor;
+import io.grpc.ServerInterceptor;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The servers of the cache. */
+final class CacheServers extends ServerSet {
+
+  private static final List<List<String>> CLEAR =
+      List.of(List.of("FLUSHALL"), List.of("SCRIPT", "FLUSH"), List.of("FUNCTION", "FLUSH"));
+
+  private final Interceptor interceptor;
+  private final Delays delays;
+
+  CacheServers(Layout layout, List<Node> nodes, Interceptor interceptor, Delays delays) {
+    super(layout, nodes);
+    this.interceptor = interceptor;
+    this.delays = delays;
+  }
+
+  @Override
+  Connection newConnection(Socket client, Gate gate) {
+    return new RedisConnection(client, gate, interceptor, delays);
+  }
+
+  @Override
+  Optional<ServerInterceptor> interceptor() {
+    return Optional.empty();
+  }
+
+  /** Relays a connection to the primary or, during a failover, to any node that may serve it. */
+  void serveAnywhere(Socket client) {
+    Optional<Server> target;
+    try {
+      target = findPrimary("");
+    } catch (IOException _) {
+      target = Optional.empty();
+    }
+    target
+        .or(() -> available().stream().findFirst())
+        .or(() -> servers().stream().filter(Server::isStarted).findFirst())
+        .ifPresentOrElse(
+            server -> server.serve(client, Port.CLIENT), () -> Connection.close(client));
+  }
+
+  Server primary(Deadline deadline, String key) {
+    requireAvailable();
+    return deadline.poll("a primary of the cache", () -> findPrimary(key));
+  }
+
+  private Optional<Server> findPrimary(String key) throws IOException {
+    List<Server> available = available();
+    if (!layout.isCacheCluster() || available.isEmpty()) {
+      return available.stream().findFirst();
+    }
+    List<String> words = call(available.getFirst(), "RING", "LOOKUP", key).words();
+    int field = words.indexOf("primary");
+    return available.stream()
+        .filter(server -> field >= 0 && server.node.name().equals(words.get(field + 1)))
+        .findFirst();
+  }
+
+  private static Resp call(Server server, String... words) throws IOException {
+    return Resp.call(server.port(Port.CLIENT), List.of(words));
+  }
+
+  boolean evict(Deadline deadline, String key) {
+    Server primary = primary(deadline, key);
+    Resp reply =
+        deadline.poll("the eviction", () -> Optional.of(call(primary, "DEBUG", "EVICT", key)));
+    if (reply.isError()) {
+      throw new IllegalStateException("cannot evict " + key + ": " + reply.words().getFirst());
+    }
+    return reply.words().equals(List.of("1"));
+  }
+
+  @Override
+  void awaitRecovery(Deadline deadline) {
+    List<Server> available = requireAvailable();
+    if (!layout.isCacheCluster()) {
+      return;
+    }
+    boolean isWhole = nodes.stream().noneMatch(Node::hasFault);
+    for (Server server : available) {
+      // DBSIZE needs a reply from every primary, so it fails until each failover has finished.
+      deadline.until(
+          server.node.name() + " to serve the cache",
+          () -> isSettled(server, isWhole) && !call(server, "DBSIZE").isError());
+    }
+  }
+
+  private boolean isSettled(Server server, boolean isWhole) {
+    RingStatus ring = Objects.requireNonNull(server.roles().cache()).ring().orElseThrow();
+    Map<String, Long> numbers = ring.numbers();
+    boolean isReplicated =
+        numbers.getOrDefault("ring_nodes_alive", 0L) == nodes.size()
+            && numbers.getOrDefault("ring_vnodes_degraded", 1L) == 0
+            && numbers.getOrDefault("ring_vnodes_moving", 1L) == 0;
+    return ring.obstacle().isEmpty() && (isReplicated || !isWhole);
+  }
+
+  @Override
+  void clear(Deadline deadline) {
+    Server server = requireAvailable().getFirst();
+    for (List<String> command : CLEAR) {
+      Resp reply =
+          deadline.poll(
+              "the reset", () -> Optional.of(Resp.call(server.port(Port.CLIENT), command)));
+      if (reply.isError()) {
+        MemoryLog.add("INFO cannot clear the cache, so it is replaced: " + reply.words());
+        restartEmpty(deadline);
+        return;
+      }
+    }
+  }
+
+  @Override
+  int dropSubscriptions() {
+    return servers().stream().mapToInt(Server::dropSubscribers).sum();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.trimaran.testcluster.engine;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.function.Consumer;
+
+/** A loopback port that passes each accepted connection to a handler on a new virtual thread. */
+final class Relay implements AutoCloseable {
+
+  static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+
+  private static final int BACKLOG = 1_024;
+
+  private final ServerSocket listener = new ServerSocket();
+  private final Thread acceptor;
+
+  Relay(int port, Consumer<Socket> handler) throws IOException {
+    try {
+      listener.setReuseAddress(true);
+      listener.bind(new InetSocketAddress(LOOPBACK, port), BACKLOG);
+    } catch (IOException e) {
+      listener.close();
+      throw new IOException("cannot listen on port " + port + ": " + e.getMessage(), e);
+    }
+    acceptor = Thread.startVirtualThread(() -> accept(handler));
+  }
+
+  private void accept(Consumer<Socket> handler) {
+    try {
+      while (true) {
+        Socket client = listener.accept();
+        Thread.startVirtualThread(() -> handler.accept(client));
+      }
+    } catch (IOException e) {
+      if (!listener.isClosed()) {
+        MemoryLog.add("ERROR " + listener + " cannot accept connections: " + e);
+      }
+    }
+  }
+
+  /** Closes the port. The socket is released only when its acceptor has returned. */
+  @Override
+  public void close() {
+    Connection.close(listener);
+    try {
+      acceptor.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package dev.trimaran.testcluster.engine;
+
+import io.grpc.ServerInterceptor;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The servers of one system, one on each node. */
+abstract class ServerSet {
+
+  final Layout layout;
+  final List<Node> nodes;
+
+  /** The servers of the nodes that have not been killed, by the node's index. */
+  private final Map<Integer, Server> servers = new ConcurrentSkipListMap<>();
+
+  private @Nullable Path directory;
+
+  ServerSet(Layout layout, List<Node> nodes) {
+    this.layout = layout;
+    this.nodes = nodes;
+  }
+
+  /** Waits until the system serves requests on the {@link #available} servers. */
+  abstract void awaitRecovery(Deadline deadline);
+
+  /** Deletes the system's data. */
+  abstract void clear(Deadline deadline);
+
+  /** Breaks the clients' subscriptions, and returns their number. */
+  abstract int dropSubscriptions();
+
+  Connection newConnection(Socket client, Gate gate) {
+    return new Connection(client, gate);
+  }
+
+  /** Returns the interceptor for the system's gRPC services, if it has any. */
+  abstract Optional<ServerInterceptor> interceptor();
+
+  /** Starts all servers on new directories. The future completes when they are ready. */
+  final CompletableFuture<Void> startEmpty() {
+    try {
+      directory = Files.createTempDirectory("trimaran-test-" + ProcessHandle.current().pid() + "-");
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot create a data directory; check java.io.tmpdir", e);
+    }
+    return all(nodes.stream().map(node -> start(node).thenCompose(Function.identity())).toList());
+  }
+
+  /** Returns a future that completes when all futures have, or fails as soon as one fails. */
+  static CompletableFuture<Void> all(List<? extends CompletableFuture<?>> futures) {
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new));
+    futures.forEach(future ->
+        future.whenComplete((_, failure) -> {
+          if (failure != null) {
+            all.completeExceptionally(failure);
+          }
+        }));
+    return all;
+  }
+
+  /**
+   * Starts a server. The outer future completes when it listens, and the inner when it is ready.
+   */
+  final CompletableFuture<CompletableFuture<Void>> start(Node node) {
+    var server = new Server(node, layout, this::newConnection);
+    Path data = Objects.requireNonNull(directory).resolve(node.name());
+    servers.put(node.index, server);
+    return inThread(() -> server.start(data, interceptor()));
+  }
+
+  private static <T> CompletableFuture<T> inThread(Callable<T> work) {
+    var result = new CompletableFuture<T>();
+    Thread.ofPlatform()
+        .daemon()
+        .name("trimaran-test-server")
+        .start(() -> {
+          try {
+            result.complete(work.call());
+          } catch (Exception | Error e) {
+            result.completeExceptionally(e);
+          }
+        });
+    return result;
+  }
+
+  /** Returns the servers that have not been killed. */
+  final List<Server> servers() {
+    return List.copyOf(servers.values());
+  }
+
+  /** Returns the running servers that exchange messages with a majority of the nodes. */
+  final List<Server> available() {
+    return servers().stream()
+        .filter(server -> server.isStarted() && hasMajority(server.node))
+        .toList();
+  }
+
+  private boolean hasMajority(Node node) {
+    return nodes.stream().filter(other -> node.reaches(other) && other.reaches(node)).count()
+        > nodes.size() / 2;
+  }
+
+  /**
+   * Returns the {@link #available} servers, and fails at once if a wait for them would be in vain.
+   */
+  final List<Server> requireAvailable() {
+    List<Server> available = available();
+    if (available.isEmpty()) {
+      throw new IllegalStateException(
+          "no majority of the nodes is running and connected; call heal() or resume() first");
+    }
+    return available;
+  }
+
+  final void disconnect(List<Node> victims) {
+    servers().stream().filter(server -> victims.contains(server.node)).forEach(Server::disconnect);
+  }
+
+  /** Stops disconnected servers. */
+  final CompletableFuture<Void> abort(List<Node> victims) {
+    return CompletableFuture.allOf(
+        victims.stream()
+            .flatMap(node -> Stream.ofNullable(servers.remove(node.index)))
+            .map(server ->
+                inThread(() -> {
+                  server.abort();
+                  return server;
+                }))
+            .toArray(CompletableFuture[]::new));
+  }
+
+  /** Replaces all servers with empty ones. Their clients must reconnect. */
+  final void restartEmpty(Deadline deadline) {
+    disconnect(nodes);
+    deadline.await("the servers to stop", abort(nodes));
+    deleteFiles();
+    deadline.await("the servers to start", startEmpty());
+    awaitRecovery(deadline);
+  }
+
+  final void deleteFiles() {
+    if (directory == null) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot delete " + directory, e);
+    }
+    directory = null;
+  }
+}

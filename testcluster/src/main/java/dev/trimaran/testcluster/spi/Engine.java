@@ -1,0 +1,65 @@
+package dev.trimaran.testcluster.spi;
+
+import dev.trimaran.testcluster.model.Service;
+import java.util.List;
+
+/**
+ * The servers of a test cluster. Nodes are identified by their index. The public classes document
+ * the methods that have the same names there, and check the arguments.
+ */
+public interface Engine {
+
+  /** Starts all nodes on empty directories. A second start uses the ports of the first. */
+  void start();
+
+  /** Stops all nodes and deletes their files. */
+  void stop();
+
+  /** Returns the client port of a system on a node. */
+  int port(int node, Service service);
+
+  /** Returns the port of a node for Redis Cluster clients. */
+  int redisClusterPort(int node);
+
+  /** Returns the port that leads to a running cache node. */
+  int redisPort();
+
+  boolean isRunning(int node);
+
+  void kill(int node);
+
+  /** Starts a killed node on its data, or resumes a paused node. */
+  void resume(int node);
+
+  void pause(int node);
+
+  /** Sets the loss and delay of the messages in one direction. Zeros remove the fault. */
+  void setLink(int from, int to, int lossPercent, long delayMs);
+
+  void awaitRecovery();
+
+  /** Drops the requests that are still delayed. */
+  void dropDelayedRequests();
+
+  /** Deletes the data of all systems. All nodes must be running and connected. */
+  void clear();
+
+  /** Returns the leader of a store, and waits for one if necessary. */
+  int leader(Service store);
+
+  int cachePrimary(String key);
+
+  boolean evict(String key);
+
+  /** Returns the IDs of all leases. */
+  List<Long> leases();
+
+  boolean expireLease(long id);
+
+  void compactUnderWatches(Runnable meanwhile);
+
+  int dropSubscriptions();
+
+  /** Returns the most recent log lines of all servers in this JVM, since this cluster started. */
+  List<String> logs();
+}

@@ -1,0 +1,95 @@
+package dev.trimaran.testcluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import redis.clients.jedis.Jedis;
+
+/** Closed clusters release their resources. {@code -Dclusters=100} sets their number. */
+@Tag("slow")
+@Timeout(900)
+class LeakTest {
+
+  private static final long MAX_GROWTH_BYTES = 24 << 20;
+
+  @Test
+  void closedClustersLeaveNothingBehind() throws IOException {
+    // The first cluster opens the jars, and starts the JDK's own threads.
+    useCluster(3);
+    awaitNoServerThreads();
+    long descriptors = descriptors();
+    long memory = memory();
+    int clusters = Integer.getInteger("clusters", 3);
+    for (int i = 0; i < clusters; i++) {
+      useCluster(i % 5 == 0 ? 3 : 1);
+    }
+    awaitNoServerThreads();
+    System.out.printf(
+        "after %s clusters: %s more file descriptors, %s KiB more memory%n",
+        clusters, descriptors() - descriptors, (memory() - memory) >> 10);
+    assertThat(descriptors()).isLessThanOrEqualTo(descriptors);
+    assertThat(memory() - memory).isLessThan(MAX_GROWTH_BYTES);
+  }
+
+  private static void useCluster(int nodes) throws IOException {
+    List<Path> before = dataDirectories();
+    List<Path> created;
+    try (var cluster =
+            TrimaranCluster.builder().nodes(nodes).cache().keyValueStore().eventStore().build();
+        var redis = new Jedis(cluster.redisUri(), 30_000)) {
+      redis.set("a", "1");
+      created = dataDirectories().stream().filter(path -> !before.contains(path)).toList();
+      cluster.node("n1").restart().pause();
+    }
+    assertThat(created).isNotEmpty().allSatisfy(path -> assertThat(path).doesNotExist());
+  }
+
+  private static List<Path> dataDirectories() throws IOException {
+    String prefix = "trimaran-test-" + ProcessHandle.current().pid() + "-";
+    try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
+      return files.filter(path -> path.getFileName().toString().startsWith(prefix)).toList();
+    }
+  }
+
+  private static void awaitNoServerThreads() {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+    while (!serverThreads().isEmpty() && System.nanoTime() - end < 0) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+    }
+    assertThat(serverThreads()).isEmpty();
+  }
+
+  /** Every thread of a server inherits the servers' class loader. */
+  private static List<String> serverThreads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getContextClassLoader() instanceof ServerLoader)
+        .map(Thread::getName)
+        .toList();
+  }
+
+  private static long descriptors() {
+    return ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+        .getOpenFileDescriptorCount();
+  }
+
+  /** Returns the live heap and the direct buffers. */
+  private static long memory() {
+    ManagementFactory.getMemoryMXBean().gc();
+    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()
+        + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+            .mapToLong(BufferPoolMXBean::getMemoryUsed)
+            .sum();
+  }
+}
