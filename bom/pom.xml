@@ -114,6 +114,11 @@
         <artifactId>trimaran-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.trimaran</groupId>
+        <artifactId>trimaran-testcluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 </project>

@@ -17,6 +17,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-testcluster</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-base</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -18,6 +18,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-linearizability</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-server</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

@@ -94,6 +94,20 @@ final class ImportArrows {
                   "events.client",
                   "events.core",
                   "events.node")),
+          Map.entry("testcluster", Set.of()),
+          Map.entry(
+              "testcluster.engine",
+              Set.of(
+                  "base",
+                  "raft.core",
+                  "raft.node",
+                  "raft.client",
+                  "cache.node",
+                  "events.client",
+                  "events.node",
+                  "server",
+                  "chaos",
+                  "testcluster")),
           Map.entry(
               "benchmarks",
               Set.of(

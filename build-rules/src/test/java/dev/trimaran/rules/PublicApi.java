@@ -44,6 +44,7 @@ final class PublicApi {
           "dev/trimaran/("
               // The libraries' root packages with their models
               + "(base|io|simulation|linearizability|raft/node|raft/client|cache/node)(/model)?/[^/]+"
+              + "|testcluster(/model)?/[^/]+"
               // The toolkit for events and the Spring Boot starter
               + "|(events/(toolkit|embedded|testkit)|spring)/.+"
               // What learners implement, and what the files that `learn init` writes refer to
