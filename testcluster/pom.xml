@@ -27,6 +27,15 @@
       <version>${project.version}</version>
       <scope>provided</scope>
       <exclusions>
+        <!-- The nodes use Java's own transport, and log to memory. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-epoll</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-io_uring</artifactId>
+        </exclusion>
         <exclusion>
           <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
