@@ -102,6 +102,7 @@ final class ImportArrows {
                   "raft.core",
                   "raft.node",
                   "raft.client",
+                  "raft.kv",
                   "cache.node",
                   "events.client",
                   "events.node",

@@ -41,9 +41,9 @@ class ClientsTest {
   static TrimaranCluster cluster =
       TrimaranCluster.builder().nodes(3).cache().keyValueStore().eventStore().build();
 
-  /** Retries a read, as an application must during a failover. */
-  static <T> T retry(Callable<T> read) {
-    return await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(read, _ -> true);
+  /** Retries a request, as an application must during a failover. */
+  static <T> T retry(Callable<T> request) {
+    return await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(request, _ -> true);
   }
 
   @Test
@@ -147,9 +147,10 @@ class ClientsTest {
       cluster.dropSubscriptions();
       assertThat(dropped.get()).hasMessageContaining("UNAVAILABLE");
       cluster.eventStoreLeader().kill();
-      assertThat(
-              retry(() -> store.readStream("order-1", ReadStreamOptions.get()).get()).getEvents())
-          .hasSize(1);
+      // This client looks for another node only after a failed write, not after a failed read.
+      var paid = EventData.builderAsJson("Paid", "{}".getBytes(UTF_8)).build();
+      retry(() -> store.appendToStream("order-1", paid).get());
+      assertThat(store.readStream("order-1", ReadStreamOptions.get()).get().getEvents()).hasSize(2);
     } finally {
       store.shutdown().get();
     }

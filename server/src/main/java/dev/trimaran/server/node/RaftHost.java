@@ -48,6 +48,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftHost implements AutoCloseable {
 
+  /** The message of the failure with which {@link #abort} stops the groups. */
+  public static final String ABORTED = "the node was killed";
+
   private static final Logger LOG = LoggerFactory.getLogger("trimaran");
 
   /** The names of the groups in traces. */
@@ -319,7 +322,7 @@ public final class RaftHost implements AutoCloseable {
 
   /** Stops all groups as a crash would, without a leadership transfer. Call {@link #close} next. */
   public void abort() {
-    var cause = new IllegalStateException("the node was killed");
+    var cause = new IllegalStateException(ABORTED);
     for (long group = 1; group <= MemberList.GROUP; group++) {
       RaftNode node = groups.node(group);
       if (node != null) {

@@ -3,6 +3,7 @@ package dev.trimaran.testcluster.engine;
 import static java.util.stream.Collectors.joining;
 
 import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.raft.kv.cluster.Identities;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
@@ -35,6 +36,7 @@ final class Layout {
   private static final Map<String, String> TIMING =
       Map.of("heartbeat-interval-ms", "50", "election-timeout-ms", "500");
 
+  private static final String TOKEN = "test";
   private static final int MAX_COPIES = 3;
 
   final Service service;
@@ -70,6 +72,25 @@ final class Layout {
   /** Returns the index of the node with a name or bus address, or -1. */
   int nodeOf(String peer) {
     return peers.getOrDefault(peer, -1);
+  }
+
+  /** Replaces the Raft IDs of this system's servers in a log line with their names. */
+  String nameNodes(String line) {
+    String named = line;
+    for (int node = 0; node < nodes; node++) {
+      String id =
+          Identities.member(List.of("http://" + address(node, Port.PEER)), TOKEN).toString();
+      named = named.replace(id, ClusterPlan.name(node) + "/" + role());
+    }
+    return named;
+  }
+
+  private String role() {
+    return switch (service) {
+      case KEY_VALUE_STORE -> "kv";
+      case EVENT_STORE -> "events";
+      case CACHE -> "cache";
+    };
   }
 
   boolean isCacheCluster() {
@@ -115,9 +136,11 @@ final class Layout {
 
   private Map<String, String> fixedFlags(int node, Path directory) {
     Map<String, String> flags = new HashMap<>();
+    flags.put("roles", role());
     flags.put("name", ClusterPlan.name(node));
     flags.put("data-dir", directory.toString());
     if (service != Service.CACHE || isCacheCluster()) {
+      flags.put("initial-cluster-token", TOKEN);
       flags.put("listen-peer", address(node, Port.PEER));
       flags.put(
           "initial-cluster",
@@ -129,12 +152,9 @@ final class Layout {
     String relay = address(node, Port.RELAY);
     flags.putAll(
         switch (service) {
-          case KEY_VALUE_STORE ->
-              Map.of("roles", "kv", "listen-client", client, "advertise-client", relay);
-          case EVENT_STORE ->
-              Map.of("roles", "events", "events-listen", client, "events-advertise", relay);
-          case CACHE ->
-              Map.of("roles", "cache", "cache-listen", client, "cache-debug-command", "local");
+          case KEY_VALUE_STORE -> Map.of("listen-client", client, "advertise-client", relay);
+          case EVENT_STORE -> Map.of("events-listen", client, "events-advertise", relay);
+          case CACHE -> Map.of("cache-listen", client, "cache-debug-command", "local");
         });
     if (isCacheCluster()) {
       flags.put("cache-advertise", relay);

@@ -1,6 +1,7 @@
 package dev.trimaran.testcluster.engine;
 
 import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.server.node.RaftHost;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.ClusterPlan;
 import dev.trimaran.testcluster.spi.Engine;
@@ -276,6 +277,11 @@ public final class LocalEngine implements Engine {
 
   @Override
   public List<String> logs() {
-    return MemoryLog.since(logPosition);
+    String lines = String.join("\n", MemoryLog.since(logPosition));
+    for (ServerSet system : systems.values()) {
+      lines = system.layout.nameNodes(lines);
+    }
+    // Each Raft group of a killed node reports the kill as an error.
+    return lines.lines().filter(line -> !line.endsWith(RaftHost.ABORTED)).toList();
   }
 }
