@@ -9,6 +9,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * A cluster that follows JUnit's lifecycle. It is a subclass so that {@link TrimaranCluster} also
@@ -64,6 +65,10 @@ final class ClusterExtension extends TrimaranCluster
       throw new IllegalStateException(
           "two tests are using one cluster in parallel; add @Execution(SAME_THREAD) to the class, or"
               + " give each test its own cluster in an instance field");
+    }
+    if (keepsData && AnnotationSupport.isAnnotated(context.getTestMethod(), EveryCallFails.class)) {
+      throw new IllegalStateException(
+          "@EveryCallFails starts each run from empty data; remove keepDataBetweenTests()");
     }
     test = context.getUniqueId();
     List<TrimaranCluster> all = new ArrayList<>(clusters(context));

@@ -40,7 +40,11 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   private final ClusterPlan plan;
   private final List<TrimaranNode> nodes;
   private @Nullable Engine engine;
-  private boolean isStarted;
+
+  /**
+   * Deletes the files if the JVM exits before {@link #close}. Null unless the nodes are running.
+   */
+  private @Nullable Thread exitHook;
 
   TrimaranCluster(ClusterPlan plan) {
     this.plan = plan;
@@ -65,9 +69,10 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     if (engine == null) {
       engine = ServerLoader.newEngine(plan, faults);
     }
-    if (!isStarted) {
+    if (exitHook == null) {
       engine.start();
-      isStarted = true;
+      exitHook = new Thread(engine::stop, "trimaran-test-exit");
+      Runtime.getRuntime().addShutdownHook(exitHook);
     }
     return engine;
   }
@@ -333,9 +338,15 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   @Override
   public synchronized void close() {
     faults.clear();
-    if (engine != null && isStarted) {
-      isStarted = false;
-      engine.stop();
+    if (engine == null || exitHook == null) {
+      return;
     }
+    try {
+      Runtime.getRuntime().removeShutdownHook(exitHook);
+    } catch (IllegalStateException _) {
+      // The JVM is exiting. A second stop by the hook has no effect.
+    }
+    exitHook = null;
+    engine.stop();
   }
 }

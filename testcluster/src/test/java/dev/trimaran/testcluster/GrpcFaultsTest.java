@@ -79,6 +79,16 @@ class GrpcFaultsTest {
   }
 
   @Test
+  void aDelayedRequestIsExecutedAfterItsClientHasGivenUp() throws Exception {
+    var events = watch(0);
+    events.read();
+    cluster.onRequest("Put").delay(Duration.ofMillis(800));
+    assertThatThrownBy(() -> kv.withDeadlineAfter(400, TimeUnit.MILLISECONDS).put(put("watched")))
+        .hasMessageStartingWith("DEADLINE_EXCEEDED");
+    assertThat(Objects.requireNonNull(events.read()).getEventsCount()).isOne();
+  }
+
+  @Test
   void anExpiredLeaseTakesItsKeys() {
     var request = LeaseGrantRequest.newBuilder().setTTL(3_600).build();
     long lease = LeaseGrpc.newBlockingStub(channel).leaseGrant(request).getID();

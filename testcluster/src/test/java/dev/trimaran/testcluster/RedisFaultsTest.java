@@ -136,6 +136,15 @@ class RedisFaultsTest {
   }
 
   @Test
+  void aResetStartsAServerThatAClientHasShutDown() {
+    redis.shutdown();
+    cluster.reset();
+    try (var again = new Jedis(cluster.redisUri())) {
+      assertThat(again.ping()).isEqualTo("PONG");
+    }
+  }
+
+  @Test
   void mistakesAreExplained() {
     assertThatThrownBy(cluster::etcdEndpoints).hasMessageContaining("add keyValueStore()");
     assertThatThrownBy(cluster::redisClusterUris).hasMessageContaining("standalone");

@@ -111,11 +111,13 @@ final class CacheServers extends ServerSet {
   void clear(Deadline deadline) {
     Server server = requireAvailable().getFirst();
     for (List<String> command : CLEAR) {
-      Resp reply =
-          deadline.poll(
-              "the reset", () -> Optional.of(Resp.call(server.port(Port.CLIENT), command)));
-      if (reply.isError()) {
-        MemoryLog.add("INFO cannot clear the cache, so it is replaced: " + reply.words());
+      try {
+        Resp reply = Resp.call(server.port(Port.CLIENT), command);
+        if (reply.isError()) {
+          throw new IOException(reply.words().getFirst());
+        }
+      } catch (IOException e) {
+        MemoryLog.add("INFO cannot clear the cache, so it is replaced: " + e.getMessage());
         restartEmpty(deadline);
         return;
       }

@@ -1,5 +1,6 @@
 package dev.trimaran.testcluster.engine;
 
+import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import dev.trimaran.server.node.RaftHost;
 import dev.trimaran.testcluster.model.Service;
@@ -49,6 +50,7 @@ public final class LocalEngine implements Engine {
   @Override
   public synchronized void start() {
     QuietLibraries.prepare();
+
     logPosition = MemoryLog.position();
     for (int attempt = 1; ; attempt++) {
       try {
@@ -180,6 +182,9 @@ public final class LocalEngine implements Engine {
   @Override
   public synchronized void resume(int index) {
     Node node = nodes.get(index);
+    if (systems.values().stream().anyMatch(system -> system.hasStopped(node))) {
+      kill(index);
+    }
     if (!node.isRunning()) {
       MemoryLog.add("FAULT resume " + node.name());
     }
@@ -211,7 +216,7 @@ public final class LocalEngine implements Engine {
 
   @Override
   public void setLink(int from, int to, int lossPercent, long delayMs) {
-    nodes.get(from).setLink(to, lossPercent, delayMs);
+    nodes.get(from).setLink(to, new LinkFault(lossPercent, delayMs));
   }
 
   @Override

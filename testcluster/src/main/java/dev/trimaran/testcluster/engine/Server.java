@@ -33,6 +33,7 @@ final class Server {
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private final List<Relay> relays = new ArrayList<>();
   private volatile @Nullable RunningRoles roles;
+  private volatile CompletableFuture<Void> stopped = new CompletableFuture<>();
   private volatile boolean isDisconnected;
 
   Server(Node node, Layout layout, BiFunction<Socket, Gate, Connection> newConnection) {
@@ -49,6 +50,7 @@ final class Server {
     RunningRoles started = RunningRoles.start(layout.config(node.index, directory), instruments);
     synchronized (this) {
       roles = started;
+      stopped = started.anyStopped();
       if (isDisconnected) { // The start has timed out.
         started.abort();
         throw new IOException(node.name() + " was stopped while it started");
@@ -76,6 +78,10 @@ final class Server {
 
   int port(Port port) {
     return layout.port(node.index, port);
+  }
+
+  boolean hasStopped() {
+    return stopped.isDone();
   }
 
   boolean isStarted() {

@@ -103,6 +103,12 @@ abstract class ServerSet {
     return List.copyOf(servers.values());
   }
 
+  /** Returns whether a node's server has stopped without a kill, as it does after SHUTDOWN. */
+  final boolean hasStopped(Node node) {
+    Server server = servers.get(node.index);
+    return server != null && server.hasStopped();
+  }
+
   /** Returns the running servers that exchange messages with a majority of the nodes. */
   final List<Server> available() {
     return servers().stream()

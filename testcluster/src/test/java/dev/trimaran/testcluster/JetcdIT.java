@@ -1,12 +1,9 @@
-package dev.trimaran.server.jetcd;
+package dev.trimaran.testcluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.chaos.process.cluster.Program;
-import dev.trimaran.server.cluster.RunningCluster;
-import dev.trimaran.server.cluster.TestProgram;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Election;
@@ -33,7 +30,6 @@ import io.etcd.jetcd.support.Observers;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.etcd.jetcd.watch.WatchResponse;
 import io.grpc.stub.StreamObserver;
-import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,40 +39,32 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Timeout(60)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class JetcdIT {
 
-  private static final boolean SELF = Boolean.getBoolean("differential.self");
+  @RegisterExtension
+  static TrimaranCluster cluster =
+      TrimaranCluster.builder()
+          .nodes(3)
+          .keyValueStore("--election-timeout-ms=1000")
+          .keepDataBetweenTests()
+          .build();
 
-  private static RunningCluster cluster;
   private static Client client;
 
   @BeforeAll
-  static void start() throws IOException {
-    cluster = RunningCluster.start(SELF ? Program.etcd() : TestProgram.trimaran(), 3);
-    client =
-        Client.builder()
-            .endpoints(
-                cluster.endpoints().stream()
-                    .map(endpoint -> URI.create("http://" + endpoint))
-                    .toArray(URI[]::new))
-            .build();
+  static void start() {
+    client = Client.builder().endpoints(cluster.etcdEndpoints()).build();
   }
 
   @AfterAll
-  static void stop() throws IOException {
+  static void stop() {
     if (client != null) {
       client.close();
-    }
-    if (cluster != null) {
-      cluster.close();
     }
   }
 
@@ -262,8 +250,8 @@ class JetcdIT {
   void statusAndMembersNameTheCluster() {
     List<Member> members = get(client.getClusterClient().listMember()).getMembers();
     assertThat(members.stream().map(Member::getName)).containsExactlyInAnyOrder("n1", "n2", "n3");
-    for (String endpoint : cluster.endpoints()) {
-      var status = get(client.getMaintenanceClient().statusMember("http://" + endpoint));
+    for (URI endpoint : cluster.etcdEndpoints()) {
+      var status = get(client.getMaintenanceClient().statusMember(endpoint.toString()));
       assertThat(status.getVersion()).startsWith("3.");
       assertThat(members.stream().map(Member::getId)).contains(status.getLeader());
     }
@@ -301,12 +289,10 @@ class JetcdIT {
         .hasCauseInstanceOf(NotLeaderException.class);
   }
 
-  /** Runs last, because it kills a node of the shared cluster. */
   @Test
-  @Order(Integer.MAX_VALUE)
   void holdersAndWaitersSurviveTheLossOfTheRaftLeader() throws InterruptedException {
     int leader = raftLeader();
-    String follower = "http://" + cluster.endpoints().get((leader + 1) % 3);
+    URI follower = cluster.etcdEndpoints().get((leader + 1) % 3);
     long first = grant();
     long second = grant();
     try (Client survivor = Client.builder().endpoints(follower).build()) {
@@ -325,7 +311,7 @@ class JetcdIT {
       joined.take();
       joined.take();
 
-      cluster.node(leader).kill();
+      cluster.nodes().get(leader).kill();
       get(survivor.getKVClient().get(bytes("ha"))); // Completes under the next Raft leader.
 
       assertThat(waiter).isNotDone();
@@ -342,8 +328,8 @@ class JetcdIT {
    * watch is served from the local state of whichever node the client picks.
    */
   private static void awaitAppliedOnEveryNode() {
-    for (String endpoint : cluster.endpoints()) {
-      try (Client single = Client.builder().endpoints("http://" + endpoint).build()) {
+    for (URI endpoint : cluster.etcdEndpoints()) {
+      try (Client single = Client.builder().endpoints(endpoint).build()) {
         get(single.getKVClient().get(bytes("barrier")));
       }
     }
@@ -359,7 +345,7 @@ class JetcdIT {
           get(
               client
                   .getMaintenanceClient()
-                  .statusMember("http://" + cluster.endpoints().get(node)));
+                  .statusMember(cluster.etcdEndpoints().get(node).toString()));
       if (status.getLeader() == status.getHeader().getMemberId()) {
         return node;
       }
