@@ -29,6 +29,7 @@ class LeakTest {
     // The first cluster opens the jars, and starts the JDK's own threads.
     useCluster(3);
     awaitNoServerThreads();
+    long threads = threads();
     long descriptors = descriptors();
     long memory = memory();
     int clusters = Integer.getInteger("clusters", 3);
@@ -37,8 +38,8 @@ class LeakTest {
     }
     awaitNoServerThreads();
     System.out.printf(
-        "after %s clusters: %s more file descriptors, %s KiB more memory%n",
-        clusters, descriptors() - descriptors, (memory() - memory) >> 10);
+        "after %s clusters: %s more threads, %s more file descriptors, %s KiB more memory%n",
+        clusters, threads() - threads, descriptors() - descriptors, (memory() - memory) >> 10);
     assertThat(descriptors()).isLessThanOrEqualTo(descriptors);
     assertThat(memory() - memory).isLessThan(MAX_GROWTH_BYTES);
   }
@@ -71,12 +72,20 @@ class LeakTest {
     assertThat(serverThreads()).isEmpty();
   }
 
-  /** Every thread of a server inherits the servers' class loader. */
+  /**
+   * Every thread of a server inherits the servers' class loader. So does the JDK's shared timer
+   * thread, if a server is the first to use it.
+   */
   private static List<String> serverThreads() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getContextClassLoader() instanceof ServerLoader)
         .map(Thread::getName)
+        .filter(name -> !name.startsWith("ForkJoinPool.commonPool"))
         .toList();
+  }
+
+  private static long threads() {
+    return ManagementFactory.getThreadMXBean().getThreadCount();
   }
 
   private static long descriptors() {

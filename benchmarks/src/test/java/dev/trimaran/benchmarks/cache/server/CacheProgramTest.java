@@ -3,6 +3,7 @@ package dev.trimaran.benchmarks.cache.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,17 +60,17 @@ class CacheProgramTest {
             "broken", "0", Protocol.RESP, List.of("sh", "-c", "echo no such flag; exit 3"));
 
     assertThatThrownBy(() -> RunningCache.start(program).close())
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("broken did not start")
+        .isInstanceOf(UnavailableException.class)
+        .hasMessageContaining("exited unexpectedly before broken has started")
         .hasMessageContaining("no such flag")
         .satisfies(failure -> deleteKept(String.valueOf(failure.getMessage())));
   }
 
-  /** The log of a server that failed is kept: here it has served. */
+  /** Deletes the files that are kept after a server has failed. */
   private static void deleteKept(String message) throws IOException {
-    Matcher log = Pattern.compile("its output is in (\\S+)").matcher(message);
+    Matcher log = Pattern.compile("the logs are in (\\S+)").matcher(message);
     assertThat(log.find()).isTrue();
-    Path file = Path.of(log.group(1));
+    Path file = Path.of(log.group(1), "server.log");
     Files.delete(file);
     Files.delete(file.resolveSibling("data"));
     Files.delete(file.getParent());
