@@ -17,12 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
 
-/** Closed clusters release their resources. {@code -Dclusters=100} sets their number. */
-@Tag("slow")
+/** Closed clusters release their resources. {@code -Dclusters=N} sets their number. */
+@Tag("long")
 @Timeout(900)
 class LeakTest {
 
-  private static final long MAX_GROWTH_BYTES = 24 << 20;
+  private static final long MAX_GROWTH_BYTES = 8 << 20;
+  private static final int COLLECTIONS = 5;
 
   @Test
   void closedClustersLeaveNothingBehind() throws IOException {
@@ -32,16 +33,17 @@ class LeakTest {
     long threads = threads();
     long descriptors = descriptors();
     long memory = memory();
-    int clusters = Integer.getInteger("clusters", 3);
+    int clusters = Integer.getInteger("clusters", 100);
     for (int i = 0; i < clusters; i++) {
       useCluster(i % 5 == 0 ? 3 : 1);
     }
     awaitNoServerThreads();
+    long growth = memory() - memory;
     System.out.printf(
         "after %s clusters: %s more threads, %s more file descriptors, %s KiB more memory%n",
-        clusters, threads() - threads, descriptors() - descriptors, (memory() - memory) >> 10);
+        clusters, threads() - threads, descriptors() - descriptors, growth >> 10);
     assertThat(descriptors()).isLessThanOrEqualTo(descriptors);
-    assertThat(memory() - memory).isLessThan(MAX_GROWTH_BYTES);
+    assertThat(growth).isLessThan(MAX_GROWTH_BYTES);
   }
 
   private static void useCluster(int nodes) throws IOException {
@@ -93,8 +95,20 @@ class LeakTest {
         .getOpenFileDescriptorCount();
   }
 
-  /** Returns the live heap and the direct buffers. */
+  /**
+   * Returns the live heap and the direct buffers. Netty's pools have finalizers, so their memory is
+   * released only after several collections.
+   */
   private static long memory() {
+    long used = Long.MAX_VALUE;
+    for (int i = 0; i < COLLECTIONS; i++) {
+      used = Math.min(used, memoryAfterCollection());
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+    }
+    return used;
+  }
+
+  private static long memoryAfterCollection() {
     ManagementFactory.getMemoryMXBean().gc();
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()
         + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()

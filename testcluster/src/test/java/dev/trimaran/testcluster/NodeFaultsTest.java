@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +80,22 @@ class NodeFaultsTest {
       redis.getConnection().setSoTimeout(100);
       primary.slow(Duration.ofSeconds(2));
       assertThatThrownBy(() -> redis.set("a", "1")).hasMessageContaining("timed out");
+    }
+  }
+
+  @Test
+  void aShardedCacheKeepsAllKeysWhenANodeIsKilled() {
+    try (var sharded = TrimaranCluster.builder().nodes(3).shardedCache().build()) {
+      List<String> keys = IntStream.range(0, 30).mapToObj(i -> "key" + i).toList();
+      try (var redis = new Jedis(sharded.redisUri(), CLIENT_TIMEOUT_MS)) {
+        keys.forEach(key -> redis.set(key, key));
+      }
+      assertThat(keys.stream().map(sharded::cachePrimary).distinct()).hasSize(3);
+      sharded.cachePrimary("key0").kill();
+      sharded.awaitRecovery();
+      try (var redis = new Jedis(sharded.redisUri(), CLIENT_TIMEOUT_MS)) {
+        assertThat(keys.stream().map(redis::get)).isEqualTo(keys);
+      }
     }
   }
 

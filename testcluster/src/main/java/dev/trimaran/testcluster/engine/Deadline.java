@@ -1,21 +1,25 @@
 package dev.trimaran.testcluster.engine;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The time limit of one operation on a cluster, which all its waits share. */
 final class Deadline {
 
   private static final long POLL_MS = 5;
+  private static final int REPORTED_LINES = 5;
 
   private final Duration timeout;
   private final long endNanos;
+  private final long logPosition = MemoryLog.position();
 
   Deadline(Duration timeout) {
     this.timeout = timeout;
@@ -68,9 +72,15 @@ final class Deadline {
   }
 
   private IllegalStateException timedOut(String goal, @Nullable Exception cause) {
+    List<String> lines = MemoryLog.since(logPosition);
+    String tail =
+        lines.stream()
+            .skip(Math.max(0, lines.size() - REPORTED_LINES))
+            .map(line -> "\n  " + line)
+            .collect(Collectors.joining());
     return new IllegalStateException(
-        "waited %s ms for %s; see the cluster's logs(), or raise the builder's timeout"
-            .formatted(timeout.toMillis(), goal),
+        "waited %s ms for %s; see the cluster's logs(), or raise the builder's timeout%s"
+            .formatted(timeout.toMillis(), goal, tail),
         cause);
   }
 
