@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
  * nodes must serve every acknowledged write and accept new ones.
  */
 @Timeout(300)
-@Tag("slow")
+@Tag("long")
 class KillLeadersTest extends WithLocalCluster {
 
   private enum Service {

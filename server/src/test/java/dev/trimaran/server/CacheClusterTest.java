@@ -137,7 +137,7 @@ class CacheClusterTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void storesThatNeverHadTheTableBeginItAndTheCacheOfOneGetsCopies() throws Exception {
     start(1, "--roles=kv,cache");
     start(2, "--roles=kv");
@@ -171,7 +171,7 @@ class CacheClusterTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aNodeIsNotReadyBeforeItsCacheIs() throws Exception {
     start(1, "--roles=kv,events,cache", WHOLE);
     start(2, "--roles=kv,events");
@@ -186,7 +186,7 @@ class CacheClusterTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void votersOfTheCacheAloneComeBackAndOthersJoinOrAreRefused() throws Exception {
     for (int node = 1; node <= 3; node++) {
       start(node, "--roles=cache", WHOLE);

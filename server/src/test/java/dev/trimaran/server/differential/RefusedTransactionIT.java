@@ -19,9 +19,11 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A transaction that one node refuses for the revision of a range is refused by all. */
+@Tag("long")
 class RefusedTransactionIT {
 
   private static final ByteString KEY = ByteString.copyFromUtf8("a");

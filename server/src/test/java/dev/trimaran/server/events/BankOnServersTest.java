@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots and processes on a cluster, two of whose nodes stop one after the other. */
-@Tag("slow")
+@Tag("long")
 class BankOnServersTest {
 
   private static final int TRANSFERS = 18;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The administrator's first password in a cluster whose nodes all have it in a file. */
-@Tag("slow")
+@Tag("long")
 final class AdminPasswordTest {
 
   @TempDir Path directory;

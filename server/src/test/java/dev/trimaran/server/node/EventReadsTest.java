@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Readers get message by message what the server sends many at a time. */
-@Tag("slow")
+@Tag("long")
 class EventReadsTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();

@@ -71,7 +71,7 @@ class EventRestoreTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aBackupUnderLoadThatLosesTheLeaderMakesANewClusterThatGoesOn() throws Exception {
     Path backup = directory.resolve("backup");
     List<ReadResp.ReadEvent> expected;

@@ -146,7 +146,7 @@ class EventSizesTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void anEventOf16MebibytesIsKeptOneOf17IsRefusedByName() {
     assertThat(append(16 * MIB).getSuccess().getCurrentRevision()).isZero();
     assertThat(read("large").next().getEvent().getEvent().getData().size()).isEqualTo(16 * MIB);
@@ -181,7 +181,7 @@ class EventSizesTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aHundredThousandTinyEventsAreOneAppend() {
     int many = 100_000;
     BatchAppendResp told = appendTinyEvents(many);

@@ -107,7 +107,7 @@ class EventSubjectsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void theFirstMasterKeyWorksAlsoWhereTheFlagToRejoinWasLeft() throws Exception {
     EventTrio before = new EventTrio(directory.resolve("flag"));
     try (before) {
@@ -121,7 +121,7 @@ class EventSubjectsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void whoIsForgottenIsForgottenEverywhere() throws Exception {
     Path backup = directory.resolve("backup");
     List<SubjectKey> keys = new ArrayList<>();
@@ -234,7 +234,7 @@ class EventSubjectsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void withoutAMasterKeyAnEventOfASubjectIsRefusedAndNotWrittenInClear() throws Exception {
     try (EventTrio store = new EventTrio(directory.resolve("clear")).start()) {
       assertThatThrownBy(() -> store.append(0, 1, ANNA, SECRET))

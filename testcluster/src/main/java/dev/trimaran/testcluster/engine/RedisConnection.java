@@ -32,8 +32,8 @@ final class RedisConnection extends Connection {
 
   private static final Set<String> ROUTINE =
       Set.of(
-          "ASKING AUTH CLIENT CLUSTER COMMAND CONFIG DISCARD HELLO INFO PING QUIT READONLY READWRITE RESET ROLE"
-              .concat(" SELECT UNWATCH")
+          "ASKING AUTH CLIENT CLUSTER COMMAND CONFIG DISCARD HELLO INFO PING QUIT READONLY READWRITE RESET"
+              .concat(" ROLE SELECT UNWATCH")
               .split(" "));
 
   private static final byte[] REJECTED =

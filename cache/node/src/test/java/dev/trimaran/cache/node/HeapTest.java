@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cache takes no more of the heap than is its own, whatever its limit and its clients say. */
 @Timeout(60)
-@Tag("slow")
+@Tag("long")
 final class HeapTest {
 
   private static final long HEAP = 64 << 20;

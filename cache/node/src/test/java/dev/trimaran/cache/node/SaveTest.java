@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code SAVE}, {@code BGSAVE}, {@code BGREWRITEAOF} and {@code LASTSAVE} over sockets. */
 @Timeout(60)
-@Tag("slow")
+@Tag("long")
 final class SaveTest {
 
   private static final String BUSY = "-ERR Background save already in progress";

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * it had acknowledged. It is refused; and when the operator lets it rejoin, it has no say until it
  * holds all that it may have promised.
  */
-@Tag("slow")
+@Tag("long")
 class WipedVoterTest {
 
   private static final int SEEDS = 15;

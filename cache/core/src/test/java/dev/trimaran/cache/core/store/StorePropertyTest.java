@@ -44,7 +44,7 @@ class StorePropertyTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aStoreIsAMap() {
     live(RandomStoreRun.config(), 2_000, SEEDS);
   }
@@ -64,7 +64,7 @@ class StorePropertyTest {
 
   @ParameterizedTest
   @EnumSource(Policy.class)
-  @Tag("slow")
+  @Tag("long")
   void aStoreWithALimitIsAMapThatForgets(Policy policy) {
     live(RandomStoreRun.config().withMaxBytes(1 << 20).withPolicy(policy), 2_000, 1);
   }

@@ -85,7 +85,7 @@ final class ClusterDiskTest {
 
   @ParameterizedTest
   @CsvSource({"1, true", "256, false"})
-  @Tag("slow")
+  @Tag("long")
   void aNodeAloneBecomesAClusterThatStopsAndStartsAgain(int vnodes, boolean log)
       throws IOException {
     alone("n1", log, ClusterDiskTest::fill);
@@ -123,7 +123,7 @@ final class ClusterDiskTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void snapshotsBesideWritesAndTheirLogsGiveWhatWasThere() throws IOException {
     try (RunningCluster cluster =
         new RunningCluster(256, directory, durability(true)).start(1, 2, 3)) {
@@ -152,7 +152,7 @@ final class ClusterDiskTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aNodeWithOtherDataOrAnotherSecretDoesNotJoin() throws IOException {
     alone("n4", false, ClusterDiskTest::fill);
     try (RunningCluster cluster =

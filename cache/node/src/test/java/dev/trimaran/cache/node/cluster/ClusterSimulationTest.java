@@ -92,7 +92,7 @@ final class ClusterSimulationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void theLevelOneLosesWrites() {
     long acknowledged = 0;
     long lost = 0;
@@ -114,7 +114,7 @@ final class ClusterSimulationTest {
   /** Each of the other bugs has a {@link Scenario} of its own. */
   @ParameterizedTest
   @EnumSource(names = {"EFFECT_WITHOUT_ITS_ENTRY", "REPLICA_REMOVES"})
-  @Tag("slow")
+  @Tag("long")
   void aPlantedBugIsFound(ClusterBug bug) {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + MAX_SEEDS_PER_BUG; seed++) {
       try {

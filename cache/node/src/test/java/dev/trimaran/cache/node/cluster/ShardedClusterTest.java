@@ -99,7 +99,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void nodesComeAndGoWithoutAnErrorOrAGap() {
     fill(2000);
     SimulatedClient smart = new SimulatedClient(story.cluster.cache("n2"), Session.Port.CLUSTER);
@@ -121,7 +121,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void copiesThatNobodyNeedsAreDropped() {
     fill(2000);
     story.cluster.start("n4", 0);
@@ -148,7 +148,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aNodeThatWasRemovedWhileItWasCutOffEndsAsAnyOther() {
     story.cluster.start("n4", 0);
     story.run(2000);
@@ -164,7 +164,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void primariesEvictForTheirReplicasAndNoNodePassesItsReserve() {
     long limit = 8 << 20;
     Scenario small =

@@ -191,7 +191,7 @@ final class PersistenceSimulationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void whatWasAcknowledgedIsThereAndNothingIsHalfThere() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(
@@ -199,7 +199,7 @@ final class PersistenceSimulationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void nothingThatWasAcknowledgedIsLostWhileTheLogIsTurnedOnAndOff() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(

@@ -85,7 +85,7 @@ final class KurrentScavengeTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void spaceComesBackWhileClientsGoOn() throws IOException {
     try (var fixture = new KurrentFixture(directory)) {
       append(fixture, "sensor-1", 0, EVENTS);

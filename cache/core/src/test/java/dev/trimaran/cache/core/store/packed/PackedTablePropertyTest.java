@@ -23,7 +23,7 @@ class PackedTablePropertyTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  @Tag("slow")
+  @Tag("long")
   void behavesAsAMap(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     PackedTable table = new PackedTable(seed);
@@ -75,7 +75,7 @@ class PackedTablePropertyTest {
 
   @ParameterizedTest
   @ValueSource(longs = {11, 12, 13, 14})
-  @Tag("slow")
+  @Tag("long")
   void scanMeetsWhatIsThereThroughout(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     PackedTable table = new PackedTable(seed);

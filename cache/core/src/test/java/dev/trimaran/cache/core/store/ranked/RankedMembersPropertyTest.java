@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ranked members behave as a sorted set beside a map do. */
-@Tag("slow")
+@Tag("long")
 class RankedMembersPropertyTest {
 
   private record Element(double score, String member) {}
