@@ -4,7 +4,7 @@
   import { bytes, count, page, polled } from "../page.svelte";
   import Chart from "../parts/Chart.svelte";
   import Form from "../parts/Form.svelte";
-  import Ring, { type VNode } from "../parts/Ring.svelte";
+  import CacheRing, { minorityWarning } from "../parts/CacheRing.svelte";
   import Status from "../parts/Status.svelte";
   import Table from "../parts/Table.svelte";
 
@@ -27,30 +27,12 @@
   const shown = polled<Reply>("ring", () => ({}), 500, source);
   const found = polled<Entry>("cache", () => (page.param("key") ? { key: page.param("key") } : undefined), 1000, source);
 
-  const ring = $derived(fields(shown.value ?? []));
-  const nodes = $derived(((ring.nodes ?? []) as Reply[]).map(fields));
-  const listed = (field: string) => (ring[field] ?? []) as Reply[];
-  const vnodes = $derived.by(() => {
-    const [moving, unavailable] = [new Set(listed("moving")), new Set(listed("unavailable"))];
-    return listed("vnodes")
-      .map(fields)
-      .map((row, i) => {
-        const state = { isMoving: moving.has(i), isUnavailable: unavailable.has(i) };
-        return { primary: row.primary, inSync: row["in-sync"], ...state } as VNode;
-      });
-  });
   const place = $derived(fields(found.value?.place ?? []));
   const caches = $derived(page.statistics.filter((node) => node.cache));
   const fresh = $derived(caches.filter((node) => node.isFresh));
 
-  const minority = $derived.by(() => {
-    const voters = nodes.filter((node) => node.voter !== 0);
-    const alive = voters.filter((node) => node.health === "alive").length;
-    if (2 * alive > voters.length) return "";
-    return `This is a minority's view: ${shown.node} sees only ${alive} of ${voters.length} voters.`;
-  });
+  const minority = $derived(minorityWarning(shown));
 
-  const howMany = (field: string) => listed(field).length;
   const percent = (hits: number, misses: number) => (hits + misses ? (100 * hits) / (hits + misses) : null);
   const rate = (counter: string) => page.rates.perSecond(counter);
 
@@ -90,21 +72,7 @@
   }
 </script>
 
-<section>
-  <h2>Ring <span class="faint">Each node has a color. Primaries are outside and replicas inside. Hollow segments are unavailable, and marked ones are moving.</span></h2>
-  <Status of={shown} warning={minority} />
-  <p id="ring">
-    {#if shown.value}
-      {vnodes.length} virtual {vnodes.length === 1 ? "node" : "nodes"}: {howMany("moving")} moving, {howMany("unavailable")} unavailable, {howMany("degraded")} under-replicated
-    {/if}
-  </p>
-  <Ring {vnodes} names={nodes.map((node) => `${node.name}`)} marked={place.vnode as number | undefined} />
-  <Table
-    name="Ring"
-    head={["node", "health", "primary of", "in-sync replica of", "planned"]}
-    rows={shown.value ? nodes.map((node) => ["name", "health", "primary-of", "in-sets-of", "planned"].map((f) => `${node[f]}`)) : undefined}
-  />
-</section>
+<CacheRing {shown} marked={place.vnode as number | undefined} />
 <section>
   <h2>Load</h2>
   {#if page.missing.length && fresh.length}
