@@ -2,12 +2,14 @@
   import { ago } from "./api/freshness";
   import { page } from "./page.svelte";
   import Form from "./parts/Form.svelte";
+  import Help from "./parts/Help.svelte";
+  import HelpPanel from "./parts/HelpPanel.svelte";
   import Cache from "./views/Cache.svelte";
   import Cluster from "./views/Cluster.svelte";
   import Events from "./views/Events.svelte";
   import Raft from "./views/Raft.svelte";
 
-  const views = $derived(page.hello?.file ? ["raft"] : ["cluster", "raft", "cache", "events"]);
+  const views = $derived(page.hello?.file ? ["raft"] : ["cluster", "raft", "cache", "events", "data"]);
 
   /** A warning that applies to all data on the page, or the empty string. */
   const caveat = $derived.by(() => {
@@ -22,6 +24,8 @@
     if (2 * (reached + pending.length) > all) return `Waiting for current data from ${pending.join(", ")} …`;
     return `Only ${reached} of ${all} nodes respond to ${own}. This is a minority's view.`;
   });
+
+  const hasNotice = $derived(Boolean(page.gone || page.notice || caveat));
 
   function travel(move: () => void) {
     if (page.view !== "cluster") page.go({}, "raft");
@@ -38,6 +42,7 @@
     ArrowRight: () => travel(() => page.step(1)),
     "[": () => travel(() => page.stepElection(-1)),
     "]": () => travel(() => page.stepElection(1)),
+    "?": () => page.go({ help: page.view }),
     l: () => page.seek(),
     k: () => injectAtLeader("kill"),
     p: () => injectAtLeader("pause"),
@@ -46,7 +51,7 @@
   };
 
   function onkeydown(event: KeyboardEvent) {
-    const isTyping = (event.target as Element).matches("input:not([type=checkbox]), select");
+    const isTyping = (event.target as Element).matches("input:not([type=checkbox]), select, textarea, dialog, dialog *");
     if (isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
     const view = views[Number(event.key) - 1];
     const action = view ? () => page.go({}, view) : keys[event.key];
@@ -66,25 +71,21 @@
 <header>
   <h1>Trimaran</h1>
   <nav aria-label="Views">
-    {#each views as view, i}
+    {#each views as view, i (view)}
       <a href={page.link({}, view)} aria-current={view === page.view ? "page" : undefined}>
-        <kbd>{i + 1}</kbd>
         {view[0].toUpperCase() + view.slice(1)}
+        <kbd>{i + 1}</kbd>
       </a>
     {/each}
   </nav>
-  {#if page.hello?.chaos}
-    <span class="chaos">
-      Inject a fault: <kbd>k</kbd> kill, <kbd>p</kbd> pause or <kbd>c</kbd> isolate the leader; <kbd>h</kbd> heal
-    </span>
-  {/if}
   <span class="faint">{page.hello?.file ? "recorded trace" : `served by ${page.hello?.node ?? "…"}`}</span>
+  <Help topic={page.view} label="Help" />
 </header>
 <main>
-  <p role="status" class="notice">
+  <p role="status" class="notice wide" class:callout={hasNotice} class:warn={hasNotice} class:visually-hidden={!hasNotice}>
     <span class="gone">{page.gone}</span>
-    <span class:warning={page.notice?.isError}>{page.notice?.text}</span>
-    <span id="caveat" class="warning" aria-live="off">{caveat}</span>
+    <span class:error={page.notice?.isError}>{page.notice?.text}</span>
+    <span id="caveat" aria-live="off">{caveat}</span>
   </p>
   {#if page.needsPassword}
     <section>
@@ -101,3 +102,23 @@
     <Cluster />
   {/if}
 </main>
+<HelpPanel />
+
+<style>
+  header { display: flex; flex-wrap: wrap; gap: 0 20px; align-items: center; padding: 0 max(24px, 50vw - 716px); }
+  header { background: var(--card); border-bottom: 1px solid var(--line); }
+  nav { display: flex; flex: 1; }
+  nav a { padding: 14px 14px 12px; border-bottom: 2px solid transparent; color: var(--faint); }
+  nav a { font-weight: 550; text-decoration: none; white-space: nowrap; }
+  nav a:hover { color: var(--ink); }
+  nav a[aria-current] { border-color: var(--link); color: var(--link); }
+  nav kbd { margin-left: 2px; border-color: var(--line); }
+  .notice { margin: 0; }
+
+  @media (max-width: 760px) {
+    header { gap: 0 12px; padding: 8px 12px 0; }
+    h1 { flex: 1; }
+    nav { flex-basis: 100%; order: 1; }
+    nav a { flex: 1; padding: 10px 0; text-align: center; }
+  }
+</style>

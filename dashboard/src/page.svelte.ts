@@ -177,23 +177,57 @@ class Page {
     this.step(by, (line) => line.kind === "state" && line.role === "leader" && line.notable === true);
   }
 
-  /** Sends an action to a node and displays the outcome as a notice. */
-  async act(path: string, body: Record<string, string>, node = "") {
-    const say = (text: string, isError = false) =>
-      (this.outcome = { text, isError, view: this.view, at: performance.now() });
-    say("Waiting for the node …");
-    await this.connection.post(path, body, node).then(say, (error: Error) => say(`Error: ${error.message}`, true));
+  /** Sends an action to a node. The caller shows the outcome next to its control: see {@link Action}. */
+  act(path: string, body: Record<string, string>, node = ""): Promise<Outcome> {
+    return this.connection.post(path, body, node).then(
+      (text) => ({ text, isError: false }),
+      (error: Error) => ({ text: error.message, isError: true }),
+    );
   }
 
-  /** Injects a fault. The request goes to a node other than the target, which may no longer respond. */
-  fault(fault: string, node = "") {
+  /** Injects a fault. The request goes to a node other than the target, which may have stopped responding. */
+  async fault(fault: string, node = "") {
     const others = this.present(this.group).nodes.filter((each) => each.name !== node && each.health === "alive");
     const isOwn = node === this.hello?.node;
-    return this.act("fault", { fault, node }, isOwn ? others[0]?.name : "");
+    const outcome = await this.act("fault", { fault, node }, isOwn ? others[0]?.name : "");
+    this.outcome = { ...outcome, view: this.view, at: performance.now() };
+  }
+
+  /** Returns the CSS class that sets `--hue` to the color of a node. */
+  hue(node: string): string {
+    const number = Number(node.match(/\d+$/)?.[0] ?? 0);
+    const index = number > 0 ? number - 1 : Object.keys(this.hello?.nodes ?? {}).indexOf(node);
+    return `hue${Math.max(0, index) % 6}`;
   }
 }
 
 export const page = new Page();
+
+export interface Outcome {
+  text: string;
+  isError: boolean;
+}
+
+/** The progress and the outcome of a control's latest request. `Message` displays it. */
+export class Action {
+  isPending = $state(false);
+  private latest = $state.raw<Outcome & { at: number }>();
+  private started = 0;
+
+  /** An error stays until the next attempt. A success is hidden after a while, because it may be out of date. */
+  readonly outcome = $derived(
+    this.latest && (this.latest.isError || page.now - this.latest.at < NOTICE_MS) ? this.latest : undefined,
+  );
+
+  /** Tracks a result of `page.act`. Any other value only clears the previous outcome. */
+  async track(request: Promise<Outcome | void> | void): Promise<Outcome | undefined> {
+    const mine = ++this.started;
+    [this.latest, this.isPending] = [undefined, request instanceof Promise];
+    const outcome = (await request) ?? undefined;
+    if (mine === this.started) [this.latest, this.isPending] = [outcome && { ...outcome, at: page.now }, false];
+    return outcome;
+  }
+}
 
 /** The latest response from an API route. If a later request fails, the response is kept and marked as stale. */
 export interface Answer<T> {

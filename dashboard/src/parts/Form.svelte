@@ -1,21 +1,26 @@
+<!-- A row of text fields. If `submit` returns the result of `page.act`, the outcome appears below the fields. -->
 <script lang="ts">
+  import { Action, type Outcome } from "../page.svelte";
+  import Message from "./Message.svelte";
+
   interface Props {
     fields: string[];
     button: string;
     values?: Record<string, string>;
-    submit: (values: Record<string, string>) => void;
+    submit: (values: Record<string, string>) => Promise<Outcome | void> | void;
   }
 
   const { fields, button, values = {}, submit }: Props = $props();
+  const action = new Action();
 
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
-    submit(Object.fromEntries(new FormData(event.target as HTMLFormElement)) as Record<string, string>);
+    action.track(submit(Object.fromEntries(new FormData(event.target as HTMLFormElement)) as Record<string, string>));
   }
 </script>
 
 <form {onsubmit} aria-label={button}>
-  {#each fields as name}
+  {#each fields as name (name)}
     <label>
       {name}
       <input {name} type={name === "password" ? "password" : "text"} defaultValue={values[name] ?? ""} />
@@ -23,3 +28,4 @@
   {/each}
   <button>{button}</button>
 </form>
+<Message of={action} />

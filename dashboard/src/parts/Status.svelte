@@ -12,7 +12,7 @@
     {#if of.isStale}<strong class="warning">Stale: last updated {ago(of.ageMs)}.</strong>{/if}
     {#if warning}<strong class="warning">{warning}</strong>{/if}
   {:else if !of.error}
-    <span class="faint">Loading …</span>
+    <span class="loading">Loading …</span>
   {/if}
-  {#if of.error}<span class="warning">{of.error}</span>{/if}
+  {#if of.error}<span class="error">{of.error}</span>{/if}
 </p>
