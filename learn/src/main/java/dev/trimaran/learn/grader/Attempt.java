@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
+import java.util.ConcurrentModificationException;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,13 +19,15 @@ public final class Attempt {
 
   private final Class<?> solution;
   private final OptionalLong onlySeed;
+  private final boolean showsPassingRun;
   private final Story story = Story.recording();
   private final AtomicLong progress = new AtomicLong();
   private volatile OptionalLong seed = OptionalLong.empty();
   private volatile String note = "";
   private volatile boolean recording = true;
 
-  Attempt(Class<?> solution, OptionalLong onlySeed) {
+  Attempt(Class<?> solution, OptionalLong onlySeed, boolean showsPassingRun) {
+    this.showsPassingRun = showsPassingRun;
     this.solution = solution;
     this.onlySeed = onlySeed;
   }
@@ -84,6 +87,11 @@ public final class Attempt {
     return note;
   }
 
+  /** Returns whether a step with random runs must record one run even if all of them pass. */
+  boolean showsPassingRun() {
+    return showsPassingRun;
+  }
+
   OptionalLong onlySeed() {
     return onlySeed;
   }
@@ -116,15 +124,51 @@ public final class Attempt {
       case OutOfMemoryError _ -> new Violation(CodeRules.MEMORY, "the heap is full" + place);
       case StackOverflowError _ -> new Violation(CodeRules.ENDS, "endless recursion" + place);
       case ExceptionInInitializerError e -> violation(requireNonNull(e.getCause()));
-      default -> new Violation(CodeRules.NO_EXCEPTION, thrown + place);
+      case ConcurrentModificationException _ when place.isEmpty() ->
+          new Violation(
+              CodeRules.LIVE_VIEW,
+              "expected a result that stays the same, got a ConcurrentModificationException when the grader read the result later");
+      case ConcurrentModificationException _ ->
+          new Violation(CodeRules.CHANGED_WHILE_ITERATING, describe(thrown) + place);
+      default -> unexpected(thrown, place);
     };
+  }
+
+  /**
+   * Distinguishes exceptions from the learner's code, from a method it called, and from the grader.
+   */
+  private Violation unexpected(Throwable thrown, String place) {
+    if (place.isEmpty()) {
+      return new Violation(
+          CodeRules.UNUSABLE_RESULT,
+          "after your method returned, the grader got " + describe(thrown));
+    }
+    StackTraceElement[] stack = thrown.getStackTrace();
+    int own = 0;
+    while (!isLearners(stack[own])) {
+      own++;
+    }
+    if (own > 0 && stack[own - 1].getClassName().startsWith("dev.trimaran.")) {
+      return new Violation(
+          CodeRules.REJECTED_CALL,
+          stack[own - 1].getMethodName() + "() threw " + describe(thrown) + place);
+    }
+    return new Violation(CodeRules.NO_EXCEPTION, "your code threw " + describe(thrown) + place);
+  }
+
+  private static String describe(Throwable thrown) {
+    String type = thrown.getClass().getSimpleName();
+    return thrown.getMessage() == null ? type : type + ": " + thrown.getMessage();
+  }
+
+  private boolean isLearners(StackTraceElement frame) {
+    return frame.getClassName().startsWith(solution.getPackageName() + ".");
   }
 
   /** Describes the innermost stack frame in the learner's code, as a suffix for a message. */
   String place(StackTraceElement[] stack) {
-    String prefix = solution.getPackageName() + ".";
     for (StackTraceElement frame : stack) {
-      if (frame.getClassName().startsWith(prefix)) {
+      if (isLearners(frame)) {
         return String.format(
             Locale.ROOT,
             ", in %s (%s:%d)",

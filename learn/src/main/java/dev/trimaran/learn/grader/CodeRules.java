@@ -52,5 +52,35 @@ final class CodeRules {
               + " Set.of() or Map.of(), whose order differs in each run.",
           SOURCE);
 
+  static final Rule SHARED_STATE =
+      DETERMINISM.when(
+          "Your class keeps changing state in a static field, which all of its instances share.",
+          "The grader runs many instances of your class in one process. What happens when two of them change the same object?",
+          "Remove the keyword static from the field. A final field cannot be reassigned, but the object that it refers to can still change.");
+
+  static final Rule REJECTED_CALL =
+      NO_EXCEPTION.when(
+          "Your code called a method of the course with an argument, or at a time, that the method does not allow.",
+          "Which arguments did you pass, and where did they come from?",
+          "Read the Javadoc of the method that rejected the call. Check its precondition before you call it.");
+
+  static final Rule CHANGED_WHILE_ITERATING =
+      NO_EXCEPTION.when(
+          "Your code changed a collection while it was iterating over that collection.",
+          "Which statement inside the loop, or in a method that the loop calls, adds or removes elements?",
+          "Iterate over a copy, such as List.copyOf(collection), or use removeIf().");
+
+  static final Rule LIVE_VIEW =
+      NO_EXCEPTION.when(
+          "Your code returned or passed on a live view of a collection, and changed the collection later.",
+          "What happens to the result of subList(), keySet() or values() when the collection behind it changes?",
+          "Return a copy, such as List.copyOf(view), instead of the view or the collection itself.");
+
+  static final Rule UNUSABLE_RESULT =
+      NO_EXCEPTION.when(
+          "The grader could not use a value that your code returned or passed on.",
+          "Can one of your methods return null, an empty result or a value outside the documented range?",
+          "Compare the results of the methods that this step tests with the Javadoc of the interface.");
+
   private CodeRules() {}
 }

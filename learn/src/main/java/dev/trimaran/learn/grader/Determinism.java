@@ -58,8 +58,8 @@ final class Determinism {
 
   private Determinism() {}
 
-  /** Checks a class and the classes that it uses from the same package. */
-  static void check(Class<?> solution) throws IOException {
+  /** Checks a class and the classes that it uses from the same package, and returns their names. */
+  static Set<String> check(Class<?> solution) throws IOException {
     String prefix = solution.getPackageName().replace('.', '/') + "/";
     var open = new ArrayDeque<>(List.of(solution.getName().replace('.', '/')));
     Set<String> seen = new HashSet<>(open);
@@ -79,6 +79,7 @@ final class Determinism {
         }
       }
     }
+    return seen;
   }
 
   private static void check(String type, MethodModel method) {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -43,13 +44,47 @@ public final class Grader {
    * @param onlySeed a single seed to run instead of the step's own seeds
    */
   public static Verdict grade(Step step, Class<?> solution, OptionalLong onlySeed) {
-    var attempt = new Attempt(solution, onlySeed);
-    var task =
-        new FutureTask<Verdict>(() -> {
-          Determinism.check(solution);
-          step.check().run(attempt);
-          return new Verdict.Passed(attempt.note());
-        });
+    return grade(step, solution, new Attempt(solution, onlySeed, false));
+  }
+
+  /** A verdict together with the recorded run, which is also available if the step passed. */
+  public record Recording(Verdict verdict, Story story) {}
+
+  /**
+   * Grades one step like {@link #grade}, and records a run even if the step passes. A step with
+   * random runs records its first seed, and a step with several cases records its last case.
+   */
+  public static Recording record(Step step, Class<?> solution, OptionalLong onlySeed) {
+    var attempt = new Attempt(solution, onlySeed, true);
+    Verdict verdict = grade(step, solution, attempt);
+    return new Recording(
+        verdict, verdict instanceof Verdict.Failed failed ? failed.story() : attempt.story());
+  }
+
+  /**
+   * Runs the step. Shared static state makes a class fail in ways that say nothing about the cause,
+   * so it is reported in place of the symptom. A class that passes may have such state, for example
+   * a cache of hash values.
+   */
+  private static Verdict run(Step step, Class<?> solution, Attempt attempt) {
+    StaticState statics = StaticState.of(solution);
+    try {
+      step.check().run(attempt);
+    } catch (RuntimeException | AssertionError e) {
+      Optional<String> change = statics.change();
+      if (change.isEmpty()) {
+        throw e;
+      }
+      throw new Violation(
+          CodeRules.SHARED_STATE,
+          change.get() + "; the step then violated " + attempt.violation(e).rule().name());
+    }
+    statics.observe();
+    return new Verdict.Passed(attempt.note());
+  }
+
+  private static Verdict grade(Step step, Class<?> solution, Attempt attempt) {
+    var task = new FutureTask<Verdict>(() -> run(step, solution, attempt));
     PrintStream out = System.out;
     PrintStream err = System.err;
     var prints = new PrintStream(new OutputCapture(attempt), true, UTF_8);

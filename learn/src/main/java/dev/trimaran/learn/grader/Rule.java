@@ -12,8 +12,26 @@ import org.jspecify.annotations.Nullable;
  * @param question the first hint, a question to think about
  * @param place the second hint, which says where to look in the learner's class
  * @param source the third hint, which says what to read
+ * @param mistake the mistake that one check of the rule detects, or an empty string; see {@link
+ *     #when}
  */
-public record Rule(String name, String statement, String question, String place, String source) {
+public record Rule(
+    String name, String statement, String question, String place, String source, String mistake) {
+
+  public Rule(String name, String statement, String question, String place, String source) {
+    this(name, statement, question, place, source, "");
+  }
+
+  /**
+   * Returns this rule for one particular check. A rule can be violated in several ways, and the
+   * hints for one way mislead a learner who made another mistake. The name, the statement and the
+   * source stay the same.
+   *
+   * @param mistake a sentence that says what the learner's code did wrong if the check fails
+   */
+  public Rule when(String mistake, String question, String place) {
+    return new Rule(name, statement, question, place, source, mistake);
+  }
 
   public List<String> hints() {
     return List.of(question, place, source);

@@ -50,6 +50,10 @@ public final class Seeds {
             "this seed violated " + rule.get().name() + ", but passed when it was replayed");
       }
     }
+    if (attempt.showsPassingRun()) {
+      attempt.startRun(first, true);
+      play.play(first, planner.apply(new SeededRandomness(first)), attempt.story());
+    }
     attempt.note("%d %s", seeds, seeds == 1 ? "seed" : "seeds");
   }
 

@@ -32,6 +32,9 @@ public sealed interface Verdict {
     public List<String> explain(boolean wholeTrace) {
       List<String> text = new ArrayList<>();
       text.add(rule.name() + ": " + rule.statement());
+      if (!rule.mistake().isEmpty()) {
+        text.add("Mistake: " + rule.mistake());
+      }
       seed.ifPresentOrElse(
           number -> text.add("Seed " + number + ": " + detail),
           () -> text.add("Observed: " + detail));
