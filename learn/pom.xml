@@ -57,5 +57,10 @@
       <artifactId>trimaran-simulation</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-linearizability</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

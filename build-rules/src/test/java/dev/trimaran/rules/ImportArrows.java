@@ -68,6 +68,7 @@ final class ImportArrows {
                   "raft.node",
                   "raft.client",
                   "events.toolkit",
+                  "linearizability",
                   "chaos")),
           Map.entry(
               "cli",

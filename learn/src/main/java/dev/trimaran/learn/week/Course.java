@@ -11,7 +11,15 @@ public final class Course {
 
   public static final int WEEKS = 12;
 
+  /** The number of the last optional exercise. These exercises are numbered after the weeks. */
+  public static final int LAST = 12;
+
   private Course() {}
+
+  /** Returns whether this number belongs to an exercise that the course does not require. */
+  public static boolean isOptional(int number) {
+    return number > WEEKS;
+  }
 
   /** Returns a week, without the steps that it repeats from earlier weeks. */
   public static Week week(int number) {
