@@ -163,7 +163,8 @@ public final class RaftHost implements AutoCloseable {
   private ConsensusFactory traced(ConsensusFactory factory, String group, Consumer<String> lines) {
     long ticksPerSecond = Duration.ofSeconds(1).dividedBy(nodeConfig().tick());
     int routine = (int) Math.max(1, LINES_PER_SECOND / Math.max(1, ticksPerSecond));
-    var source = new Trace.Source(group, topology::name, Instruments::micros, routine);
+    var source =
+        new Trace.Source(group, topology::name, Instruments::micros, routine, nodeConfig().tick());
     return (self, initial, limits, restored, randomness) ->
         new Trace(
             factory.create(self, initial, limits, restored, randomness), restored, source, lines);

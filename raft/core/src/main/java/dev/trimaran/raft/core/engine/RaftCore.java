@@ -15,6 +15,7 @@ import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.Settings;
+import dev.trimaran.raft.core.model.TimerView;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.core.read.FollowerReads;
 import dev.trimaran.raft.core.read.LeaderReads;
@@ -22,13 +23,17 @@ import dev.trimaran.raft.core.replication.CommitRule;
 import dev.trimaran.raft.core.replication.ProposalHandler;
 import dev.trimaran.raft.core.replication.Reconfiguration;
 import dev.trimaran.raft.core.replication.Replication;
+import dev.trimaran.raft.core.role.Candidate;
+import dev.trimaran.raft.core.role.Follower;
 import dev.trimaran.raft.core.role.Leader;
+import dev.trimaran.raft.core.role.PreCandidate;
 import dev.trimaran.raft.core.snapshot.LogCompaction;
 import dev.trimaran.raft.core.snapshot.SnapshotReceiving;
 import dev.trimaran.raft.core.snapshot.SnapshotSending;
 import dev.trimaran.raft.core.state.CoreState;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -158,6 +163,16 @@ public final class RaftCore implements Consensus {
       reportedLeader = leader;
       state.out().emit(new Effect.RoleChanged(role, reportedTerm, leader));
     }
+  }
+
+  @Override
+  public Optional<TimerView> electionTimer() {
+    return switch (state.role()) {
+      case Follower follower -> Optional.of(follower.timer().view());
+      case PreCandidate pre -> Optional.of(pre.timer().view());
+      case Candidate candidate -> Optional.of(candidate.timer().view());
+      case Leader _ -> Optional.empty();
+    };
   }
 
   @Override

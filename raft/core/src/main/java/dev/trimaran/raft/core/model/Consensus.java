@@ -1,6 +1,7 @@
 package dev.trimaran.raft.core.model;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The consensus algorithm of one node: either the production core or your own implementation. The
@@ -26,6 +27,15 @@ public interface Consensus {
 
   /** Returns an immutable view of the current state. */
   View view();
+
+  /**
+   * Returns the state of the election timer, for display in traces. The result is empty if no timer
+   * is running, as on a leader, or if the implementation does not report its timer. An
+   * implementation that wraps another one should pass this call on.
+   */
+  default Optional<TimerView> electionTimer() {
+    return Optional.empty();
+  }
 
   /**
    * Begins to change the group's members, and returns the effects to execute, as {@link #step}

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.core.role;
 
+import dev.trimaran.raft.core.model.TimerView;
+
 /** Counts ticks until the election timeout. */
 public final class ElectionTimer {
 
@@ -18,6 +20,10 @@ public final class ElectionTimer {
 
   public int elapsed() {
     return elapsed;
+  }
+
+  public TimerView view() {
+    return new TimerView(timeout - elapsed, timeout);
   }
 
   public void restart(int newTimeout) {

@@ -10,10 +10,13 @@ import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.core.model.TimerView;
 import dev.trimaran.raft.core.model.View;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Wraps a {@link Consensus} and writes a line of JSON for each state change and for each message
  * sent or received. A line for a state change contains the node's complete state, so a reader can
- * start anywhere in the trace.
+ * start anywhere in the trace. Further lines record the election timer and, in a trace without a
+ * rate limit, the requests of clients.
  *
  * <p>A busy leader sends about 100,000 messages per second, which is too many to trace. Lines that
  * describe normal replication and reads, called <em>routine</em> lines, are therefore limited to a
@@ -56,9 +60,21 @@ public final class Trace implements Consensus {
    * @param micros supplies the current time in microseconds. The clocks of all nodes should be
    *     synchronized as closely as possible.
    * @param routineLines the maximum number of routine lines per tick, or {@link #EVERYTHING}
+   * @param tick the interval between two ticks
    */
   public record Source(
-      String group, Function<NodeId, String> names, LongSupplier micros, int routineLines) {}
+      String group,
+      Function<NodeId, String> names,
+      LongSupplier micros,
+      int routineLines,
+      Duration tick) {
+
+    /** Creates the settings for a node that ticks every 10 ms. */
+    public Source(
+        String group, Function<NodeId, String> names, LongSupplier micros, int routineLines) {
+      this(group, names, micros, routineLines, Duration.ofMillis(10));
+    }
+  }
 
   /** The first log entry of a term. */
   private record TermStart(long index, long term) {}
@@ -67,6 +83,7 @@ public final class Trace implements Consensus {
   private final Source source;
   private final Consumer<String> lines;
   private final ArrayDeque<TermStart> terms = new ArrayDeque<>();
+  private final TimerRecorder timer;
   private View lastWritten;
   private long allowance;
   private int ticksSinceState;
@@ -89,11 +106,18 @@ public final class Trace implements Consensus {
     restored.entries().forEach(entry -> recordLastEntry(entry.index(), entry.term()));
     lastWritten = consensus.view();
     write(lastWritten);
+    timer = new TimerRecorder(consensus, source, () -> begin("timer"), this::end);
+    timer.recordNow();
   }
 
   @Override
   public View view() {
     return consensus.view();
+  }
+
+  @Override
+  public Optional<TimerView> electionTimer() {
+    return consensus.electionTimer();
   }
 
   @Override
@@ -106,17 +130,26 @@ public final class Trace implements Consensus {
     } else if (input instanceof Input.SnapshotInstalled(SnapshotMeta meta)) {
       terms.clear();
       recordLastEntry(meta.index(), meta.term());
+    } else if (input instanceof Input.Unreachable) {
+      timer.recordNow();
+    } else if (isComplete()) {
+      writeRequests(input);
     }
-    return trace(consensus.step(input), input instanceof Input.Tick);
+    return trace(consensus.step(input), input);
   }
 
   @Override
   public List<Effect> changeMembers(View seen, Configuration target) {
-    return trace(consensus.changeMembers(seen, target), false);
+    return trace(consensus.changeMembers(seen, target), null);
   }
 
-  /** Writes the new state, if it has changed, and the messages among the effects. */
-  private List<Effect> trace(List<Effect> effects, boolean tick) {
+  /**
+   * Writes the new state and timer, if they have changed, and the messages among the effects.
+   *
+   * @param input the cause of the effects, or null for a membership change
+   */
+  private List<Effect> trace(List<Effect> effects, @Nullable Input input) {
+    boolean tick = input instanceof Input.Tick;
     boolean changed = trackLog(effects);
     if (changed || tick || isAllowed()) {
       View current = consensus.view();
@@ -124,12 +157,51 @@ public final class Trace implements Consensus {
         write(current);
       }
     }
+    if (tick) {
+      timer.recordAfterTick(changed || isComplete());
+    } else if (input instanceof Input.Unreachable) {
+      timer.recordAfterLostConnection();
+    } else if (changed || isComplete()) {
+      timer.recordNow();
+    }
     for (int i = 0; i < effects.size(); i++) {
       if (effects.get(i) instanceof Effect.Send(NodeId to, Message message)) {
         write("send", to, message);
+      } else if (isComplete()) {
+        writeResults(effects.get(i));
       }
     }
     return effects;
+  }
+
+  /**
+   * Returns whether no line is ever skipped. Only such a trace records clients, because a request
+   * whose result was skipped would look as if it had never been answered.
+   */
+  private boolean isComplete() {
+    return source.routineLines() == EVERYTHING;
+  }
+
+  private void writeRequests(Input input) {
+    if (input instanceof Input.ReadRequested read) {
+      end(client("read", read.id()));
+    } else if (input instanceof Input.Proposed proposed) {
+      proposed.proposals().forEach(proposal -> end(client("write", proposal.id())));
+    }
+  }
+
+  private void writeResults(Effect effect) {
+    if (effect instanceof Effect.ReadReady ready) {
+      end(client("read-served", ready.id()).with("index", ready.index()));
+    } else if (effect instanceof Effect.ReadRefused refused) {
+      end(client("refused", refused.id()));
+    } else if (effect instanceof Effect.ProposalsRefused refused) {
+      refused.ids().forEach(id -> end(client("refused", id)));
+    }
+  }
+
+  private TraceLine client(String type, long id) {
+    return begin("client").with("type", type).with("id", id);
   }
 
   private long maxAllowance() {
@@ -137,7 +209,7 @@ public final class Trace implements Consensus {
   }
 
   private boolean isAllowed() {
-    return allowance > 0 || source.routineLines() == EVERYTHING;
+    return allowance > 0 || isComplete();
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.Role;
@@ -25,6 +26,7 @@ class TraceTest {
   private static final NodeId B = new NodeId(2);
 
   private final List<String> lines = new ArrayList<>();
+  private long now = 7;
 
   private Trace trace(int routineLines) {
     var core =
@@ -34,7 +36,7 @@ class TraceTest {
             RaftLimits.DEFAULT,
             Restored.NOTHING,
             new SeededRandomness(1));
-    var source = new Trace.Source("g\"", id -> id.equals(A) ? "a" : "b", () -> 7, routineLines);
+    var source = new Trace.Source("g\"", id -> id.equals(A) ? "a" : "b", () -> now, routineLines);
     return new Trace(core, Restored.NOTHING, source, lines::add);
   }
 
@@ -55,6 +57,73 @@ class TraceTest {
 
   private String lastState() {
     return lines.stream().filter(line -> line.contains("\"kind\":\"state\"")).toList().getLast();
+  }
+
+  private List<String> linesOf(String kind) {
+    return lines.stream().filter(line -> line.contains("\"kind\":\"" + kind + "\"")).toList();
+  }
+
+  private static long number(String line, String field) {
+    return Long.parseLong(line.replaceAll(".*\"" + field + "\":(\\d+).*", "$1"));
+  }
+
+  private void tick(Trace trace) {
+    now += 10_000;
+    step(trace, new Input.Tick());
+  }
+
+  /** Ticks until the node starts a pre-vote, and asserts that a timer line announced that time. */
+  private void assertTimesOutAsAnnounced(Trace trace) {
+    String announcement = "";
+    while (trace.view().role() == Role.FOLLOWER) {
+      announcement = linesOf("timer").getLast();
+      tick(trace);
+    }
+    assertThat(number(announcement, "t") + number(announcement, "left")).isEqualTo(now);
+  }
+
+  @Test
+  void aBusyFollowerRecordsFewTimersButTheOneThatExpires() {
+    Trace trace = trace(2);
+    for (int i = 0; i < 95; i++) {
+      step(trace, append(1, i, Math.min(i, 1), 1));
+      tick(trace);
+    }
+    assertThat(linesOf("timer")).hasSizeBetween(5, 12);
+
+    assertTimesOutAsAnnounced(trace);
+  }
+
+  @Test
+  void aLostConnectionToTheLeaderShortensTheTimer() {
+    Trace trace = trace(2);
+    step(trace, append(1, 0, 0, 1));
+    step(trace, new Input.Unreachable(B));
+    assertThat(lines.getLast()).contains("\"type\":\"shortened\"");
+
+    assertTimesOutAsAnnounced(trace);
+  }
+
+  @Test
+  void aTimerIsAnnouncedAgainAfterAPause() {
+    Trace trace = trace(2);
+    now += 5_000_000;
+
+    assertTimesOutAsAnnounced(trace);
+  }
+
+  @Test
+  void onlyATraceWithoutARateLimitRecordsClients() {
+    for (Trace trace : List.of(trace(2), trace(Trace.EVERYTHING))) {
+      step(trace, append(1, 0, 0, 0));
+      step(trace, new Input.Proposed(List.of(new Proposal(4, new byte[1]))));
+      step(trace, new Input.ReadRequested(5));
+    }
+
+    assertThat(linesOf("client"))
+        .satisfiesExactly(
+            line -> assertThat(line).endsWith("\"type\":\"write\",\"id\":4}"),
+            line -> assertThat(line).endsWith("\"type\":\"read\",\"id\":5}"));
   }
 
   @Test
