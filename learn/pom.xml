@@ -63,4 +63,44 @@
       <version>${project.version}</version>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+      <!-- The manual, the interfaces and the production code that the lessons link to, which `learn init` copies
+           into a project. Never include a file that contains a solution. -->
+      <resource>
+        <directory>..</directory>
+        <includes>
+          <include>docs/**</include>
+          <include>learn/src/main/java/dev/trimaran/learn/raft/*.java</include>
+          <include>learn/src/main/java/dev/trimaran/learn/ring/*.java</include>
+          <include>learn/src/main/java/dev/trimaran/learn/gossip/*.java</include>
+          <include>learn/src/main/java/dev/trimaran/learn/quorum/*.java</include>
+          <include>learn/src/main/java/dev/trimaran/learn/store/*.java</include>
+          <include>learn/src/main/java/dev/trimaran/learn/show/*.java</include>
+          <include>learn/src/main/java/dev/trimaran/learn/views/*.java</include>
+          <include>learn/src/main/java/dev/trimaran/learn/parts/*.java</include>
+          <include>learn/src/main/java/dev/trimaran/learn/adapter/package-info.java</include>
+          <include>base/src/main/java/dev/trimaran/base/*.java</include>
+          <include>raft/core/src/main/java/**</include>
+          <include>cache/core/src/main/java/dev/trimaran/cache/core/model/Slots.java</include>
+          <include>cache/cluster/src/main/java/**</include>
+          <include>event-sourcing/core/src/main/java/**</include>
+          <include>event-sourcing/toolkit-base/src/main/java/**</include>
+          <include>event-sourcing/examples/src/main/java/dev/trimaran/events/examples/bank/Account.java</include>
+        </includes>
+        <targetPath>dev/trimaran/learn/project/bundle</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -3,7 +3,6 @@ package dev.trimaran.learn;
 import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.project.Project;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -11,12 +10,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "init",
     description =
-        "Creates a Maven project for a week, or adds the week to your project. Existing files are"
-            + " never overwritten.",
+        "Creates a Maven project with the lessons and a week's skeleton, or adds the week to your"
+            + " project. Files that you have changed are never overwritten.",
     footer = {"%nExample:", "  trimaran learn init 1 ~/lab"})
 final class InitCommand extends Subcommand {
 
-  @Parameters(index = "0", paramLabel = "WEEK", description = "Number of the week, from 1 to 12.")
+  @Parameters(
+      index = "0",
+      paramLabel = "WEEK",
+      description = "Number of the week: 1 to 12, or 13 to 16 for the optional exercises.")
   private int number;
 
   @Parameters(
@@ -29,11 +31,8 @@ final class InitCommand extends Subcommand {
   public Integer call() throws IOException {
     Week week = week(number);
     Project project = Project.init(directory, week);
-    Path lesson = launcher().resolveSibling(week.page());
     print("Week %d: %s (about %d hours)", number, week.title(), week.hours());
-    print(
-        "  read   %s",
-        Files.exists(lesson) ? displayPath(lesson) : week.page() + " in the Trimaran repository");
+    print("  read   %s", displayPath(project.root().resolve(week.page())));
     print("  write  %s", displayPath(project.root().resolve(Project.source(week.exercise()))));
     print("  run    %s", command("check", project));
     return 0;

@@ -25,13 +25,14 @@ public final class Lab {
   /**
    * Grades one step.
    *
-   * @throws AssertionError if the step fails; the message names the violated rule and includes the
-   *     trace
+   * @throws AssertionError if the step fails; the message names the step and the violated rule, and
+   *     includes the trace
    */
   public static void check(int week, String step, Class<?> solution) {
     Verdict verdict = Grader.grade(step(Course.week(week), step), solution, OptionalLong.empty());
     if (verdict instanceof Verdict.Failed failed) {
-      throw new AssertionError(String.join("\n", failed.explain(false)));
+      throw new AssertionError(
+          "Week " + week + ", step " + step + ": " + String.join("\n", failed.explain(false)));
     }
   }
 

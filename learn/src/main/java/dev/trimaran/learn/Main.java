@@ -24,7 +24,8 @@ import picocli.CommandLine.Command;
       "  trimaran learn hunt 1          # a ten-minute puzzle",
       "  trimaran learn init 1 ~/lab    # set up the first week",
       "  trimaran learn check --dir ~/lab",
-      "%nThe course is described in docs/learn/README.md."
+      "%nThe init command copies the lessons and the course guide into your project.",
+      "Start with docs/learn/README.md there."
     },
     subcommands = {
       ListCommand.class,
@@ -34,7 +35,9 @@ import picocli.CommandLine.Command;
       WatchCommand.class,
       HintCommand.class,
       StatusCommand.class,
-      FinaleCommand.class
+      FinaleCommand.class,
+      GradeCommand.class,
+      HandoutCommand.class
     })
 public final class Main {
 

@@ -24,8 +24,12 @@ abstract class ProjectSubcommand extends Subcommand {
     if (week == 4 && project.number("finale") == 0) {
       return command("finale", project);
     }
+    if (week == Course.LAST) {
+      return "nothing; this was the last exercise";
+    }
+    String init = launcherName() + " learn init " + (week + 1) + " " + displayPath(project.root());
     return week == Course.WEEKS
-        ? "nothing; you have completed the course"
-        : launcherName() + " learn init " + (week + 1) + " " + displayPath(project.root());
+        ? "you have completed the course. The optional exercises start with " + init
+        : init;
   }
 }

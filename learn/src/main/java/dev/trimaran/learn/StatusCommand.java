@@ -16,8 +16,11 @@ final class StatusCommand extends ProjectSubcommand {
   public Integer call() throws IOException {
     Project project = project();
     int current = project.number("week");
-    for (int number = 1; number <= Course.WEEKS; number++) {
+    for (int number = 1; number <= Course.LAST; number++) {
       Week week = week(number);
+      if (number == Course.WEEKS + 1) {
+        print("Optional, after week 4:");
+      }
       int steps = week.steps().size();
       int passed = Math.clamp(project.number("passed." + number), 0, steps);
       String state = passed == steps ? "done" : "next step: " + week.steps().get(passed).name();

@@ -32,6 +32,12 @@ abstract class Subcommand implements Callable<Integer> {
     print(String.format(Locale.ROOT, format, arguments));
   }
 
+  /** Prints to standard error, so that standard output can be redirected to a file. */
+  final void printProgress(String line) {
+    spec.commandLine().getErr().println(line);
+    spec.commandLine().getErr().flush();
+  }
+
   final RuntimeException usageError(String message) {
     return new CommandLine.ParameterException(spec.commandLine(), message);
   }
@@ -45,8 +51,7 @@ abstract class Subcommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the name of the {@code launcherName} command as the user typed it, quoted for the
-   * shell.
+   * Returns the name of the {@code trimaran} command as the user typed it, quoted for the shell.
    */
   static String launcherName() {
     return quoted(System.getProperty("trimaran.command", "trimaran"));

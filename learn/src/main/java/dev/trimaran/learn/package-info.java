@@ -17,6 +17,7 @@
  *   adapter     extends a learner's Raft to a complete consensus implementation
  *   hunt        provides puzzles in which the learner must find a deliberately planted bug
  *   finale      runs a learner's Raft in a real server process
+ *   batch       grades the projects of a whole class
  *   project     manages the learner's project directory
  * </pre>
  */

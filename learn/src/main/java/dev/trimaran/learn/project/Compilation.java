@@ -1,10 +1,8 @@
 package dev.trimaran.learn.project;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -13,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.ToolProvider;
 
 /** Compiles a learner's classes in this process, which is faster than running Maven. */
 public final class Compilation {
@@ -31,11 +27,7 @@ public final class Compilation {
    */
   public static URLClassLoader compile(Path sources, Path output, List<String> classes)
       throws IOException {
-    JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
-    if (javac == null) {
-      throw new LearnException(
-          "this Java runtime has no compiler\n  next: set TRIMARAN_JAVA_HOME to a JDK");
-    }
+    requireCompiler();
     String libraries =
         Libraries.paths().stream()
             .map(Path::toString)
@@ -43,21 +35,42 @@ public final class Compilation {
     List<String> arguments =
         new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-Xmaxerrs", "5", "-cp", libraries));
     arguments.addAll(List.of("-sourcepath", sources.toString(), "-d", output.toString()));
+    List<Path> files = new ArrayList<>();
     for (String name : classes) {
       Path file = sources.resolve(name.replace('.', '/') + ".java");
       if (!Files.exists(file)) {
         throw new LearnException(
             file + " is missing\n  next: run `trimaran learn init WEEK DIR` to create it");
       }
-      arguments.add(file.toString());
+      files.add(file);
     }
     deleteClassFiles(output);
-    var messages = new ByteArrayOutputStream();
-    if (javac.run(null, messages, messages, arguments.toArray(String[]::new)) != 0) {
-      throw new LearnException("your code does not compile\n" + messages.toString(UTF_8).strip());
+    var messages = new StringWriter();
+    if (!Javac.run(arguments, files, messages)) {
+      throw new LearnException("your code does not compile\n" + explained(messages.toString()));
     }
     return new URLClassLoader(
         new URL[] {output.toUri().toURL()}, Compilation.class.getClassLoader());
+  }
+
+  /** Fails on a runtime without a compiler, such as the one in the container image. */
+  public static void requireCompiler() {
+    if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
+      throw new LearnException(
+          "this Java runtime has no compiler\n  next: set TRIMARAN_JAVA_HOME to a JDK 25");
+    }
+  }
+
+  private static String explained(String messages) {
+    String advice = "";
+    if (messages.contains("illegal character: '\\u0000'")) {
+      advice = "\n  next: the file seems to be in UTF-16; save it as UTF-8";
+    } else if (messages.contains("illegal character: '\\u")) {
+      advice =
+          "\n  next: retype the marked character. Text that is copied from a web page or a PDF"
+              + " often has invisible characters, non-breaking spaces or curly quotes";
+    }
+    return messages.strip() + advice;
   }
 
   private static void deleteClassFiles(Path directory) throws IOException {

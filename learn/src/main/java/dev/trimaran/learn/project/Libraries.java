@@ -4,12 +4,11 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.node.ConsensusFactory;
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -18,6 +17,8 @@ import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 
 /** The Trimaran libraries that are needed to compile and grade an exercise. */
 final class Libraries {
@@ -34,7 +35,7 @@ final class Libraries {
     return LIBRARY_CLASSES.stream().map(Libraries::location).distinct().toList();
   }
 
-  private static Path location(Class<?> type) {
+  static Path location(Class<?> type) {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
@@ -55,9 +56,24 @@ final class Libraries {
         if (Files.isDirectory(library)) {
           copy(library, out, packed);
         } else {
-          try (FileSystem zip = FileSystems.newFileSystem(library)) {
-            copy(zip.getPath("/"), out, packed);
-          }
+          copyJar(library, out, packed);
+        }
+      }
+    }
+  }
+
+  private static boolean isNeeded(String name) {
+    return name.endsWith(".class") || name.equals("META-INF/LICENSE");
+  }
+
+  /** Reads the JAR file as a stream, because the container image has no ZIP file system. */
+  private static void copyJar(Path jar, JarOutputStream out, Set<String> packed)
+      throws IOException {
+    try (var in = new ZipInputStream(new BufferedInputStream(Files.newInputStream(jar)))) {
+      for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        if (isNeeded(entry.getName()) && packed.add(entry.getName())) {
+          out.putNextEntry(new JarEntry(entry.getName()));
+          in.transferTo(out);
         }
       }
     }
@@ -67,7 +83,7 @@ final class Libraries {
     try (Stream<Path> files = Files.walk(root)) {
       for (Path file : files.sorted().toList()) {
         String name = root.relativize(file).toString().replace(File.separatorChar, '/');
-        if ((name.endsWith(".class") || name.equals("META-INF/LICENSE")) && packed.add(name)) {
+        if (isNeeded(name) && packed.add(name)) {
           out.putNextEntry(new JarEntry(name));
           Files.copy(file, out);
         }

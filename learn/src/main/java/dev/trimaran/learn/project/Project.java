@@ -3,7 +3,9 @@ package dev.trimaran.learn.project;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.week.Course;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -12,6 +14,8 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -21,6 +25,9 @@ import java.util.stream.Stream;
  * are never overwritten.
  */
 public final class Project {
+
+  /** The directory of the learner's code, relative to the project's root. */
+  public static final String SOURCES = "src/main/java";
 
   private static final String PROGRESS_FILE = ".learn/progress.properties";
 
@@ -62,26 +69,67 @@ public final class Project {
       throw new LearnException(
           root + " is neither empty nor an exercise project\n  next: choose a new directory");
     }
-    var project = new Project(root);
-    project.set("week", week.number());
-    project.set("hint.for", "");
-    project.save();
-    Map<String, String> placeholders =
-        Map.of(
-            "WEEK", String.valueOf(week.number()),
-            "CLASS", week.exercise(),
-            "PAGE", week.page());
-    project.add("README.md", "README.md.txt", placeholders);
-    project.add("pom.xml", "pom.xml.txt", placeholders);
-    project.add(".gitignore", "gitignore.txt", placeholders);
-    project.add(source(week.exercise()), week.exercise() + ".java.txt", placeholders);
-    project.add(
-        "src/test/java/lab/Week" + week.number() + "Test.java", "Test.java.txt", placeholders);
-    if (week.number() == 4) {
-      project.add(source("Finale"), "Finale.java.txt", placeholders);
+    return new Project(root).addWeeks(List.of(week));
+  }
+
+  /** Creates a project with several weeks, of which the first is the current week. */
+  public static Project handout(Path directory, List<Week> weeks) throws IOException {
+    Path root = directory.toAbsolutePath().normalize();
+    if (Files.exists(root) && !isEmptyDirectory(root)) {
+      throw new LearnException(
+          root + " is not empty, so it could contain solutions\n  next: choose a new directory");
     }
+    return new Project(root).addWeeks(weeks);
+  }
+
+  private Project addWeeks(List<Week> weeks) throws IOException {
+    set("week", weeks.getFirst().number());
+    set("hint.for", "");
+    save();
+    add("pom.xml", "pom.xml.txt");
+    add(".gitignore", "gitignore.txt");
+    var skeletons = new StringBuilder();
+    for (Week week : weeks) {
+      add(source(week.exercise()), week.exercise() + ".java.txt");
+      skeletons.append(template(week.exercise() + ".java.txt"));
+      if (week.number() == 4) {
+        add(source("Finale"), "Finale.java.txt");
+      }
+    }
+    Map<String, byte[]> supplied = Materials.collect(skeletons.toString());
+    supplied.put("README.md", template("README.md.txt").getBytes(UTF_8));
+    // The tests of earlier weeks are updated too, because a newer grader may have more steps.
+    for (int number = 1; number <= Course.LAST; number++) {
+      Week week = Course.week(number);
+      String path = "src/test/java/lab/Week" + number + "Test.java";
+      if (Files.exists(root.resolve(path))
+          || weeks.stream().anyMatch(added -> added.number() == week.number())) {
+        supplied.put(path, tests(week).getBytes(UTF_8));
+      }
+    }
+    SuppliedFiles.write(root, supplied);
     Libraries.pack(root.resolve("lib/trimaran-learn.jar"));
-    return project;
+    return this;
+  }
+
+  /** Each step gets its own method, because Maven reports a dynamic test only by its index. */
+  private static String tests(Week week) throws IOException {
+    var methods = new StringBuilder();
+    int order = 0;
+    for (Step step : Course.steps(week)) {
+      methods.append(
+          String.format(
+              Locale.ROOT,
+              "\n  @Test\n  @Order(%d)\n  void step_%s() {\n    Lab.check(%d, \"%s\", %s.class);\n  }\n",
+              ++order,
+              step.name().replaceAll("\\W", "_"),
+              week.number(),
+              step.name(),
+              week.exercise()));
+    }
+    return template("Test.java.txt")
+        .replace("{{WEEK}}", String.valueOf(week.number()))
+        .replace("{{TESTS}}", methods);
   }
 
   private static boolean isEmptyDirectory(Path path) throws IOException {
@@ -95,24 +143,21 @@ public final class Project {
 
   /** Returns the path of a class's source file, relative to the project's root. */
   public static String source(String simpleName) {
-    return "src/main/java/lab/" + simpleName + ".java";
+    return SOURCES + "/lab/" + simpleName + ".java";
   }
 
-  private void add(String path, String template, Map<String, String> placeholders)
-      throws IOException {
+  private void add(String path, String template) throws IOException {
     Path file = root.resolve(path);
-    if (Files.exists(file)) {
-      return;
+    if (!Files.exists(file)) {
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, template(template));
     }
-    String text;
-    try (InputStream in = Project.class.getResourceAsStream(template)) {
-      text = new String(requireNonNull(in, template).readAllBytes(), UTF_8);
+  }
+
+  private static String template(String name) throws IOException {
+    try (InputStream in = Project.class.getResourceAsStream(name)) {
+      return new String(requireNonNull(in, name).readAllBytes(), UTF_8);
     }
-    for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
-      text = text.replace("{{" + placeholder.getKey() + "}}", placeholder.getValue());
-    }
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, text);
   }
 
   public Path root() {
@@ -120,7 +165,7 @@ public final class Project {
   }
 
   public Path sources() {
-    return root.resolve("src/main/java");
+    return root.resolve(SOURCES);
   }
 
   /** Returns the directory for compiled classes and traces. */

@@ -1,0 +1,172 @@
+package dev.trimaran.learn;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.project.Compilation;
+import dev.trimaran.learn.project.Project;
+import dev.trimaran.learn.week.Course;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A learner's project is self-contained, has no solutions, and keeps the learner's work. */
+@Tag("slow")
+class ProjectTest {
+
+  private static final List<Week> WEEKS =
+      IntStream.rangeClosed(1, Course.LAST).mapToObj(Course::week).toList();
+
+  @SuppressWarnings("NullAway.Init")
+  @TempDir
+  static Path handout;
+
+  @TempDir Path scratch;
+
+  @BeforeAll
+  static void createHandout() throws IOException {
+    Project.handout(handout, WEEKS);
+  }
+
+  private static List<Path> files(Path directory, String suffix) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files.filter(Files::isRegularFile).filter(f -> f.toString().endsWith(suffix)).toList();
+    }
+  }
+
+  private static List<String> matches(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(MatchResult::group).toList();
+  }
+
+  @Test
+  void everyLinkLeadsToAFileInTheProject() throws IOException {
+    for (Path page : files(handout, ".md")) {
+      String prose = Files.readString(page).replaceAll("(?ms)^```.*?^```|`[^`\\n]*`", "");
+      for (String link : matches("(?<=\\]\\()[^):#]+(?=[)#])", prose)) {
+        assertThat(page.resolveSibling(link).normalize())
+            .as("the link %s in %s", link, page)
+            .startsWithRaw(handout)
+            .exists();
+      }
+    }
+  }
+
+  @Test
+  void everyWeekHasTheSourcesOfItsImportsAndATestForEachStep() throws IOException {
+    for (Week week : WEEKS) {
+      String skeleton = Files.readString(handout.resolve(Project.source(week.exercise())));
+      for (String type : matches("(?<=import )dev(\\.[a-z]+)+\\.\\w+", skeleton)) {
+        assertThat(handout.resolve("lib/src/" + type.replace('.', '/') + ".java")).exists();
+      }
+      Path tests = handout.resolve("src/test/java/lab/Week" + week.number() + "Test.java");
+      assertThat(matches("void step_\\w+", Files.readString(tests)))
+          .doesNotHaveDuplicates()
+          .hasSameSizeAs(Lab.steps(week.number()));
+    }
+    assertThat(handout.resolve("docs/learn/week-01.md"))
+        .content()
+        .contains("../../lib/src/dev/trimaran/learn/raft/Raft.java");
+  }
+
+  @Test
+  void theHandoutHasNoTestSourceOrTestResource() throws IOException {
+    List<String> texts = new ArrayList<>();
+    for (Path file : files(handout, "")) {
+      texts.add(Files.readString(file, ISO_8859_1));
+    }
+    // Lessons quote a few lines of a solution, so only a file with most of the lines counts.
+    for (Path secret : files(Path.of("src/test"), "")) {
+      if (!secret.toString().matches(".*/(resources/.*|solutions/My.*)")) {
+        continue;
+      }
+      List<String> lines =
+          Files.readAllLines(secret, ISO_8859_1).stream()
+              .map(String::strip)
+              .filter(line -> line.length() > 30 && !line.matches("(import|public|/\\*|\\*).*"))
+              .toList();
+      for (String text : texts) {
+        assertThat(lines.stream().filter(text::contains).count())
+            .as("lines of %s in the file that starts with %.80s", secret, text)
+            .isLessThanOrEqualTo(lines.size() * 2L / 3);
+      }
+    }
+    assertThat(texts).noneMatch(text -> text.contains("\n<!-- trace:"));
+    try (var jar = new ZipFile(handout.resolve("lib/trimaran-learn.jar").toFile())) {
+      assertThat(jar.stream().map(ZipEntry::getName))
+          .allMatch(name -> name.endsWith(".class") || name.equals("META-INF/LICENSE"))
+          .noneMatch(name -> name.matches(".*/(solutions/|My[A-Z]|Variant|Mutant).*"));
+    }
+  }
+
+  @Test
+  void aHandoutIsNeverWrittenOverAProject() {
+    assertThatThrownBy(() -> Project.handout(handout, WEEKS)).hasMessageContaining("is not empty");
+  }
+
+  @Test
+  void initUpdatesOnlyTheFilesThatTheLearnerHasNotChanged() throws IOException {
+    write(".learn/progress.properties", "week=1\npassed.1=3\n");
+    List<String> own =
+        List.of(
+            "README.md",
+            "pom.xml",
+            "docs/learn/week-01.md",
+            "src/test/java/lab/Week1Test.java",
+            Project.source("MyRaft"));
+    for (String path : own) {
+      write(path, "mine");
+    }
+    write("docs/learn/week-02.md", "outdated");
+    var checksum = new CRC32();
+    checksum.update("outdated".getBytes(UTF_8));
+    String recorded = " " + Long.toHexString(checksum.getValue()) + "\n";
+    write(
+        ".learn/checksums",
+        "docs/learn/week-01.md" + recorded + "docs/learn/week-02.md" + recorded);
+
+    assertThat(Project.init(scratch, Course.week(1)).number("passed.1")).isEqualTo(3);
+
+    own.forEach(path -> assertThat(scratch.resolve(path)).hasContent("mine"));
+    for (String path : List.of("docs/learn/week-02.md", "docs/learn/week-03.md")) {
+      assertThat(scratch.resolve(path)).hasSameBinaryContentAs(handout.resolve(path));
+    }
+  }
+
+  private void write(String path, String text) throws IOException {
+    Files.createDirectories(scratch.resolve(path).getParent());
+    Files.writeString(scratch.resolve(path), text);
+  }
+
+  @Test
+  void sourcesCompileInTheEncodingsThatEditorsWrite() throws IOException {
+    write("lab/A.java", "\uFEFFpackage lab; class A { B b; C c; D d; }");
+    write("lab/B.java", "\uFEFFpackage lab; class B {}");
+    Files.writeString(
+        scratch.resolve("lab/C.java"),
+        "\uFEFFpackage lab; class C {}",
+        Charset.forName("UTF-16LE"));
+    Files.writeString(scratch.resolve("lab/D.java"), "package lab; class D {} // é", ISO_8859_1);
+    Compilation.compile(scratch, scratch.resolve("out"), List.of("lab.A")).close();
+
+    write("lab/B.java", "package lab; class\u00A0B {}");
+    assertThatThrownBy(() -> Compilation.compile(scratch, scratch.resolve("out"), List.of("lab.A")))
+        .hasMessageContainingAll("B.java:1", "retype the marked character");
+  }
+}
