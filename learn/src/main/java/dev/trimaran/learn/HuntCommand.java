@@ -100,7 +100,7 @@ final class HuntCommand extends Subcommand {
     for (int i = 0; i < lines.size(); i++) {
       print("%2d %s", i + 1, lines.get(i));
     }
-    print("\nWhich rule is broken first, and in which line?");
+    print("\n" + Hunt.QUESTION);
     for (int i = 0; i < Hunt.CHOICES.size(); i++) {
       Rule choice = Hunt.CHOICES.get(i);
       print("  %c  %s: %s", (char) ('a' + i), choice.name(), choice.statement());
@@ -110,7 +110,7 @@ final class HuntCommand extends Subcommand {
     Path file =
         trace == null ? Path.of("target", "learn", "hunt-" + huntNumber + ".ndjson") : trace;
     print("%nanswer:  %s --rule LETTER --line N", baseCommand);
-    print("viewer:  %s", writeTraceForViewer(story, file));
+    print("viewer:  %s", writeTraceForViewer(hunt.puzzle(huntNumber, story, baseCommand), file));
   }
 
   private int judge(Hunt hunt, Hunt.RecordedRun played, Cluster.Finding finding) {
@@ -119,7 +119,7 @@ final class HuntCommand extends Subcommand {
     if (line == null || choice < 0 || choice >= Hunt.CHOICES.size()) {
       throw usageError("an answer needs both --rule, with a letter from the list, and --line");
     }
-    boolean rightRule = Hunt.CHOICES.get(choice).equals(finding.violation().rule());
+    boolean rightRule = choice == Hunt.answer(finding);
     if (rightRule && line == finding.line()) {
       print("Right.\n");
       explain(hunt, played, finding);

@@ -1,12 +1,12 @@
 package dev.trimaran.learn;
 
-import dev.trimaran.learn.grader.Story;
 import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.week.Course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -86,9 +86,9 @@ abstract class Subcommand implements Callable<Integer> {
    * Writes the trace of a simulated run to {@code file}, and returns the command that opens the
    * file in the trace viewer.
    */
-  static String writeTraceForViewer(Story story, Path file) throws IOException {
+  static String writeTraceForViewer(List<String> trace, Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
-    Files.write(file, story.trace());
+    Files.write(file, trace);
     return launcherName() + " trace open " + displayPath(file);
   }
 }

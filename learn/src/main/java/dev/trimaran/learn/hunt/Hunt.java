@@ -10,6 +10,7 @@ import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Settings;
 import dev.trimaran.raft.node.ConsensusFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,8 @@ public record Hunt(
     List<String> explanation,
     String source) {
 
+  public static final String QUESTION = "Which rule is broken first, and in which line?";
+
   /** The rules from which the learner chooses an answer. */
   public static final List<Rule> CHOICES =
       List.of(
@@ -50,6 +53,31 @@ public record Hunt(
    * @param finding the violation, or empty if no rule was violated
    */
   public record RecordedRun(Story story, Optional<Cluster.Finding> finding) {}
+
+  /** Returns the position in {@link #CHOICES} of the rule that a finding violates. */
+  public static int answer(Cluster.Finding finding) {
+    return CHOICES.stream().map(Rule::name).toList().indexOf(finding.violation().rule().name());
+  }
+
+  /**
+   * Returns the trace of a run for the viewer, preceded by the puzzle's title, question and
+   * choices.
+   *
+   * @param command the command that checks an answer, without {@code --rule} and {@code --line}
+   */
+  public List<String> puzzle(int number, Story story, String command) {
+    List<String> lines = new ArrayList<>();
+    lines.add(Story.note(0, "n1", "title", "Hunt " + number + ": " + title).toString());
+    lines.add(Story.note(0, "n1", "question", QUESTION).with("command", command).toString());
+    for (int i = 0; i < CHOICES.size(); i++) {
+      Rule choice = CHOICES.get(i);
+      String text = choice.name() + ": " + choice.statement();
+      lines.add(
+          Story.note(0, "n1", "choice", text).with("key", Character.toString('a' + i)).toString());
+    }
+    lines.addAll(story.trace());
+    return lines;
+  }
 
   /** Runs the scenario on three nodes. The seed determines the message delays. */
   public RecordedRun play(long seed) {

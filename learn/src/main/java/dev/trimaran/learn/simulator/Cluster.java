@@ -19,8 +19,6 @@ import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.ConsensusFactory;
-import dev.trimaran.raft.node.trace.Trace;
-import dev.trimaran.raft.node.trace.TraceLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +69,9 @@ public final class Cluster {
   private final Invariants invariants;
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private final List<Effect.Send> sent = new ArrayList<>();
-  private @Nullable Finding finding;
+  private final Recorder recorder;
+  private @Nullable Violation firstViolation;
+  private Story.@Nullable Line violationLine;
   private int now;
   private int order;
   private int messages;
@@ -90,7 +90,8 @@ public final class Cluster {
       voters.add(machines.getLast().id);
     }
     configuration = Configuration.of(voters);
-    links = new Links(size(), this::dice, this::narrate);
+    recorder = new Recorder(story, this::now);
+    links = new Links(size(), this::dice, this::linksChanged);
     invariants = new Invariants(machines);
     after(TICK_MILLIS, this::tick);
   }
@@ -117,7 +118,8 @@ public final class Cluster {
   }
 
   public Optional<Finding> finding() {
-    return Optional.ofNullable(finding);
+    int line = violationLine == null ? 0 : story.numberOf(violationLine);
+    return Optional.ofNullable(firstViolation).map(violation -> new Finding(violation, line));
   }
 
   /** Returns an entry whose command is derived from its index and term. */
@@ -164,58 +166,53 @@ public final class Cluster {
     if (machine.isUp()) {
       return;
     }
-    if (machine.incarnation > 0) {
-      traceHealth(node, "alive");
-    }
     var restored = new Restored(machine.stored, null, List.copyOf(machine.disk));
     Consensus consensus =
         machine.factory.create(machine.id, configuration, setup.limits(), restored, dice(node));
-    machine.consensus = story.isRecording() ? traced(consensus, restored) : consensus;
+    machine.consensus = consensus;
+    recorder.health(machine, links);
+    machine.consensus = recorder.traced(machine, consensus, restored);
     machine.view = consensus.view();
     invariants.checkStart(machine);
     if (machine.incarnation > 0 || machine.stored.term() > 0) {
-      narrate("n" + node + " starts  => " + Narration.state(machine));
+      recorder.narrate(node, "n" + node + " starts  => " + Narration.state(machine));
     }
     reportViolation();
-  }
-
-  private Consensus traced(Consensus consensus, Restored restored) {
-    var source = new Trace.Source("lab", id -> "n" + id, () -> now * 1000L, Trace.EVERYTHING);
-    return new Trace(consensus, restored, source, line -> story.trace(line, now * 1000L));
   }
 
   /** Simulates a power failure, in which unsynced writes are lost. */
   public void crash(int node) {
     if (machine(node).isUp()) {
       machine(node).crash();
-      narrate("n" + node + " loses power");
-      traceHealth(node, "dead");
-    }
-  }
-
-  private void traceHealth(int node, String health) {
-    if (story.isRecording()) {
-      TraceLine line = TraceLine.of(now * 1000L, "n" + node, "health");
-      story.trace(line.with("health", health).with("links", "").toString(), now * 1000L);
+      recorder.health(machine(node), links);
+      recorder.narrate(node, "n" + node + " loses power");
     }
   }
 
   /** Sets how long each sync takes on a node. Initially, syncs take no time. */
   public void slowDisk(int node, int millis) {
     machine(node).syncMillis = millis;
-    narrate("the disk of n" + node + " takes " + millis + " ms per sync");
+    recorder.narrate(node, "the disk of n" + node + " takes " + millis + " ms per sync");
   }
 
   /** Pauses a node. While it is paused, the node receives no ticks, and messages to it are lost. */
   public void pause(int node, int millis) {
     machine(node).pausedUntil = now + millis;
-    narrate("n" + node + " is paused for " + millis + " ms");
+    recorder.health(machine(node), links);
+    recorder.narrate(node, "n" + node + " is paused for " + millis + " ms");
+    after(
+        millis,
+        () -> {
+          recorder.health(machine(node), links);
+          recorder.narrate(node, "n" + node + " resumes");
+        });
   }
 
   /** Makes a node's election timer expire now, unless the node is the leader. */
   public void timeOut(int node) {
     Machine machine = machine(node);
     if (machine.isUp() && !machine.isLeader()) {
+      recorder.expireTimer(machine);
       processInput(
           machine, new Input.Received(machine.id, new Message.TimeoutNow(view(node).term())));
     }
@@ -328,8 +325,9 @@ public final class Cluster {
     }
   }
 
-  private void narrate(String line) {
-    story.add("%5d ms  %s", now, line);
+  private void linksChanged(String description) {
+    machines.forEach(machine -> recorder.health(machine, links));
+    recorder.narrate(1, description);
   }
 
   /**
@@ -348,23 +346,19 @@ public final class Cluster {
         next = step(machine, next, recorded);
       }
     } catch (RuntimeException e) {
-      narrate(
+      recorder.narrate(
+          machine.number,
           "n" + machine.number + " " + Narration.describeEvent(input, List.of()) + "  => fails");
       throw e;
     }
     boolean hasNewViolation =
-        finding == null && setup.violationPolicy() != Setup.ViolationPolicy.NONE && hasViolation();
+        firstViolation == null
+            && setup.violationPolicy() != Setup.ViolationPolicy.NONE
+            && hasViolation();
     boolean isScriptedInput =
         setup.violationPolicy() == Setup.ViolationPolicy.NONE && input instanceof Input.Received;
-    if (recorded != null
-        && (hasNewViolation
-            || isScriptedInput
-            || Narration.isNoteworthy(before, machine.view(), input, recorded))) {
-      String action = Narration.describeEvent(input, recorded);
-      narrate("n" + machine.number + " " + action + "  => " + Narration.state(machine));
-      if (!isScriptedInput && !Narration.hasStateChanged(before, machine.view())) {
-        story.markMinor();
-      }
+    if (recorded != null) {
+      recorder.handled(machine, before, input, recorded, hasNewViolation || isScriptedInput);
     }
     reportViolation();
   }
@@ -376,11 +370,12 @@ public final class Cluster {
   private void reportViolation() {
     Violation violation = invariants.firstViolation();
     if (violation == null
-        || finding != null
+        || firstViolation != null
         || setup.violationPolicy() == Setup.ViolationPolicy.NONE) {
       return;
     }
-    finding = new Finding(violation, story.lines().size());
+    firstViolation = violation;
+    violationLine = recorder.last();
     if (setup.violationPolicy() == Setup.ViolationPolicy.STRICT) {
       throw violation;
     }
@@ -438,7 +433,12 @@ public final class Cluster {
   private void send(int from, Effect.Send send) {
     int recent = ++messages - messagesAtTick;
     if (recent > MAX_MESSAGES_PER_TICK * size()) {
-      throw new Violation(RaftRules.NO_STORM, recent + " messages within 10 ms");
+      throw new Violation(
+          RaftRules.NO_STORM,
+          "expected at most "
+              + MAX_MESSAGES_PER_TICK * size()
+              + " messages within 10 ms, got "
+              + recent);
     }
     if (setup.violationPolicy() == Setup.ViolationPolicy.NONE) {
       sent.add(send);

@@ -44,7 +44,7 @@ final class Invariants {
   /** For each committed entry, the term in which the entry was first committed. */
   private final List<Long> committedIn = new ArrayList<>();
 
-  private final List<Rule> allowed = new ArrayList<>();
+  private final List<String> allowed = new ArrayList<>();
 
   /** The highest commit index that a leader has sent. */
   private long announced;
@@ -62,11 +62,11 @@ final class Invariants {
   }
 
   void allow(Rule rule) {
-    allowed.add(rule);
+    allowed.add(rule.name());
   }
 
   private void recordViolation(Rule rule, String detail, Object... arguments) {
-    if (firstViolation == null && !allowed.contains(rule)) {
+    if (firstViolation == null && !allowed.contains(rule.name())) {
       firstViolation = new Violation(rule, String.format(Locale.ROOT, detail, arguments));
     }
   }
@@ -74,7 +74,7 @@ final class Invariants {
   void checkStart(Machine node) {
     if (node.view().term() < node.stored.term()) {
       recordViolation(
-          RaftRules.TERMS,
+          RaftRules.TERM_NOT_RESTORED,
           "n%d started in term %d, although it had saved term %d",
           node.number,
           node.view().term(),
@@ -96,7 +96,11 @@ final class Invariants {
     View now = node.view();
     if (now.term() < before.term()) {
       recordViolation(
-          RaftRules.TERMS, "the term of n%d decreased from %d", node.number, before.term());
+          RaftRules.TERM_DECREASED,
+          "the term of n%d decreased from %d to %d",
+          node.number,
+          before.term(),
+          now.term());
     }
     if (now.role() == Role.LEADER) {
       checkLeader(node, before);
@@ -112,7 +116,7 @@ final class Invariants {
     Slot lastAcknowledged = acknowledged[node.number];
     if (lastAcknowledged.term() == now.term() && now.lastIndex() < lastAcknowledged.index()) {
       recordViolation(
-          RaftRules.ACKNOWLEDGED,
+          RaftRules.MATCHING_ENTRY_REMOVED,
           "n%d has removed entry %d, which it acknowledged in this term",
           node.number,
           lastAcknowledged.index());
@@ -139,7 +143,11 @@ final class Invariants {
     }
     if (mustAdoptTerm && now.term() < message.term()) {
       recordViolation(
-          RaftRules.TERMS, "n%d saw term %d but did not adopt it", node.number, message.term());
+          RaftRules.TERM_NOT_ADOPTED,
+          "n%d saw term %d but stayed in term %d",
+          node.number,
+          message.term(),
+          now.term());
     }
     boolean votesNow =
         from.equals(now.vote()) && (before.term() != now.term() || !from.equals(before.vote()));
@@ -189,11 +197,12 @@ final class Invariants {
     if (count <= machines.size() / 2) {
       recordViolation(
           RaftRules.MAJORITY,
-          "n%d became the leader of term %d with only %d of %d votes",
+          "n%d became the leader of term %d with %d of %d votes, but a majority is %d",
           node.number,
           term,
           count,
-          machines.size());
+          machines.size(),
+          machines.size() / 2 + 1);
     }
     for (int i = 0; i < committed.size(); i++) {
       if (committedIn.get(i) < term && Machine.termAt(node.log, i + 1) != committed.get(i).term()) {
@@ -250,7 +259,7 @@ final class Invariants {
     HardState stored = node.stored;
     if (stored.term() < term || (stored.term() == term && !candidate.equals(stored.vote()))) {
       recordViolation(
-          RaftRules.DURABLE,
+          RaftRules.VOTE_NOT_SAVED,
           "the vote of n%d for n%s in term %d is not on its disk",
           node.number,
           candidate,
@@ -264,13 +273,13 @@ final class Invariants {
     long term = Machine.termAt(node.log, index);
     if (term < 0 || (leader != null && Machine.termAt(leader.log(), index) != term)) {
       recordViolation(
-          RaftRules.ACKNOWLEDGED,
+          RaftRules.ACKNOWLEDGED_TOO_MUCH,
           "n%d acknowledged index %d, where its log and the leader's don't match",
           node.number,
           index);
     } else if (node.stored.term() < reply.term() || Machine.termAt(node.disk, index) != term) {
       recordViolation(
-          RaftRules.DURABLE,
+          RaftRules.TERM_NOT_SAVED,
           "n%d acknowledged index %d in term %d before the term or the entry was on its disk",
           node.number,
           index,
@@ -304,13 +313,16 @@ final class Invariants {
         committedIn.add(now.term());
         if (replicas(entry) <= machines.size() / 2) {
           recordViolation(
-              RaftRules.COMMIT,
-              "n%d committed entry %d@%d, which is on only %d of %d disks",
+              now.role() == Role.LEADER
+                  ? RaftRules.LEADER_COMMITS_EARLY
+                  : RaftRules.FOLLOWER_COMMITS_EARLY,
+              "n%d committed entry %d@%d, which is on %d of %d disks, but a majority is %d",
               node.number,
               index,
               entry.term(),
               replicas(entry),
-              machines.size());
+              machines.size(),
+              machines.size() / 2 + 1);
         }
       } else if (committed.get(index - 1).term() != entry.term()
           || !Arrays.equals(committed.get(index - 1).data(), entry.data())) {

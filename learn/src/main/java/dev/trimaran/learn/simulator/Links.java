@@ -1,5 +1,6 @@
 package dev.trimaran.learn.simulator;
 
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -98,6 +99,19 @@ public final class Links {
     lossPercent = 0;
     duplicatePercent = 0;
     delayMillis = DEFAULT_DELAY_MILLIS;
+  }
+
+  /**
+   * Lists the faults of a node's outgoing links in the format of a trace, such as {@code n2=cut}.
+   */
+  String faultsFrom(int from) {
+    var faults = new StringJoiner(",");
+    for (int to = 1; to < cut.length; to++) {
+      if (cut[from][to] || extraMillis[from][to] > 0) {
+        faults.add("n" + to + (cut[from][to] ? "=cut" : "=slow"));
+      }
+    }
+    return faults.toString();
   }
 
   boolean isCut(int from, int to) {

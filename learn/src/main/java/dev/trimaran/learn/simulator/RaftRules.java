@@ -172,5 +172,61 @@ public final class RaftRules {
               + " request in response?",
           "Raft paper, section 5.3.");
 
+  // Particular ways to violate the rules above, which both the invariants and the examples detect.
+
+  public static final Rule TERM_NOT_RESTORED =
+      TERMS.when(
+          "After a restart, the node does not continue in the term that it had saved.",
+          "A restart creates a new instance of your class. Where does that instance get its term from?",
+          "In the constructor, read node.savedTerm().");
+
+  public static final Rule TERM_DECREASED =
+      TERMS.when(
+          "The node went back to an earlier term.",
+          "Can a message arrive after the node has moved on to a later term?",
+          "Check every assignment to your term. Adopt the term of a message only if it is higher.");
+
+  public static final Rule TERM_NOT_ADOPTED =
+      TERMS.when(
+          "The node did not become a follower in the higher term of a message.",
+          "Which of the four kinds of messages carried the higher term, and does its handler look at the term first?",
+          "All four message handlers must start with the same term check, even if they then reject or ignore the message.");
+
+  public static final Rule VOTE_NOT_SAVED =
+      DURABLE.when(
+          "The node did not save its vote before it sent a message that relies on the vote.",
+          "If the power failed right after this message, could the node vote again in the same term?",
+          "Call node.save() when you grant a vote. As a candidate, save the vote for yourself before the first node.send().");
+
+  public static final Rule TERM_NOT_SAVED =
+      DURABLE.when(
+          "The node did not save a new term before it replied in that term.",
+          "If the power failed right after this reply, in which term would the node restart?",
+          "Call node.save() wherever you adopt a higher term, even if you do not vote.");
+
+  public static final Rule MATCHING_ENTRY_REMOVED =
+      ACKNOWLEDGED.when(
+          "The follower removed entries that do not conflict with the request.",
+          "A request can be delayed, and then carries fewer entries than the follower already has. Does it prove that the other entries are wrong?",
+          "In onAppendEntries(), call truncateFrom() only at an index where your entry and the request's entry have different terms.");
+
+  public static final Rule ACKNOWLEDGED_TOO_MUCH =
+      ACKNOWLEDGED.when(
+          "The follower acknowledged an index up to which its log is not known to match the leader's.",
+          "Up to which index does this one request prove that the two logs match?",
+          "In onAppendEntries(), check the index in a successful reply, and that conflicting entries are replaced before you reply.");
+
+  public static final Rule LEADER_COMMITS_EARLY =
+      COMMIT.when(
+          "The leader committed an entry that fewer than a majority of nodes have.",
+          "Which nodes had this entry? Why did the leader believe that more nodes had it?",
+          "Check which replies change matchIndex and to which value, and that you compare the count, including the leader once, with node.majority().");
+
+  public static final Rule FOLLOWER_COMMITS_EARLY =
+      COMMIT.when(
+          "The follower committed an entry that the leader had not committed.",
+          "A follower cannot count replicas. How does it learn that an entry is committed?",
+          "In onAppendEntries(), never pass an index above the request's leaderCommit to commit().");
+
   private RaftRules() {}
 }

@@ -2,10 +2,41 @@ package dev.trimaran.learn.week;
 
 import static dev.trimaran.learn.simulator.RaftRules.DURABLE;
 import static dev.trimaran.learn.simulator.RaftRules.LEADER_ELECTED;
-import static dev.trimaran.learn.simulator.RaftRules.MAJORITY;
-import static dev.trimaran.learn.simulator.RaftRules.ONE_VOTE;
-import static dev.trimaran.learn.simulator.RaftRules.TERMS;
-import static dev.trimaran.learn.simulator.RaftRules.UP_TO_DATE;
+import static dev.trimaran.learn.simulator.RaftRules.TERM_DECREASED;
+import static dev.trimaran.learn.simulator.RaftRules.TERM_NOT_ADOPTED;
+import static dev.trimaran.learn.simulator.RaftRules.TERM_NOT_RESTORED;
+import static dev.trimaran.learn.simulator.RaftRules.TERM_NOT_SAVED;
+import static dev.trimaran.learn.simulator.RaftRules.VOTE_NOT_SAVED;
+import static dev.trimaran.learn.week.ElectionRules.DUPLICATE_COUNTED;
+import static dev.trimaran.learn.week.ElectionRules.FIXED_TIMEOUT;
+import static dev.trimaran.learn.week.ElectionRules.FOLLOWER_COUNTS;
+import static dev.trimaran.learn.week.ElectionRules.GOOD_LOG_REJECTED;
+import static dev.trimaran.learn.week.ElectionRules.HEARTBEAT_IGNORED;
+import static dev.trimaran.learn.week.ElectionRules.LATE_VOTE_COUNTED;
+import static dev.trimaran.learn.week.ElectionRules.LEADER_NOT_RECORDED;
+import static dev.trimaran.learn.week.ElectionRules.LEADER_REJECTED;
+import static dev.trimaran.learn.week.ElectionRules.LEADER_STANDS;
+import static dev.trimaran.learn.week.ElectionRules.LEADER_UNKNOWN;
+import static dev.trimaran.learn.week.ElectionRules.LOG_MISREPORTED;
+import static dev.trimaran.learn.week.ElectionRules.MAJORITY_IGNORED;
+import static dev.trimaran.learn.week.ElectionRules.NO_CANDIDATE;
+import static dev.trimaran.learn.week.ElectionRules.NO_HEARTBEATS;
+import static dev.trimaran.learn.week.ElectionRules.NO_REQUESTS;
+import static dev.trimaran.learn.week.ElectionRules.NO_SELF_VOTE;
+import static dev.trimaran.learn.week.ElectionRules.NO_TIMER_AFTER_LEADING;
+import static dev.trimaran.learn.week.ElectionRules.OLD_LEADER_KEPT;
+import static dev.trimaran.learn.week.ElectionRules.OLD_VOTES_KEPT;
+import static dev.trimaran.learn.week.ElectionRules.REJECTION_COUNTED;
+import static dev.trimaran.learn.week.ElectionRules.REPEAT_REJECTED;
+import static dev.trimaran.learn.week.ElectionRules.REPLY_TERM;
+import static dev.trimaran.learn.week.ElectionRules.SECOND_VOTE;
+import static dev.trimaran.learn.week.ElectionRules.STALE_ACCEPTED;
+import static dev.trimaran.learn.week.ElectionRules.STALE_LOG_ELECTED;
+import static dev.trimaran.learn.week.ElectionRules.TIMEOUT_TOO_SHORT;
+import static dev.trimaran.learn.week.ElectionRules.TOO_FEW_VOTES;
+import static dev.trimaran.learn.week.ElectionRules.VOTE_CLEARED;
+import static dev.trimaran.learn.week.ElectionRules.VOTE_NOT_RESTORED;
+import static dev.trimaran.learn.week.ElectionRules.VOTE_WITHHELD;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.random.SeededRandomness;
@@ -22,44 +53,13 @@ import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.ConsensusFactory;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** Weeks 1 and 2: elections. */
 final class ElectionWeeks {
-
-  private static final Rule STAND =
-      new Rule(
-          "Stand for Election",
-          "After an election timeout, a node increments its term, becomes a candidate, and requests"
-              + " votes from all other nodes.",
-          "What are the four things that a node does when it becomes a candidate?",
-          "In onElectionTimeout(), use node.peers() to find the other nodes, and node.send() to"
-              + " send a RequestVote to each of them.",
-          "Raft paper, figure 2, rules for candidates.");
-
-  private static final Rule HEARTBEATS =
-      new Rule(
-          "Heartbeats",
-          "A leader sends AppendEntries regularly. A node that receives these messages follows that"
-              + " leader and does not start an election.",
-          "How does a follower know that there is a leader, and that the leader is still alive?",
-          "Send heartbeats in onHeartbeatTimer(). In onAppendEntries(), update the node's role,"
-              + " record the leader, and reset the election timer.",
-          "Raft paper, section 5.2: the first paragraph, and the paragraph on a candidate that is"
-              + " waiting for votes.");
-
-  private static final Rule TIMER =
-      new Rule(
-          "Election Timer",
-          "A node resets its election timer when it starts an election, grants a vote, or hears"
-              + " from its leader.",
-          "Suppose that a candidate with a stale log keeps requesting votes. If each request resets"
-              + " the other nodes' timers, when can one of them start an election?",
-          "Check each call to resetElectionTimer(). Do you reset the timer for a request that you"
-              + " reject?",
-          "Raft paper, figure 2, rules for followers.");
 
   private static final List<Kind> NETWORK =
       List.of(Kind.SEPARATE, Kind.CUT, Kind.HEAL, Kind.WORSEN, Kind.TIME_OUT, Kind.TIME_OUT);
@@ -98,7 +98,7 @@ final class ElectionWeeks {
                 "remember", "keeps its term and vote across a crash", ElectionWeeks::remember),
             Step.example(
                 "up-to-date", "rejects candidates with stale logs", ElectionWeeks::upToDate),
-            Step.example("timer", "resets its timer only when it should", ElectionWeeks::timer),
+            Step.example("timer", "resets its timer only when it should", ElectionTimers::resets),
             Step.story("slow-disk", "saves its state before it sends", ElectionWeeks::slowDisk),
             Step.seeds("crashes", "stays safe when nodes crash", ElectionWeeks::crashes)));
   }
@@ -107,11 +107,11 @@ final class ElectionWeeks {
     NodeFixture bench = NodeFixture.follower(attempt, 0);
     for (long term = 1; term <= 2; term++) {
       bench.cluster.timeOut(1);
-      bench.expectState(STAND, Role.CANDIDATE, term);
+      bench.expectState(NO_CANDIDATE, Role.CANDIDATE, term);
       var requests = bench.sent(Message.VoteRequest.class);
-      STAND.expect("nodes that got a RequestVote", List.of(2, 3, 4, 5), keys(requests));
+      NO_REQUESTS.expect("nodes that got a RequestVote", List.of(2, 3, 4, 5), keys(requests));
       for (Message.VoteRequest request : requests.values()) {
-        STAND.expect("the term of the request", term, request.term());
+        NO_REQUESTS.expect("the term of the request", term, request.term());
       }
     }
   }
@@ -123,40 +123,58 @@ final class ElectionWeeks {
   private static void vote(Attempt attempt) {
     NodeFixture bench = NodeFixture.follower(attempt, 0);
     Message.VoteResponse first = bench.requestVote(2, 1, 0, 0);
-    ONE_VOTE.expect("a vote for the first candidate", true, first.granted());
-    TERMS.expect("the term of the reply", 1L, first.term());
-    ONE_VOTE.expect(
+    TERM_NOT_ADOPTED.expect("the term after a request of term 1", 1L, bench.view().term());
+    VOTE_WITHHELD.expect("a vote for the first candidate", true, first.granted());
+    REPLY_TERM.expect("the term of the reply", 1L, first.term());
+    SECOND_VOTE.expect(
         "a vote for a second candidate", false, bench.requestVote(3, 1, 0, 0).granted());
-    ONE_VOTE.expect(
+    REPEAT_REJECTED.expect(
         "a repeated vote for the first candidate", true, bench.requestVote(2, 1, 0, 0).granted());
-    ONE_VOTE.expect("a vote in a new term", true, bench.requestVote(3, 2, 0, 0).granted());
+    VOTE_WITHHELD.expect("a vote in a new term", true, bench.requestVote(3, 2, 0, 0).granted());
     Message.VoteResponse late = bench.requestVote(3, 1, 0, 0);
-    TERMS.expect("a vote in an earlier term", false, late.granted());
-    TERMS.expect("the term of the reply", 2L, late.term());
+    STALE_ACCEPTED.expect("a vote in an earlier term", false, late.granted());
+    TERM_DECREASED.expect("the term after a request of term 1", 2L, bench.view().term());
+    REPLY_TERM.expect("the term of the reply", 2L, late.term());
 
     bench = NodeFixture.candidate(attempt, 1);
-    ONE_VOTE.expect(
+    NO_SELF_VOTE.expect(
         "a candidate's vote for another candidate", false, bench.requestVote(2, 1, 0, 0).granted());
   }
 
   private static void count(Attempt attempt) {
+    for (int size : NodeFixture.SIZES) {
+      countInClusterOf(attempt, size);
+    }
     NodeFixture bench = NodeFixture.candidate(attempt, 1);
     bench.voteReply(2, 1, true);
     bench.voteReply(3, 1, false);
-    bench.expectState(MAJORITY, Role.CANDIDATE, 1);
+    bench.expectState(REJECTION_COUNTED, Role.CANDIDATE, 1);
     bench.voteReply(2, 1, true);
-    bench.expectState(MAJORITY, Role.CANDIDATE, 1);
+    bench.expectState(DUPLICATE_COUNTED, Role.CANDIDATE, 1);
     bench.voteReply(4, 1, true);
-    bench.expectState(MAJORITY, Role.LEADER, 1);
-    MAJORITY.expect("the leader returned by status()", new NodeId(1), bench.view().leader());
+    bench.expectState(MAJORITY_IGNORED, Role.LEADER, 1);
+    bench.expectLeader(LEADER_UNKNOWN, 1);
 
     bench = NodeFixture.candidate(attempt, 1);
     bench.voteReply(2, 1, true);
     bench.cluster.timeOut(1);
     bench.voteReply(3, 2, true);
-    bench.expectState(MAJORITY, Role.CANDIDATE, 2);
+    bench.expectState(OLD_VOTES_KEPT, Role.CANDIDATE, 2);
     bench.voteReply(4, 1, true);
-    bench.expectState(MAJORITY, Role.CANDIDATE, 2);
+    bench.expectState(LATE_VOTE_COUNTED, Role.CANDIDATE, 2);
+  }
+
+  /** Grants one vote after another. The candidate must win with the first majority, not earlier. */
+  private static void countInClusterOf(Attempt attempt, int size) {
+    NodeFixture bench = NodeFixture.candidateAmong(attempt, size);
+    int majority = size / 2 + 1;
+    for (int votes = 1; votes < majority; votes++) {
+      TOO_FEW_VOTES.expect(
+          "the role with " + votes + " of " + size + " votes", Role.CANDIDATE, bench.view().role());
+      bench.voteReply(votes + 1, 1, true);
+    }
+    MAJORITY_IGNORED.expect(
+        "the role with " + majority + " of " + size + " votes", Role.LEADER, bench.view().role());
   }
 
   private static void heartbeat(Attempt attempt) {
@@ -164,26 +182,30 @@ final class ElectionWeeks {
     for (int round = 0; round < 2; round++) {
       bench.advanceTwoHeartbeats();
       var beats = bench.sent(Message.AppendRequest.class);
-      HEARTBEATS.expect("nodes that got a heartbeat", List.of(2, 3, 4, 5), keys(beats));
+      NO_HEARTBEATS.expect(
+          "nodes that got a heartbeat within 60 ms", List.of(2, 3, 4, 5), keys(beats));
+      beats.values().forEach(beat -> NO_HEARTBEATS.expect("the heartbeat's term", 1L, beat.term()));
     }
 
     bench = NodeFixture.candidate(attempt, 2);
+    bench.expectNoAppendEntries();
     Message.AppendResponse stale = bench.heartbeat(3, 1);
-    TERMS.expect("success for a leader of an earlier term", false, stale.success());
-    TERMS.expect("the term of the reply", 2L, stale.term());
-    bench.expectState(TERMS, Role.CANDIDATE, 2);
-    HEARTBEATS.expect("success for the leader of this term", true, bench.heartbeat(2, 2).success());
-    bench.expectState(HEARTBEATS, Role.FOLLOWER, 2);
-    HEARTBEATS.expect("the leader returned by status()", new NodeId(2), bench.view().leader());
-    ONE_VOTE.expect("a second vote in term 2", false, bench.requestVote(3, 2, 0, 0).granted());
+    STALE_ACCEPTED.expect("success for a leader of an earlier term", false, stale.success());
+    REPLY_TERM.expect("the term of the reply", 2L, stale.term());
+    bench.expectState(STALE_ACCEPTED, Role.CANDIDATE, 2);
+    bench.expectLeader(STALE_ACCEPTED, 0);
+    Message.AppendResponse current = bench.heartbeat(2, 2);
+    LEADER_REJECTED.expect("success for the leader of this term", true, current.success());
+    REPLY_TERM.expect("the term of the reply", 2L, current.term());
+    bench.expectState(LEADER_REJECTED, Role.FOLLOWER, 2);
+    bench.expectLeader(LEADER_NOT_RECORDED, 2);
+    VOTE_CLEARED.expect("a second vote in term 2", false, bench.requestVote(3, 2, 0, 0).granted());
     bench.voteReply(4, 2, true);
     bench.voteReply(5, 2, true);
-    bench.advanceTwoHeartbeats();
-    bench.expectState(MAJORITY, Role.FOLLOWER, 2);
-    HEARTBEATS.expect(
-        "nodes that got a heartbeat from a follower",
-        List.of(),
-        keys(bench.sent(Message.AppendRequest.class)));
+    bench.expectState(FOLLOWER_COUNTS, Role.FOLLOWER, 2);
+    bench.expectNoAppendEntries();
+    bench.cluster.timeOut(1);
+    bench.expectLeader(OLD_LEADER_KEPT, 0);
   }
 
   private static void terms(Attempt attempt) {
@@ -196,13 +218,13 @@ final class ElectionWeeks {
     for (Consumer<NodeFixture> message : messages) {
       NodeFixture bench = NodeFixture.leader(attempt, 2);
       message.accept(bench);
-      bench.expectState(TERMS, Role.FOLLOWER, 5);
-      TERMS.require(
+      bench.expectState(TERM_NOT_ADOPTED, Role.FOLLOWER, 5);
+      OLD_LEADER_KEPT.require(
           !new NodeId(1).equals(bench.view().leader()),
-          "the node's status still names it as the leader");
+          "expected status() to name another leader or null in term 5, got the node itself");
       bench = NodeFixture.candidate(attempt, 2);
       message.accept(bench);
-      bench.expectState(TERMS, Role.FOLLOWER, 5);
+      bench.expectState(TERM_NOT_ADOPTED, Role.FOLLOWER, 5);
     }
   }
 
@@ -211,15 +233,27 @@ final class ElectionWeeks {
    * random timeouts every later vote would be split as well.
    */
   private static void splitVote(Attempt attempt) {
+    IntSummaryStatistics timeouts = ElectionTimers.measure(attempt);
     Cluster cluster = RaftRuns.withoutDurability(attempt).startAll();
     for (int node = 1; node <= 3; node++) {
       cluster.timeOut(node);
     }
-    int leader = RaftRuns.awaitLeader(cluster);
+    boolean isFixed = timeouts.getMin() == timeouts.getMax();
+    int leader = RaftRuns.awaitLeader(cluster, isFixed ? FIXED_TIMEOUT : LEADER_ELECTED);
     long term = cluster.view(leader).term();
     int elected = cluster.now();
     boolean changed = cluster.runUntil(2000, () -> !cluster.allMatch(view -> view.term() == term));
-    HEARTBEATS.require(!changed, "a new election started although nothing failed");
+    Rule followerMistake =
+        timeouts.getMin() < Setup.SHORT_TIMEOUTS.electionTicks()
+            ? TIMEOUT_TOO_SHORT
+            : HEARTBEAT_IGNORED;
+    Rule mistake = cluster.view(leader).term() == term ? followerMistake : LEADER_STANDS;
+    mistake.require(
+        !changed,
+        "expected n%d to stay the leader of term %d because nothing failed, but a new election started after %d ms",
+        leader,
+        term,
+        cluster.now() - elected);
     attempt.note("leader elected after %d ms", elected);
   }
 
@@ -242,7 +276,7 @@ final class ElectionWeeks {
         last,
         new Message.AppendResponse(cluster.view(last).term() + 1, false, 0, 0, 0, 0));
     cluster.links().partition(last);
-    LEADER_ELECTED.require(
+    NO_TIMER_AFTER_LEADING.require(
         cluster.runUntil(5000, () -> cluster.view(last).role() == Role.CANDIDATE),
         "n%d stepped down and heard from no leader for 5 s, but never started an election",
         last);
@@ -262,19 +296,18 @@ final class ElectionWeeks {
 
   private static void remember(Attempt attempt) {
     NodeFixture bench = NodeFixture.follower(attempt, 3);
-    TERMS.expect("the term after startup", 3L, bench.view().term());
+    TERM_NOT_RESTORED.expect("the term after startup", 3L, bench.view().term());
     bench.requestVote(2, 3, 0, 0);
-    DURABLE.expect(
-        "the saved term and vote", new HardState(3, new NodeId(2)), bench.cluster.stored(1));
+    bench.expectSaved(VOTE_NOT_SAVED, 3, 2);
     bench.cluster.crash(1);
     bench.cluster.start(1);
-    bench.expectState(TERMS, Role.FOLLOWER, 3);
-    ONE_VOTE.expect("a second vote in term 3", false, bench.requestVote(3, 3, 0, 0).granted());
+    bench.expectState(TERM_NOT_RESTORED, Role.FOLLOWER, 3);
+    VOTE_NOT_RESTORED.expect(
+        "a second vote in term 3", false, bench.requestVote(3, 3, 0, 0).granted());
     bench.heartbeat(4, 7);
-    DURABLE.expect("the saved term", 7L, bench.cluster.stored(1).term());
+    TERM_NOT_SAVED.expect("the saved term", 7L, bench.cluster.stored(1).term());
     bench.cluster.timeOut(1);
-    DURABLE.expect(
-        "the saved term and vote", new HardState(8, new NodeId(1)), bench.cluster.stored(1));
+    bench.expectSaved(VOTE_NOT_SAVED, 8, 1);
   }
 
   /**
@@ -285,41 +318,33 @@ final class ElectionWeeks {
     List<Boolean> grants = List.of(true, true, false, false, true, true);
     for (int i = 0; i < grants.size(); i++) {
       NodeFixture bench = NodeFixture.follower(attempt, 7, Figure7.follower(i));
-      UP_TO_DATE.expect("the vote", grants.get(i), bench.requestVote(2, 8, 10, 6).granted());
-      TERMS.expect("the term after the vote request", 8L, bench.view().term());
+      expectVote(bench, grants.get(i), 2, 10, 6);
+      TERM_NOT_ADOPTED.expect("the term after the vote request", 8L, bench.view().term());
     }
     NodeFixture bench = NodeFixture.follower(attempt, 7, Figure7.leader());
-    UP_TO_DATE.expect(
-        "a vote for a longer, older log", false, bench.requestVote(3, 8, 11, 3).granted());
-    UP_TO_DATE.expect("a vote for an equal log", true, bench.requestVote(2, 8, 10, 6).granted());
+    expectVote(bench, false, 3, 11, 3);
+    expectVote(bench, true, 2, 10, 6);
 
     bench = NodeFixture.candidate(attempt, 8, Figure7.leader());
     for (Message.VoteRequest request : bench.sent(Message.VoteRequest.class).values()) {
-      UP_TO_DATE.expect("lastLogIndex in the vote request", 10L, request.lastIndex());
-      UP_TO_DATE.expect("lastLogTerm in the vote request", 6L, request.lastTerm());
+      LOG_MISREPORTED.expect("lastLogIndex in the vote request", 10L, request.lastIndex());
+      LOG_MISREPORTED.expect("lastLogTerm in the vote request", 6L, request.lastTerm());
     }
   }
 
-  private static void timer(Attempt attempt) {
-    NodeFixture rejecting = NodeFixture.followerWithShortTimeout(attempt, 2, 1, 2);
-    boolean startedElection = false;
-    for (int round = 0; round < 40 && !startedElection; round++) {
-      rejecting.requestVote(2, rejecting.view().term() + 1, 1, 1);
-      rejecting.heartbeat(3, 1);
-      startedElection =
-          rejecting.cluster.runUntil(50, () -> rejecting.view().role() == Role.CANDIDATE);
-    }
-    TIMER.require(
-        startedElection,
-        "for 2 s, the node rejected every request that it received, but it never started an"
-            + " election");
-
-    NodeFixture voter = NodeFixture.followerWithShortTimeout(attempt, 2);
-    for (long term = 3; term < 23; term++) {
-      voter.requestVote(2, term, 0, 0);
-      boolean early = voter.cluster.runUntil(50, () -> voter.view().role() == Role.CANDIDATE);
-      TIMER.require(!early, "the node started an election within 50 ms of granting its vote");
-    }
+  private static void expectVote(
+      NodeFixture bench, boolean granted, int from, long lastIndex, long lastTerm) {
+    String logs =
+        "a vote for a log that ends with "
+            + lastIndex
+            + "@"
+            + lastTerm
+            + ", by a node whose log ends with "
+            + bench.view().lastIndex()
+            + "@"
+            + bench.view().lastTerm();
+    Rule mistake = granted ? GOOD_LOG_REJECTED : STALE_LOG_ELECTED;
+    mistake.expect(logs, granted, bench.requestVote(from, 8, lastIndex, lastTerm).granted());
   }
 
   private static void slowDisk(Attempt attempt) {

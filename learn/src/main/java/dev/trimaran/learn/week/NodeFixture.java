@@ -1,10 +1,10 @@
 package dev.trimaran.learn.week;
 
+import dev.trimaran.base.NodeId;
 import dev.trimaran.learn.grader.Attempt;
 import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.grader.Violation;
 import dev.trimaran.learn.simulator.Cluster;
-import dev.trimaran.learn.simulator.RaftRules;
 import dev.trimaran.learn.simulator.Setup;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
@@ -20,18 +20,29 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * A test fixture that runs the learner's node as n1. The test acts as the other four nodes and
- * checks the replies.
+ * A test fixture that runs the learner's node as n1. The test acts as the other nodes, normally
+ * four, and checks the replies.
  */
 final class NodeFixture {
+
+  /**
+   * The cluster sizes in which majorities are checked. Most wrong formulas fail only in even sizes.
+   */
+  static final List<Integer> SIZES = List.of(5, 4, 3, 6, 7, 2);
+
+  private static final int DEFAULT_SIZE = 5;
 
   final Cluster cluster;
 
   private NodeFixture(Attempt attempt, RaftLimits limits, HardState state, long... log) {
+    this(attempt, DEFAULT_SIZE, limits, state, log);
+  }
+
+  private NodeFixture(Attempt attempt, int size, RaftLimits limits, HardState state, long... log) {
     attempt.story().clear();
     cluster =
         new Cluster(
-            Setup.of(5, RaftRuns.bare(attempt), limits, Setup.ViolationPolicy.NONE),
+            Setup.of(size, RaftRuns.bare(attempt), limits, Setup.ViolationPolicy.NONE),
             1,
             attempt.story());
     cluster.initializeDisk(1, state, log);
@@ -60,6 +71,13 @@ final class NodeFixture {
     return bench;
   }
 
+  /** Creates a candidate of term 1 in a cluster of {@code size} nodes. */
+  static NodeFixture candidateAmong(Attempt attempt, int size) {
+    var bench = new NodeFixture(attempt, size, Setup.SCRIPTED, HardState.INITIAL);
+    bench.cluster.timeOut(1);
+    return bench;
+  }
+
   /** Creates a leader in the given term. */
   static NodeFixture leader(Attempt attempt, long term, long... log) {
     NodeFixture bench = candidate(attempt, term, log);
@@ -67,12 +85,17 @@ final class NodeFixture {
     return bench;
   }
 
-  /** Delivers votes from n2 and n3 to the candidate. */
+  /** Delivers votes from n2, n3 and so on to the candidate, until it has a majority. */
   void winElection() {
     long term = view().term();
-    voteReply(2, term, true);
-    voteReply(3, term, true);
-    RaftRules.MAJORITY.expect("the role after three of five votes", Role.LEADER, view().role());
+    int majority = cluster.size() / 2 + 1;
+    for (int voter = 2; voter <= majority; voter++) {
+      voteReply(voter, term, true);
+    }
+    ElectionRules.MAJORITY_IGNORED.expect(
+        "the role with " + majority + " of " + cluster.size() + " votes",
+        Role.LEADER,
+        view().role());
   }
 
   View view() {
@@ -120,7 +143,10 @@ final class NodeFixture {
     cluster.deliver(from, 1, request);
     T reply = sent(replyType).get(from);
     if (reply == null) {
-      throw new Violation(RaftRules.TERMS, "the term of the reply is lower than the saved term");
+      // The node drops a reply whose term is lower than the saved term.
+      throw new Violation(
+          ElectionRules.REPLY_TERM,
+          "the term of the reply: expected " + view().term() + ", got a lower term");
     }
     return reply;
   }
@@ -137,8 +163,35 @@ final class NodeFixture {
   }
 
   void expectState(Rule rule, Role role, long term) {
-    rule.expect("the role", role, view().role());
-    rule.expect("the term", term, view().term());
+    rule.expect(
+        "the state", role + " in term " + term, view().role() + " in term " + view().term());
+  }
+
+  /** Checks the leader that {@code status()} returns. The node number 0 stands for null. */
+  void expectLeader(Rule rule, int node) {
+    NodeId leader = view().leader();
+    rule.expect(
+        "the leader returned by status()",
+        node == 0 ? null : "n" + node,
+        leader == null ? null : "n" + leader);
+  }
+
+  void expectSaved(Rule rule, long term, int vote) {
+    HardState saved = cluster.stored(1);
+    String savedVote = saved.vote() == null ? "no vote" : "a vote for n" + saved.vote();
+    rule.expect(
+        "the saved state",
+        "term " + term + " and a vote for n" + vote,
+        "term " + saved.term() + " and " + savedVote);
+  }
+
+  /** Checks that the node, which is not the leader, sends no AppendEntries for two heartbeats. */
+  void expectNoAppendEntries() {
+    advanceTwoHeartbeats();
+    ElectionRules.NOT_LEADER_SENDS.expect(
+        "nodes that got AppendEntries from a " + view().role(),
+        List.of(),
+        List.copyOf(sent(Message.AppendRequest.class).keySet()));
   }
 
   void expectLog(Rule rule, long... terms) {

@@ -4,6 +4,7 @@ import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.learn.adapter.LabConsensus;
 import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.grader.Seeds;
 import dev.trimaran.learn.grader.Story;
 import dev.trimaran.learn.grader.Violation;
@@ -77,9 +78,14 @@ final class RaftRuns {
 
   /** Waits until all running nodes follow the same leader, and returns the leader's node number. */
   static int awaitLeader(Cluster cluster) {
+    return awaitLeader(cluster, RaftRules.LEADER_ELECTED);
+  }
+
+  /** Waits for a leader, and reports {@code mistake} if there is none. */
+  static int awaitLeader(Cluster cluster, Rule mistake) {
     if (!cluster.runUntil(TIMEOUT_MILLIS, () -> hasAgreedLeader(cluster))) {
       throw new Violation(
-          RaftRules.LEADER_ELECTED,
+          mistake,
           "after 10 s without faults, the nodes still do not agree on a leader" + cluster.states());
     }
     return cluster.leader();
@@ -156,9 +162,10 @@ final class RaftRuns {
         });
   }
 
-  /** Creates a cluster with five nodes for every third seed, and with three nodes otherwise. */
+  /** Creates a cluster of three, four or five nodes, depending on the seed. */
   static Cluster sizedBySeed(ConsensusFactory kind, RaftLimits limits, long seed, Story story) {
-    int nodes = seed % 3 == 0 ? 5 : 3;
+    int smaller = seed % 4 == 0 ? 4 : 3;
+    int nodes = seed % 3 == 0 ? 5 : smaller;
     return new Cluster(Setup.of(nodes, kind, limits, Setup.ViolationPolicy.STRICT), seed, story);
   }
 

@@ -1,13 +1,29 @@
 package dev.trimaran.learn.week;
 
-import static dev.trimaran.learn.simulator.RaftRules.ACKNOWLEDGED;
-import static dev.trimaran.learn.simulator.RaftRules.COMMIT;
-import static dev.trimaran.learn.simulator.RaftRules.LOG_MATCHING;
+import static dev.trimaran.learn.simulator.RaftRules.ACKNOWLEDGED_TOO_MUCH;
+import static dev.trimaran.learn.simulator.RaftRules.FOLLOWER_COMMITS_EARLY;
+import static dev.trimaran.learn.simulator.RaftRules.LEADER_COMMITS_EARLY;
+import static dev.trimaran.learn.simulator.RaftRules.MATCHING_ENTRY_REMOVED;
 import static dev.trimaran.learn.simulator.RaftRules.OWN_TERM;
-import static dev.trimaran.learn.simulator.RaftRules.PROGRESS;
-import static dev.trimaran.learn.simulator.RaftRules.STATE_MACHINE;
+import static dev.trimaran.learn.week.ElectionRules.LEADER_NOT_RECORDED;
+import static dev.trimaran.learn.week.ElectionRules.REPLY_TERM;
+import static dev.trimaran.learn.week.ReplicationRules.ACKNOWLEDGED_TOO_LITTLE;
+import static dev.trimaran.learn.week.ReplicationRules.COMMITS_LATE;
+import static dev.trimaran.learn.week.ReplicationRules.COMMIT_NOT_FOLLOWED;
+import static dev.trimaran.learn.week.ReplicationRules.COMMIT_NOT_SENT;
+import static dev.trimaran.learn.week.ReplicationRules.CONFLICT_KEPT;
+import static dev.trimaran.learn.week.ReplicationRules.HALF_COMMITS;
+import static dev.trimaran.learn.week.ReplicationRules.LATE_REPLY_COUNTED;
+import static dev.trimaran.learn.week.ReplicationRules.MATCH_LOWERED;
+import static dev.trimaran.learn.week.ReplicationRules.MATCH_REJECTED;
+import static dev.trimaran.learn.week.ReplicationRules.MISMATCH_ACCEPTED;
+import static dev.trimaran.learn.week.ReplicationRules.NOT_APPENDED;
+import static dev.trimaran.learn.week.ReplicationRules.NOT_LEADER_COMMITS;
+import static dev.trimaran.learn.week.ReplicationRules.NOT_SENT;
+import static dev.trimaran.learn.week.ReplicationRules.OLD_MATCH_KEPT;
+import static dev.trimaran.learn.week.ReplicationRules.UNCHECKED_COMMIT;
+import static dev.trimaran.learn.week.ReplicationRules.WRONG_PREVIOUS;
 
-import dev.trimaran.base.NodeId;
 import dev.trimaran.learn.adapter.LabConsensus;
 import dev.trimaran.learn.grader.Attempt;
 import dev.trimaran.learn.grader.Rule;
@@ -17,7 +33,6 @@ import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.raft.Node;
 import dev.trimaran.learn.raft.Raft;
 import dev.trimaran.learn.simulator.Cluster;
-import dev.trimaran.learn.simulator.RaftRules;
 import dev.trimaran.learn.simulator.Setup;
 import dev.trimaran.learn.week.RaftRuns.Kind;
 import dev.trimaran.raft.core.engine.RaftCore;
@@ -32,28 +47,6 @@ import java.util.stream.Stream;
 
 /** Weeks 3 and 4: the replicated log. */
 final class ReplicationWeeks {
-
-  private static final Rule APPEND =
-      new Rule(
-          "Append",
-          "A follower appends the entries that it is missing, and replies with the last index at"
-              + " which the logs match.",
-          "Given prevLogIndex and the number of entries in the request, what is the index of the"
-              + " request's last entry?",
-          "In onAppendEntries(), use node.log().append(). The Javadoc of AppendReply explains which"
-              + " index to return.",
-          "Raft paper, figure 2, AppendEntries RPC, step 4.");
-
-  private static final Rule SEND =
-      new Rule(
-          "Send Entries",
-          "A leader sends each follower the entries from that follower's nextIndex onward, together"
-              + " with the index and term of the preceding entry.",
-          "To which value does a new leader initialize nextIndex? Which entry does prevLogIndex"
-              + " then refer to?",
-          "onNewEntries() and onHeartbeatTimer() can share one method that sends entries. Use"
-              + " Log.entriesFrom() and Log.termAt().",
-          "Raft paper, figure 2, volatile state on leaders and rules for leaders.");
 
   private static final int MIXED_CLUSTER_SEEDS = 200;
 
@@ -113,17 +106,25 @@ final class ReplicationWeeks {
                 ReplicationWeeks::mixedCluster)));
   }
 
-  private static void expectAccepted(Rule rule, long index, Message.AppendResponse reply) {
-    rule.expect("success", true, reply.success());
-    rule.expect("the index in the reply", index, reply.matchIndex());
+  private static void expectAccepted(long index, Message.AppendResponse reply) {
+    MATCH_REJECTED.expect("success", true, reply.success());
+    Rule mistake = reply.matchIndex() > index ? ACKNOWLEDGED_TOO_MUCH : ACKNOWLEDGED_TOO_LITTLE;
+    mistake.expect("the index in the reply", index, reply.matchIndex());
+  }
+
+  /** Checks the commit index, and reports a different mistake for each direction of error. */
+  private static void expectCommit(
+      NodeFixture bench, String when, long index, Rule tooEarly, Rule tooLate) {
+    long actual = bench.view().committed();
+    (actual > index ? tooEarly : tooLate).expect("the commit index " + when, index, actual);
   }
 
   private static void append(Attempt attempt) {
     NodeFixture bench = NodeFixture.follower(attempt, 1);
-    expectAccepted(APPEND, 2, bench.append(0, 0, 0, 1, 1));
-    bench.expectLog(APPEND, 1, 1);
-    expectAccepted(APPEND, 3, bench.append(2, 1, 0, 1));
-    bench.expectLog(APPEND, 1, 1, 1);
+    expectAccepted(2, bench.append(0, 0, 0, 1, 1));
+    bench.expectLog(NOT_APPENDED, 1, 1);
+    expectAccepted(3, bench.append(2, 1, 0, 1));
+    bench.expectLog(NOT_APPENDED, 1, 1, 1);
   }
 
   /**
@@ -136,45 +137,55 @@ final class ReplicationWeeks {
     for (int i = 0; i < shouldAccept.size(); i++) {
       NodeFixture bench = NodeFixture.follower(attempt, 8, Figure7.follower(i));
       Message.AppendResponse reply = bench.append(10, 6, 0);
-      LOG_MATCHING.expect("success", shouldAccept.get(i), reply.success());
+      Rule mistake = shouldAccept.get(i) ? MATCH_REJECTED : MISMATCH_ACCEPTED;
+      mistake.expect("success", shouldAccept.get(i), reply.success());
+      REPLY_TERM.expect("the term of the reply", 8L, reply.term());
       if (reply.success()) {
-        expectAccepted(ACKNOWLEDGED, 10, reply);
-        bench.expectLog(ACKNOWLEDGED, Figure7.follower(i));
+        expectAccepted(10, reply);
+        bench.expectLog(MATCHING_ENTRY_REMOVED, Figure7.follower(i));
       }
-      RaftRules.TERMS.expect(
-          "the leader returned by status(), even after a rejection",
-          new NodeId(2),
-          bench.view().leader());
+      bench.expectLeader(LEADER_NOT_RECORDED, 2);
     }
+    ElectionTimers.resetsOnMismatch(attempt);
   }
 
   private static void conflict(Attempt attempt) {
     NodeFixture bench = NodeFixture.follower(attempt, 8, Figure7.follower(5));
-    expectAccepted(LOG_MATCHING, 5, bench.append(2, 1, 0, 1, 4, 4));
-    bench.expectLog(LOG_MATCHING, 1, 1, 1, 4, 4);
+    expectAccepted(5, bench.append(2, 1, 0, 1, 4, 4));
+    bench.expectLog(CONFLICT_KEPT, 1, 1, 1, 4, 4);
+
+    // The conflict is at the follower's last entry, whose term is higher than the leader's.
+    bench = NodeFixture.follower(attempt, 4, 1, 3);
+    expectAccepted(2, bench.append(1, 1, 0, 2));
+    bench.expectLog(CONFLICT_KEPT, 1, 2);
 
     bench = NodeFixture.follower(attempt, 1);
     bench.append(0, 0, 0, 1, 1, 1);
     Message.AppendResponse late = bench.append(0, 0, 0, 1);
-    bench.expectLog(ACKNOWLEDGED, 1, 1, 1);
-    ACKNOWLEDGED.expect("success for a delayed request", true, late.success());
-    expectAccepted(APPEND, 4, bench.append(1, 1, 0, 1, 1, 1));
-    bench.expectLog(APPEND, 1, 1, 1, 1);
+    bench.expectLog(MATCHING_ENTRY_REMOVED, 1, 1, 1);
+    MATCH_REJECTED.expect("success for a delayed request", true, late.success());
+    expectAccepted(4, bench.append(1, 1, 0, 1, 1, 1));
+    bench.expectLog(NOT_APPENDED, 1, 1, 1, 1);
   }
 
   private static void follow(Attempt attempt) {
     NodeFixture bench = NodeFixture.follower(attempt, 1);
     bench.append(0, 0, 0, 1, 1, 1);
-    COMMIT.expect("the commit index", 0L, bench.view().committed());
+    expectCommit(bench, "after leaderCommit 0", 0, FOLLOWER_COMMITS_EARLY, COMMIT_NOT_FOLLOWED);
     bench.append(3, 1, 2);
-    PROGRESS.expect("the commit index", 2L, bench.view().committed());
+    expectCommit(bench, "after leaderCommit 2", 2, FOLLOWER_COMMITS_EARLY, COMMIT_NOT_FOLLOWED);
 
     bench = NodeFixture.follower(attempt, 3, 1, 2, 2);
     bench.append(3, 3, 3);
-    STATE_MACHINE.expect("the commit index after a rejected request", 0L, bench.view().committed());
+    expectCommit(bench, "after a rejected request", 0, UNCHECKED_COMMIT, COMMIT_NOT_FOLLOWED);
     bench = NodeFixture.follower(attempt, 3, 1, 2, 2);
     bench.append(1, 1, 3);
-    STATE_MACHINE.expect("the commit index", 1L, bench.view().committed());
+    expectCommit(
+        bench,
+        "after a request that matches only entry 1",
+        1,
+        UNCHECKED_COMMIT,
+        COMMIT_NOT_FOLLOWED);
   }
 
   private static void send(Attempt attempt) {
@@ -191,14 +202,15 @@ final class ReplicationWeeks {
     for (Effect.Send send : bench.cluster.takeSent()) {
       if (send.message() instanceof Message.AppendRequest request && !request.entries().isEmpty()) {
         long prev = request.entries().getFirst().index() - 1;
-        SEND.expect("prevLogIndex before entry " + (prev + 1), prev, request.prevIndex());
-        SEND.expect("prevLogTerm", prev == 0 ? 0 : log.get((int) prev - 1), request.prevTerm());
+        WRONG_PREVIOUS.expect("prevLogIndex before entry " + (prev + 1), prev, request.prevIndex());
+        WRONG_PREVIOUS.expect(
+            "prevLogTerm", prev == 0 ? 0 : log.get((int) prev - 1), request.prevTerm());
         if (request.entries().getLast().index() == log.size()) {
           reached.add(send.to().value());
         }
       }
     }
-    SEND.expect("nodes that got the new entry", List.of(2L, 3L, 4L, 5L), List.copyOf(reached));
+    NOT_SENT.expect("nodes that got the new entry", List.of(2L, 3L, 4L, 5L), List.copyOf(reached));
   }
 
   /** Proposes a command, lets the leader send it, and returns its index. */
@@ -220,19 +232,46 @@ final class ReplicationWeeks {
     long first = propose(bench);
     long second = propose(bench);
     acknowledge(bench, 1, second, 2, 2);
-    COMMIT.expect(
-        "the commit index when two of five nodes have the entries", 0L, bench.view().committed());
+    expectCommit(
+        bench, "when 2 of 5 nodes have the entries", 0, LEADER_COMMITS_EARLY, COMMITS_LATE);
     bench.appendReply(4, 1, false, first);
+    bench.advanceTwoHeartbeats();
+    expectCommit(bench, "after a rejection from n4", 0, LEADER_COMMITS_EARLY, COMMITS_LATE);
     acknowledge(bench, 1, first, 3);
-    COMMIT.expect("the commit index", first, bench.view().committed());
-    bench.appendReply(2, 1, true, first);
+    expectCommit(
+        bench, "when 3 of 5 nodes have entry " + first, first, LEADER_COMMITS_EARLY, COMMITS_LATE);
+    for (int size : NodeFixture.SIZES) {
+      commitInClusterOf(attempt, size);
+    }
+
+    bench = NodeFixture.leader(attempt, 1);
+    first = propose(bench);
+    second = propose(bench);
+    acknowledge(bench, 1, second, 2);
+    acknowledge(bench, 1, first, 3, 2);
     acknowledge(bench, 1, second, 3);
-    PROGRESS.expect(
-        "the commit index after a delayed old reply from n2", second, bench.view().committed());
+    expectCommit(
+        bench, "after a delayed old reply from n2", second, LEADER_COMMITS_EARLY, MATCH_LOWERED);
     bench.cluster.takeSent();
     bench.advanceTwoHeartbeats();
     Message.AppendRequest next = bench.sent(Message.AppendRequest.class).get(3);
-    PROGRESS.expect("leaderCommit sent to n3", second, next == null ? null : next.leaderCommit());
+    COMMIT_NOT_SENT.expect(
+        "leaderCommit sent to n3", second, next == null ? "no request" : next.leaderCommit());
+  }
+
+  /** Lets one follower after another acknowledge an entry, until a majority has the entry. */
+  private static void commitInClusterOf(Attempt attempt, int size) {
+    NodeFixture bench = NodeFixture.candidateAmong(attempt, size);
+    bench.winElection();
+    long index = propose(bench);
+    int majority = size / 2 + 1;
+    for (int replicas = 1; replicas <= majority; replicas++) {
+      if (replicas > 1) {
+        acknowledge(bench, 1, index, replicas);
+      }
+      String when = "when " + replicas + " of " + size + " nodes have entry " + index;
+      expectCommit(bench, when, replicas == majority ? index : 0, HALF_COMMITS, COMMITS_LATE);
+    }
   }
 
   private static void figure7(Attempt attempt) {
@@ -268,10 +307,18 @@ final class ReplicationWeeks {
     NodeFixture bench = NodeFixture.leader(attempt, 4, 1, 2);
     bench.advanceTwoHeartbeats();
     acknowledge(bench, 4, 2, 2, 3);
-    OWN_TERM.expect("the commit index", 0L, bench.view().committed());
+    OWN_TERM.expect(
+        "the commit index in term 4, when 3 of 5 nodes have entry 2@2",
+        0L,
+        bench.view().committed());
     long ownTermIndex = propose(bench);
     acknowledge(bench, 4, ownTermIndex, 2, 3);
-    PROGRESS.expect("the commit index", ownTermIndex, bench.view().committed());
+    expectCommit(
+        bench,
+        "when 3 of 5 nodes have an entry of term 4",
+        ownTermIndex,
+        LEADER_COMMITS_EARLY,
+        COMMITS_LATE);
   }
 
   /**
@@ -291,12 +338,23 @@ final class ReplicationWeeks {
     bench.winElection();
     long ownTermIndex = propose(bench);
     acknowledge(bench, 3, ownTermIndex, 2);
-    COMMIT.expect(
+    OLD_MATCH_KEPT.expect(
         "the commit index (n4 acknowledged only entries from term 1)",
         0L,
         bench.view().committed());
     acknowledge(bench, 1, ownTermIndex, 5);
-    COMMIT.expect("the commit index after a reply from term 1", 0L, bench.view().committed());
+    LATE_REPLY_COUNTED.expect(
+        "the commit index after a reply from term 1", 0L, bench.view().committed());
+
+    // After a restart, the node is a follower of term 3, and still gets replies of that term.
+    bench.cluster.crash(1);
+    bench.cluster.start(1);
+    bench.cluster.takeSent();
+    bench.appendReply(4, 3, false, 0);
+    bench.appendReply(5, 3, true, ownTermIndex - 1);
+    acknowledge(bench, 3, ownTermIndex, 2, 3);
+    NOT_LEADER_COMMITS.expect("the commit index of a follower", 0L, bench.view().committed());
+    bench.expectNoAppendEntries();
   }
 
   private static void oldLeader(Attempt attempt) {

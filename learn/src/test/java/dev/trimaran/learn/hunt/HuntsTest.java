@@ -3,10 +3,14 @@ package dev.trimaran.learn.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Story;
 import dev.trimaran.learn.simulator.RaftRules;
 import dev.trimaran.raft.core.model.PlantedBug;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Each puzzle shows its bug, and nothing else. */
@@ -32,10 +36,44 @@ class HuntsTest {
     for (Hunt hunt : Hunts.ALL) {
       for (long seed = 1; seed <= 20; seed++) {
         Hunt.RecordedRun played = hunt.play(seed);
-        assertThat(played.finding().map(finding -> finding.violation().rule()))
+        assertThat(played.finding().map(finding -> Hunt.CHOICES.get(Hunt.answer(finding))))
             .as("%s, seed %d%n%s", hunt.title(), seed, String.join("\n", played.story().lines()))
             .contains(BROKEN.get(hunt.bug()));
         assertThat(played.story().lines()).hasSizeLessThan(45);
+      }
+    }
+  }
+
+  @Test
+  void everyReplyFollowsItsRequest() {
+    var reply = Pattern.compile("(n\\d) gets (\\w+Reply\\(.*?\\)) from (n\\d)");
+    for (Hunt hunt : Hunts.ALL) {
+      for (long seed = 1; seed <= 20; seed++) {
+        List<String> lines = hunt.play(seed).story().lines();
+        for (int i = 0; i < lines.size(); i++) {
+          Matcher received = reply.matcher(lines.get(i));
+          if (received.find()) {
+            assertThat(lines.subList(0, i))
+                .as("%s, seed %d: %s", hunt.title(), seed, lines.get(i))
+                .anyMatch(line ->
+                    line.contains("ms  " + received.group(3)) && line.contains(received.group(2)));
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void theViewerGetsThePuzzleAndEveryNumberedLine() {
+    for (Hunt hunt : Hunts.ALL) {
+      Story story = hunt.play(1).story();
+      List<String> trace = hunt.puzzle(1, story, "trimaran learn hunt 1");
+      assertThat(trace).filteredOn(line -> line.contains("\"choice\"")).hasSameSizeAs(Hunt.CHOICES);
+      List<String> notes = trace.stream().filter(line -> line.contains("\"line\"")).toList();
+      assertThat(notes).hasSameSizeAs(story.lines());
+      for (int i = 0; i < notes.size(); i++) {
+        String text = story.lines().get(i).replaceFirst(" *\\d+ ms +", "");
+        assertThat(notes.get(i)).contains(text).endsWith("\"line\":" + (i + 1) + "}");
       }
     }
   }
