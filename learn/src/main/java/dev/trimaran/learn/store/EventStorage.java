@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * An event store. Your class needs a public constructor that takes a {@link Journal}. After a
- * crash, a new instance is created, which must recover its state from the journal.
+ * crash, a new instance is created, which must recover its state from the journal. A list that a
+ * read has returned must not change when more events are appended.
  */
 public interface EventStorage {
 

@@ -44,7 +44,8 @@ public interface ReadSide {
 
   /**
    * Starts building a new table from the first event, because the active table contains wrong data.
-   * If this method is called during a rebuild, the rebuild must start over.
+   * If this method is called during a rebuild, the rebuild must start over. A crash can interrupt
+   * this method too. The caller then calls it again, possibly after some calls to {@link #work}.
    */
   void rebuild();
 

@@ -49,28 +49,46 @@ final class AggregateWeek {
   private static final Rule FACTS =
       new Rule(
           "Events Are Facts",
-          "evolve must accept every stored event, even an event that today's rules would not"
+          "evolve must apply every stored event, even an event that today's rules would not"
               + " allow.",
           "Suppose that the event was stored years ago, under different rules. What would rejecting"
               + " it achieve now?",
-          "Validate in decide(), and never in evolve().",
+          "Validate in decide(). evolve() must not reject an event, skip it or limit its numbers.",
           SOURCE);
 
   private record Action(ShowCommand command, int lookBack) {}
+
+  /**
+   * The result of {@code decide}.
+   *
+   * @param events the new events, or empty for a rejection
+   * @param reason the message of the rejection
+   */
+  private record Decision(Optional<List<ShowEvent>> events, String reason) {
+    @Override
+    public String toString() {
+      return describe(events) + (events.isPresent() ? "" : " (" + reason + ")");
+    }
+  }
 
   /**
    * One test run. It holds the stored events, and the state that the learner's decider computed
    * after each event.
    */
   private static final class Run {
+    private final Attempt attempt;
     private final Decider<ShowCommand, Object, ShowEvent> decider;
     private final Story story;
     private final List<ShowEvent> stream = new ArrayList<>();
     private final List<Object> states = new ArrayList<>();
 
+    /** Whether the stream has events that today's rules would not allow. */
+    private boolean hasOldEvents;
+
     // The learner chooses the state type, and this class never inspects a state.
     @SuppressWarnings("unchecked")
     Run(Attempt attempt, Story story) {
+      this.attempt = attempt;
       this.decider = attempt.create(Decider.class);
       this.story = story;
       states.add(decider.initial());
@@ -80,44 +98,95 @@ final class AggregateWeek {
       stream.add(event);
       try {
         states.add(decider.evolve(states.getLast(), event));
-      } catch (Refused e) {
-        throw new Violation(FACTS, "evolve rejected " + event + ": " + e.getMessage());
+      } catch (Refused | IllegalArgumentException | IllegalStateException e) {
+        throw new Violation(
+            FACTS,
+            "evolve rejected the stored event "
+                + event
+                + ": expected a new state, got "
+                + e.getClass().getSimpleName()
+                + " ("
+                + e.getMessage()
+                + ")");
       }
+    }
+
+    Run storeOldEvents(String oldRule, ShowEvent... events) {
+      hasOldEvents = true;
+      story.add("an older release allowed %s, and stored %s", oldRule, List.of(events));
+      List.of(events).forEach(this::store);
+      return this;
+    }
+
+    private Decision call(ShowCommand command, int events) {
+      try {
+        List<ShowEvent> result = decider.decide(command, states.get(events));
+        DECISION.require(result != null, "%s: expected a list of events, got null", command);
+        return new Decision(Optional.of(new ArrayList<>(result)), "");
+      } catch (Refused e) {
+        return new Decision(Optional.empty(), String.valueOf(e.getMessage()));
+      } catch (IllegalArgumentException | IllegalStateException e) {
+        if (new ShowModel(stream.subList(0, events)).outcome(command).isPresent()) {
+          throw e;
+        }
+        throw new Violation(
+            DECISION,
+            command + " was rejected with the wrong exception: expected Refused, got " + e);
+      }
+    }
+
+    /** Decides with a new decider, on a state that no earlier decision can have modified. */
+    private Decision callAfterReplay(ShowCommand command, int events) {
+      var replay = new Run(attempt, Story.silent());
+      stream.subList(0, events).forEach(replay::store);
+      return replay.call(command, events);
     }
 
     /**
      * Runs a command against the state after the first {@code events} events, and checks the
      * result.
      */
-    List<ShowEvent> decide(Rule rule, ShowCommand command, int events) {
-      Optional<List<ShowEvent>> actual;
-      try {
-        actual = Optional.of(decider.decide(command, states.get(events)));
-      } catch (Refused _) {
-        actual = Optional.empty();
-      }
+    List<ShowEvent> decide(ShowCommand command, int events) {
+      Decision actual = call(command, events);
       if (story.isRecording()) {
         String old = events < stream.size() ? " on the old state after " + events + " events" : "";
-        story.add("%s%s returns %s", command, old, describe(actual));
+        story.add("%s%s returns %s", command, old, actual);
       }
-      Optional<List<ShowEvent>> expected =
-          new ShowModel(stream.subList(0, events)).outcome(command);
-      if (!expected.equals(actual)) {
-        throw new Violation(rule, "expected " + describe(expected) + ", got " + describe(actual));
+      var model = new ShowModel(stream.subList(0, events));
+      Optional<List<ShowEvent>> expected = model.outcome(command);
+      if (expected.equals(actual.events())) {
+        return expected.orElse(List.of());
       }
-      return actual.orElse(List.of());
+      String detail =
+          command
+              + " when "
+              + model.explain(command)
+              + ": expected "
+              + describe(expected)
+              + ", got "
+              + actual;
+      if (expected.equals(callAfterReplay(command, events).events())) {
+        throw new Violation(
+            PURE,
+            detail
+                + ". A fresh replay decides correctly, so a later call modified this state or a"
+                + " field of the decider");
+      }
+      throw new Violation(hasOldEvents ? FACTS : DECISION, detail);
     }
 
     Run handle(ShowCommand... commands) {
       for (ShowCommand command : commands) {
-        decide(DECISION, command, stream.size()).forEach(this::store);
+        decide(command, stream.size()).forEach(this::store);
       }
       return this;
     }
+  }
 
-    private static String describe(Optional<List<ShowEvent>> outcome) {
-      return outcome.map(String::valueOf).orElse("a rejection");
-    }
+  private static String describe(Optional<List<ShowEvent>> outcome) {
+    return outcome
+        .map(events -> events.isEmpty() ? "no event" : events.toString())
+        .orElse("a rejection");
   }
 
   private AggregateWeek() {}
@@ -129,7 +198,14 @@ final class AggregateWeek {
         "MyShow",
         3,
         List.of(
-            example("open", "opens the sale only once", new Open(0), new Open(5), new Open(5)),
+            example(
+                "open",
+                "opens the sale only once",
+                new Open(0),
+                new Open(-1),
+                new Open(1),
+                new Open(1),
+                new Open(5)),
             example(
                 "reserve",
                 "never sells a seat twice",
@@ -138,11 +214,14 @@ final class AggregateWeek {
                 new Reserve("ann", 3),
                 new Reserve("bob", 3),
                 new Reserve("bob", 0),
+                new Reserve("bob", -1),
                 new Reserve("bob", Integer.MAX_VALUE),
                 new Reserve("bob", 2)),
             example(
                 "cancel",
                 "cancels reservations and resizes the show",
+                new Cancel("ann"),
+                new Resize(5),
                 new Open(5),
                 new Reserve("ann", 4),
                 new Cancel("bob"),
@@ -151,6 +230,9 @@ final class AggregateWeek {
                 new Resize(4),
                 new Cancel("ann"),
                 new Resize(0),
+                new Resize(1),
+                new Reserve("bob", 2),
+                new Resize(4),
                 new Reserve("bob", 4)),
             example(
                 "retries",
@@ -161,7 +243,9 @@ final class AggregateWeek {
                 new Reserve("ann", 1),
                 new Cancel("ann"),
                 new Cancel("ann"),
-                new Reserve("ann", 2)),
+                new Reserve("ann", 2),
+                new Reserve("ann", 1),
+                new Reserve("bob", 2)),
             Step.story("race", "lets one of two writers win", AggregateWeek::race),
             Step.story(
                 "old-events", "accepts events written under older rules", AggregateWeek::oldEvents),
@@ -178,24 +262,36 @@ final class AggregateWeek {
    */
   private static void race(Attempt attempt) {
     Run run = new Run(attempt, attempt.story()).handle(new Open(3), new Reserve("cy", 2));
-    List<ShowEvent> ann = run.decide(DECISION, new Reserve("ann", 1), 2);
-    run.decide(PURE, new Reserve("bob", 1), 2);
+    List<ShowEvent> ann = run.decide(new Reserve("ann", 1), 2);
+    run.decide(new Reserve("bob", 1), 2);
+    attempt.story().add("ann's append wins, so evolve is called with %s", ann);
     ann.forEach(run::store);
-    run.decide(PURE, new Reserve("ann", 1), 2);
+    run.decide(new Reserve("ann", 1), 2);
     run.handle(new Reserve("bob", 1), new Cancel("cy"));
-    run.decide(PURE, new Cancel("cy"), 3);
+    run.decide(new Cancel("cy"), 3);
+    run.handle(new Resize(9));
+    run.decide(new Resize(9), 4);
+    run.decide(new Open(3), 0);
   }
 
   private static void oldEvents(Attempt attempt) {
-    var run = new Run(attempt, attempt.story());
-    List<ShowEvent> overbooked =
-        List.of(
+    new Run(attempt, attempt.story())
+        .storeOldEvents(
+            "overbooking",
             new ShowEvent.Opened(2),
             new ShowEvent.Reserved("ann", 2),
-            new ShowEvent.Reserved("bob", 1));
-    attempt.story().add("an older release allowed overbooking, and stored %s", overbooked);
-    overbooked.forEach(run::store);
-    run.handle(new Reserve("cy", 1), new Cancel("ann"), new Reserve("cy", 2), new Reserve("cy", 1));
+            new ShowEvent.Reserved("bob", 1))
+        .handle(
+            new Reserve("cy", 1), new Cancel("ann"), new Reserve("cy", 2), new Reserve("cy", 1));
+    attempt.story().clear();
+    new Run(attempt, attempt.story())
+        .storeOldEvents(
+            "any resize",
+            new ShowEvent.Opened(5),
+            new ShowEvent.Reserved("ann", 4),
+            new ShowEvent.Resized(2))
+        .handle(
+            new Reserve("bob", 1), new Cancel("ann"), new Reserve("bob", 3), new Reserve("bob", 2));
   }
 
   private static void seeds(Attempt attempt) {
@@ -211,7 +307,7 @@ final class AggregateWeek {
           for (Action action : plan) {
             run.handle(action.command());
             if (action.lookBack() == 0 && !run.stream.isEmpty()) {
-              run.decide(PURE, action.command(), run.stream.size() - 1);
+              run.decide(action.command(), run.stream.size() - 1);
             }
           }
         });

@@ -5,6 +5,7 @@ import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.grader.Seeds;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.grader.Violation;
 import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.show.ShowEvent;
 import dev.trimaran.learn.views.Recorded;
@@ -51,6 +52,24 @@ final class ProjectionWeek {
               + " a value that the database does not have?",
           SOURCE);
 
+  private static final Rule CHECKPOINT =
+      new Rule(
+          "Checkpoint",
+          "checkpoint() returns the position of the last applied event, or -1 if there is none.",
+          "The first event has position 0. What is the checkpoint before and after that event?",
+          "handle() must store the event's position, and checkpoint() must read the same row, with"
+              + " -1 as the default.",
+          "The Javadoc of SeatProjection.");
+
+  private static final Rule IN_DATABASE =
+      new Rule(
+          "State Is in the Database",
+          "Everything that the projection needs for later events is committed with the checkpoint.",
+          "Which of your fields are lost in a crash? Which keep their new value if a commit fails?",
+          "Look for a field that handle() changes, or a second commit. Store that value in a table,"
+              + " in the same commit as the checkpoint.",
+          SOURCE);
+
   private enum Kind {
     NEXT,
     REPEAT,
@@ -68,6 +87,7 @@ final class ProjectionWeek {
     private final Story story;
     private final Database database;
     private SeatProjection projection;
+    private boolean hadOutage;
 
     Run(Attempt attempt, ShowEventLog season, Story story) {
       this.factory = attempt.factory(SeatProjection.class, Tables.class);
@@ -75,7 +95,7 @@ final class ProjectionWeek {
       this.story = story;
       database = new Database(story);
       projection = factory.apply(database);
-      ONCE.expect("the first checkpoint", -1L, projection.checkpoint());
+      CHECKPOINT.expect("the checkpoint of an empty database", -1L, projection.checkpoint());
     }
 
     private void handle(long position) {
@@ -88,10 +108,51 @@ final class ProjectionWeek {
       long before = projection.checkpoint();
       if (position >= 0 && position < season.size()) {
         handle(position);
-        boolean due = position == before + 1;
-        ONCE.expect("the checkpoint", due ? position : before, projection.checkpoint());
-        compare(due ? FOLD : ONCE);
+        if (position == before + 1) {
+          CHECKPOINT.expect(
+              "the checkpoint after event " + position, position, projection.checkpoint());
+          requireApplied(position);
+        } else {
+          String mistake =
+              "event "
+                  + position
+                  + (position <= before ? " is a duplicate" : " came too early")
+                  + " at checkpoint "
+                  + before
+                  + ", but it changed the ";
+          ONCE.expect(mistake + "checkpoint", before, projection.checkpoint());
+          ONCE.expect(mistake + "table \"free\"", expectedAt(before), free(database));
+        }
       }
+    }
+
+    /** Checks the table, and distinguishes a wrong calculation from damage by an earlier fault. */
+    private void requireApplied(long position) {
+      Map<String, Long> expected = expectedAt(position);
+      if (expected.equals(free(database))) {
+        return;
+      }
+      String detail =
+          "the table \"free\" after "
+              + season.get(position).event()
+              + " of "
+              + season.get(position).show()
+              + ": expected "
+              + expected
+              + ", got "
+              + free(database);
+      if (!ShowEventLog.SHOWS.containsAll(free(database).keySet())) {
+        throw new Violation(FOLD, detail + ". Rows that are not shows belong in another table");
+      }
+      var undisturbed = new Database(Story.silent());
+      SeatProjection replay = factory.apply(undisturbed);
+      for (long next = 0; next <= position; next++) {
+        replay.handle(season.get(next));
+      }
+      FOLD.require(expected.equals(free(undisturbed)), "%s", detail);
+      throw hadOutage
+          ? new Violation(IN_DATABASE, detail + ". Without the outage, the table is correct")
+          : new Violation(ONCE, detail + ". An event that had to be ignored changed other state");
     }
 
     void finish() {
@@ -105,6 +166,7 @@ final class ProjectionWeek {
       if (before + 1 == season.size()) {
         return;
       }
+      hadOutage = true;
       database.runWithOutage(commit, kind == Kind.CRASH_AFTER, () -> handle(before + 1));
       if (kind != Kind.AWAY) {
         story.add("the process crashes and restarts");
@@ -112,12 +174,22 @@ final class ProjectionWeek {
       }
       long now = projection.checkpoint();
       TOGETHER.require(
-          now == before || now == before + 1, "the checkpoint went from %d to %d", before, now);
-      compare(TOGETHER);
+          now == before || now == before + 1,
+          "the checkpoint was not restored after the outage: expected %d or %d, got %d",
+          before,
+          before + 1,
+          now);
+      String mistake = "the rows and the checkpoint disagree";
+      if (expectedAt(before + 1).equals(free(database))) {
+        mistake = "the rows include event " + (before + 1) + ", but the checkpoint does not";
+      } else if (expectedAt(before).equals(free(database))) {
+        mistake = "the checkpoint includes event " + (before + 1) + ", but the rows do not";
+      }
+      TOGETHER.expect(
+          mistake + ". The table \"free\" at checkpoint " + now, expectedAt(now), free(database));
     }
 
-    private void compare(Rule rule) {
-      long checkpoint = projection.checkpoint();
+    private Map<String, Long> expectedAt(long checkpoint) {
       Map<String, Long> expected = new TreeMap<>();
       for (String show : ShowEventLog.SHOWS) {
         ShowModel hall = season.hall(show, checkpoint);
@@ -125,10 +197,11 @@ final class ProjectionWeek {
           expected.put(show, hall.seats() - hall.sold());
         }
       }
-      rule.expect(
-          "the table \"free\" at checkpoint " + checkpoint,
-          expected,
-          database.tables.getOrDefault("free", Map.of()));
+      return expected;
+    }
+
+    private static Map<String, Long> free(Database database) {
+      return database.tables.getOrDefault("free", Map.of());
     }
   }
 
@@ -158,13 +231,15 @@ final class ProjectionWeek {
             .add("tosca", new ShowEvent.Opened(5))
             .add("aida", new ShowEvent.Resized(8))
             .add("aida", new ShowEvent.Cancelled("ann", 3))
-            .add("aida", new ShowEvent.Resized(20));
+            .add("aida", new ShowEvent.Resized(20))
+            .add("tosca", new ShowEvent.Reserved("ann", 5))
+            .add("tosca", new ShowEvent.Resized(7));
     return new Run(attempt, season, attempt.story());
   }
 
   private static void repeats(Attempt attempt) {
     Run run = run(attempt);
-    for (long position : List.of(0, 1, 1, 0, 3, 2, 3)) {
+    for (long position : List.of(0, 1, 1, 0, 3, 2, 3, 5, 4, 5)) {
       run.deliver(position);
     }
   }
@@ -173,7 +248,7 @@ final class ProjectionWeek {
     for (Kind kind : List.of(Kind.CRASH_BEFORE, Kind.CRASH_AFTER, Kind.AWAY)) {
       for (int commit = 1; commit <= 3; commit++) {
         Run run = run(attempt);
-        for (int position = 0; position < 6; position++) {
+        for (int position = 0; position < run.season.size(); position++) {
           run.outage(kind, commit);
           run.deliver(position);
         }

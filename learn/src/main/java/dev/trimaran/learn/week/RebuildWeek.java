@@ -13,7 +13,9 @@ import dev.trimaran.learn.views.ReadSide;
 import dev.trimaran.learn.views.Recorded;
 import dev.trimaran.learn.views.Tables;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -35,10 +37,12 @@ final class RebuildWeek {
   private static final Rule OWN_WRITES =
       new Rule(
           "Read Your Writes",
-          "A query never returns an answer from before the position that the client requests.",
+          "A query returns an answer if and only if the active table has reached the position that"
+              + " the client requests.",
           "A client has just reserved a seat. How can the client avoid an answer that does not"
               + " include that reservation yet?",
-          "In query(), compare the parameter atLeast with the checkpoint of the active table.",
+          "In query(), compare the parameter atLeast with the checkpoint of the active table, which"
+              + " is -1 before the first event. A show without a row has sold 0 seats.",
           VOGELS);
 
   private static final Rule MONOTONIC =
@@ -59,6 +63,24 @@ final class RebuildWeek {
           "During a rebuild, work() must apply events to both the active table and the new table.",
           VOGELS);
 
+  private static final Rule CATCHES_UP =
+      new Rule(
+          EVENTUALLY.name(),
+          "When no more events arrive, calls to work() bring the active table to the last event.",
+          "Where does the next page start? Does a page without reservations move the checkpoint?",
+          "In work(), read the page at the checkpoint plus one, and commit the position of its last"
+              + " event.",
+          VOGELS);
+
+  private static final Rule TABLE_NAMES =
+      new Rule(
+          "Table Names",
+          "Counts are stored in tables whose names start with \"sold\", and everything else in"
+              + " other tables.",
+          "The grader damages every row of those tables before a rebuild. Which rows are they?",
+          "Check the table name of each Put in work() and rebuild().",
+          "The Javadoc of ReadSide.");
+
   private static final Rule SMALL_STEPS =
       new Rule(
           "Small Steps",
@@ -73,8 +95,16 @@ final class RebuildWeek {
           "After a rebuild, the counts are correct and only one table of counts remains.",
           "After a crash, how does the new instance know that a rebuild is in progress? Does a"
               + " rebuild always start with an empty table?",
-          "Record in the database which table is active and which is being built. Drop leftover"
-              + " tables.",
+          "Record in the database which table is active and which is being built. Every call to"
+              + " rebuild() needs an empty table whose checkpoint is -1.",
+          SOURCE);
+
+  private static final Rule NO_LEFTOVERS =
+      new Rule(
+          REBUILT.name(),
+          REBUILT.statement(),
+          "Which commit drops the old table? Which one drops the table of an abandoned rebuild?",
+          "Drop a table in the same commit that stops referring to it, in work() and in rebuild().",
           SOURCE);
 
   /**
@@ -84,6 +114,9 @@ final class RebuildWeek {
   private static final long INJECTED_ERROR = 1000;
 
   private static final int PAGE_SIZE = 3;
+
+  /** One page for the active table, and one for the table that is being built. */
+  private static final int MAX_PAGES = 2;
 
   private enum Kind {
     WORK,
@@ -101,7 +134,13 @@ final class RebuildWeek {
     private final Story story;
     private final Database database;
     private ReadSide side;
-    private int pagesLeft;
+    private boolean working;
+    private int pagesRead;
+    private int rebuilds;
+
+    /** Whether the last call to {@code rebuild} found a second table of counts. */
+    private boolean halfBuiltAtRebuild;
+
     private long seen = -1;
 
     Run(Attempt attempt, long seed, int events, Story story) {
@@ -120,7 +159,17 @@ final class RebuildWeek {
 
     @Override
     public List<Recorded> page(long fromPosition) {
-      SMALL_STEPS.require(--pagesLeft >= 0, "a single call read too many pages");
+      SMALL_STEPS.require(
+          working, "page(%d) was called outside work(): expected 0 pages, got 1", fromPosition);
+      SMALL_STEPS.require(
+          ++pagesRead <= MAX_PAGES,
+          "one call to work() read too many pages: expected at most %d, got %d",
+          MAX_PAGES,
+          pagesRead);
+      CATCHES_UP.require(
+          fromPosition >= 0,
+          "page() must start after the checkpoint: expected a position of at least 0, got %d",
+          fromPosition);
       return season.page(fromPosition, PAGE_SIZE);
     }
 
@@ -130,12 +179,13 @@ final class RebuildWeek {
     }
 
     void work() {
-      pagesLeft = 2;
+      working = true;
+      pagesRead = 0;
       story.add("work");
       try {
         side.work();
       } finally {
-        pagesLeft = 0;
+        working = false;
       }
     }
 
@@ -145,6 +195,8 @@ final class RebuildWeek {
           .forEach(name ->
               requireNonNull(database.tables.get(name))
                   .replaceAll((_, count) -> count + INJECTED_ERROR));
+      rebuilds++;
+      halfBuiltAtRebuild = sold().size() > 1;
       side.rebuild();
     }
 
@@ -153,9 +205,26 @@ final class RebuildWeek {
     }
 
     void crash(int commit, boolean afterwards) {
-      database.runWithOutage(commit, afterwards, this::work);
+      crashDuring(this::work, commit, afterwards);
+    }
+
+    void crashDuring(Runnable call, int commit, boolean afterwards) {
+      database.runWithOutage(commit, afterwards, call);
       story.add("the process crashes and restarts");
       side = factory.apply(this);
+    }
+
+    /** Queries a show with a position that the active table is known to have reached. */
+    private ReadSide.Answer answer(String show, long atLeast) {
+      Optional<ReadSide.Answer> found = side.query(show, atLeast);
+      OWN_WRITES.require(
+          found != null && found.isPresent(),
+          "query(%s, %d) when the table has reached position %d: expected an answer, got %s",
+          show,
+          atLeast,
+          seen,
+          found);
+      return found.orElseThrow();
     }
 
     /**
@@ -165,36 +234,57 @@ final class RebuildWeek {
     boolean queryAll() {
       boolean allCorrect = true;
       for (String show : ShowEventLog.SHOWS) {
-        Optional<ReadSide.Answer> found = side.query(show, -1);
-        MONOTONIC.require(
-            found.isPresent(), "no answer for %s, although the query accepts any position", show);
-        ReadSide.Answer answer = found.orElseThrow();
+        ReadSide.Answer answer = answer(show, -1);
         long position = answer.position();
-        MONOTONIC.require(position >= seen, "the position decreased from %d to %d", seen, position);
-        TRUE_ANSWER.require(
-            position < season.size(), "position %d is beyond the last event", position);
+        requirePossible(position);
         seen = position;
         long expected = season.hall(show, position).sold();
+        long error = answer.sold() - expected;
         TRUE_ANSWER.require(
-            answer.sold() >= expected && (answer.sold() - expected) % INJECTED_ERROR == 0,
-            "%s has sold %d seats at position %d, but the answer is %d",
+            error == 0 || (rebuilds > 0 && error > 0 && error % INJECTED_ERROR == 0),
+            "the seats sold for %s as of position %d: expected %d, got %d%s",
             show,
-            expected,
             position,
-            answer.sold());
-        allCorrect &= answer.sold() == expected;
+            expected,
+            answer.sold(),
+            rebuilds > 0 && answer.sold() > INJECTED_ERROR / 2
+                ? ", which also includes the damage from before the rebuild"
+                : "");
+        allCorrect &= error == 0;
       }
       return allCorrect;
+    }
+
+    private void requirePossible(long position) {
+      MONOTONIC.require(
+          position >= seen,
+          "an answer is older than an earlier answer: expected position %d or later, got %d",
+          seen,
+          position);
+      TABLE_NAMES.require(
+          rebuilds == 0 || position < INJECTED_ERROR - 1,
+          "a checkpoint is stored in one of %s, and was damaged with the counts: expected position"
+              + " %d, got %d",
+          sold(),
+          seen,
+          position);
+      TRUE_ANSWER.require(
+          position < season.size(),
+          "an answer's position is that of its last event: expected at most %d, got %d",
+          season.size() - 1,
+          position);
     }
 
     void ownWrites() {
       queryAll();
       OWN_WRITES.expect(
-          "whether position " + seen + " gets an answer",
-          true,
-          side.query("aida", seen).isPresent());
+          "query(aida, " + seen + ") when the table is at exactly that position",
+          answer("aida", -1),
+          answer("aida", seen));
       OWN_WRITES.expect(
-          "the answer for position " + (seen + 1), Optional.empty(), side.query("aida", seen + 1));
+          "query(aida, " + (seen + 1) + ") when the table is only at position " + seen,
+          Optional.empty(),
+          side.query("aida", seen + 1));
     }
 
     /**
@@ -202,17 +292,58 @@ final class RebuildWeek {
      * more calls than two passes over all events should need.
      */
     void awaitConvergence() {
-      boolean done = false;
-      for (int round = 0; round < 2 * season.size() / PAGE_SIZE + 6; round++) {
+      int rounds = 2 * season.size() / PAGE_SIZE + 6;
+      boolean correct = false;
+      for (int round = 0; round < rounds; round++) {
         work();
-        done = queryAll();
-        if (done && seen == season.size() - 1 && sold().size() <= 1) {
+        correct = queryAll();
+        if (correct && seen == season.size() - 1 && sold().size() <= 1) {
+          TABLE_NAMES.require(
+              !sold().isEmpty() || trueCounts().values().stream().allMatch(count -> count == 0),
+              "the counts are not in a table of counts: expected a name that starts with \"sold\","
+                  + " got %s",
+              database.tables.keySet());
           return;
         }
       }
-      EVENTUALLY.expect("the position after many calls to work()", season.size() - 1L, seen);
-      REBUILT.require(done, "the counts are still wrong after many calls to work()");
-      throw new Violation(REBUILT, "more than one table of counts remains: " + sold());
+      String after = "after " + rounds + " calls to work()";
+      CATCHES_UP.expect("the position " + after, season.size() - 1L, seen);
+      if (!correct) {
+        Map<String, Long> answers = new TreeMap<>();
+        ShowEventLog.SHOWS.forEach(show -> answers.put(show, answer(show, -1).sold()));
+        throw new Violation(
+            REBUILT,
+            "the answers still include the damage "
+                + after
+                + ": expected "
+                + trueCounts()
+                + ", got "
+                + answers
+                + " from the tables "
+                + sold()
+                + ". "
+                + damageCause());
+      }
+      if (rebuilds == 0) {
+        throw new Violation(TABLE_NAMES, "expected one table of counts, got " + sold());
+      }
+      throw new Violation(
+          NO_LEFTOVERS, "a table was never dropped: expected one table of counts, got " + sold());
+    }
+
+    private Map<String, Long> trueCounts() {
+      Map<String, Long> counts = new TreeMap<>();
+      ShowEventLog.SHOWS.forEach(show -> counts.put(show, season.hall(show, seen).sold()));
+      return counts;
+    }
+
+    private String damageCause() {
+      if (sold().size() > 1) {
+        return "The new table never became active";
+      }
+      return halfBuiltAtRebuild
+          ? "rebuild() kept a half-built table instead of starting over"
+          : "The rebuild did not start with an empty table at checkpoint -1, or was forgotten";
     }
   }
 
@@ -260,10 +391,38 @@ final class RebuildWeek {
       run.queryAll();
       run.append(1);
       run.work();
-      run.queryAll();
-      EVENTUALLY.expect("the position", run.season.size() - 1L, run.seen);
+      run.ownWrites();
+      EVENTUALLY.expect(
+          "the active table did not apply the new event during the rebuild. Its position",
+          run.season.size() - 1L,
+          run.seen);
     }
     run.awaitConvergence();
+    // A solution that alternates between two tables now reuses the first table's checkpoint.
+    run.rebuild();
+    run.awaitConvergence();
+  }
+
+  /** Calls {@code rebuild} during a rebuild, with and without a crash inside that second call. */
+  private static void startOver(Attempt attempt) {
+    for (int moment = -1; moment < 6; moment++) {
+      Run run = run(attempt, 15);
+      run.awaitConvergence();
+      run.rebuild();
+      for (int i = 0; i < 3; i++) {
+        run.work();
+      }
+      if (moment >= 0) {
+        run.crashDuring(run::rebuild, 1 + moment / 2, moment % 2 == 0);
+        for (int i = 0; i < 3; i++) {
+          run.work();
+          run.queryAll();
+        }
+      }
+      // The caller of an interrupted rebuild() got no reply, and therefore calls it again.
+      run.rebuild();
+      run.awaitConvergence();
+    }
   }
 
   private static void interrupted(Attempt attempt) {
@@ -280,6 +439,7 @@ final class RebuildWeek {
         run.awaitConvergence();
       }
     }
+    startOver(attempt);
   }
 
   private static void seeds(Attempt attempt) {

@@ -73,6 +73,37 @@ record ShowModel(List<ShowEvent> history) {
     };
   }
 
+  /** Returns the facts that determine the {@link #outcome} of a command, for failure messages. */
+  String explain(ShowCommand command) {
+    if (history.isEmpty() != (command instanceof Open)) {
+      return history.isEmpty() ? "the sale is not open yet" : "the sale is already open";
+    }
+    String occupancy = sold() + " of " + seats() + " seats are reserved";
+    String minimum = "the number of seats must be at least 1";
+    return switch (command) {
+      case Open(int seats) -> seats < 1 ? minimum : "the sale is not open yet";
+      case Reserve(String id, _) when seatsOf(id) > 0 -> reservation(id);
+      case Reserve(_, int seats) -> seats < 1 ? minimum : occupancy;
+      case Cancel(String id) -> reservation(id);
+      case Resize(int seats) when seats == seats() -> "the show already has that size";
+      case Resize(int seats) -> seats < 1 ? minimum : occupancy;
+    };
+  }
+
+  private String reservation(String id) {
+    int seats = seatsOf(id);
+    if (seats == 0) {
+      return "there is no reservation " + id;
+    }
+    boolean cancelled = history.contains(new ShowEvent.Cancelled(id, seats));
+    return "the ID "
+        + id
+        + " was used for "
+        + seats
+        + (seats == 1 ? " seat" : " seats")
+        + (cancelled ? " and then canceled" : "");
+  }
+
   private static Optional<List<ShowEvent>> eventsIf(boolean allowed, ShowEvent... events) {
     return allowed ? Optional.of(List.of(events)) : Optional.empty();
   }

@@ -5,16 +5,20 @@ import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.grader.Seeds;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.grader.Violation;
 import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.store.AppendOutcome;
 import dev.trimaran.learn.store.EventStorage;
 import dev.trimaran.learn.store.Journal;
 import dev.trimaran.learn.store.StoredEvent;
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Week 9: appending events to an event store. */
 final class StoreWeek {
@@ -28,8 +32,8 @@ final class StoreWeek {
               + " at 0 and have no gaps, and reads return events in that order.",
           "Which position and revision does the next event get? What does a read beyond the end of"
               + " a stream return?",
-          "append() assigns the positions and revisions. After a restart, the constructor must"
-              + " recover the same numbers from the journal.",
+          "append() assigns the positions and revisions. read() starts at a revision and readAll()"
+              + " at a position, and both include the event with that number.",
           "docs/events/README.md, \"Appending and reading events\".");
 
   private static final Rule EXPECTED =
@@ -67,6 +71,26 @@ final class StoreWeek {
           "After a crash, the store has either all events of an append or none of them.",
           "What is the largest unit that the journal writes atomically?",
           "Count the calls to journal.write() in append().",
+          "The Javadoc of Journal.");
+
+  private static final Rule COPIES =
+      new Rule(
+          "Reads Return Copies",
+          "A list that read() or readAll() has returned does not change when events are appended.",
+          "A client is still looping over your result when another append arrives. Which list is"
+              + " the client looping over?",
+          "subList() and Collections.unmodifiableList() return views of the original list. Copy"
+              + " the events into a new list.",
+          "The Javadoc of EventStorage and of List.subList().");
+
+  private static final Rule RECOVERY =
+      new Rule(
+          "Recovery",
+          "After a restart, the store has exactly the events in the journal. Recovery writes none"
+              + " of them again.",
+          "All fields are empty after a restart. Which of them does append() fill?",
+          "In the constructor, add every event of every frame to your indexes, as append() does,"
+              + " but without writing to the journal.",
           "The Javadoc of Journal.");
 
   private enum Kind {
@@ -153,53 +177,108 @@ final class StoreWeek {
       }
     }
 
+    private List<String> journalIds() {
+      return frames.stream().flatMap(List::stream).map(StoredEvent::id).toList();
+    }
+
+    /** Calls the store with new String objects, so that comparing IDs with == does not work. */
+    private AppendOutcome send(Request request) {
+      List<String> copies =
+          request.ids().stream().map(id -> String.valueOf(id.toCharArray())).toList();
+      return store.append(request.stream(), request.expected(), copies);
+    }
+
     void append(Request request) {
-      story.add(
-          "append %s to %s with expected revision %d",
-          request.ids(), request.stream(), request.expected());
-      AppendOutcome outcome = store.append(request.stream(), request.expected(), request.ids());
+      String stream = request.stream();
+      story.add("append %s to %s, expecting %s", request.ids(), stream, describe(request));
+      int written = journalIds().size();
+      AppendOutcome outcome = send(request);
       String lastId = request.ids().getLast();
       Optional<StoredEvent> known =
           expectedEvents.stream().filter(e -> e.id().equals(lastId)).findAny();
+      long revision = revision(stream);
       if (known.isPresent()) {
         IDEMPOTENT.expect(
-            "the result", new AppendOutcome.Appended(known.get().revision()), outcome);
-        IDEMPOTENT.expect("all events", expectedEvents, store.readAll(0));
-      } else if (matchesRevision(request)) {
-        recordExpected(request);
-        Rule rule = outcome instanceof AppendOutcome.Conflict ? EXPECTED : NO_GAPS;
-        rule.expect("the result", new AppendOutcome.Appended(revision(request.stream())), outcome);
-      } else {
-        EXPECTED.expect(
-            "the result", new AppendOutcome.Conflict(revision(request.stream())), outcome);
-        EXPECTED.expect("all events", expectedEvents, store.readAll(0));
+            request.ids() + " is already stored, so the retry must get the original result",
+            new AppendOutcome.Appended(known.get().revision()),
+            outcome);
+        requireUnchanged(IDEMPOTENT, "the retry", written);
+        return;
       }
+      String situation =
+          stream + " is at revision " + revision + ", and the writer expects " + describe(request);
+      if (!matchesRevision(request)) {
+        EXPECTED.expect(situation, new AppendOutcome.Conflict(revision), outcome);
+        requireUnchanged(EXPECTED, "the rejected append", written);
+        return;
+      }
+      recordExpected(request);
+      var appended = new AppendOutcome.Appended(revision(stream));
+      if (outcome instanceof AppendOutcome.Conflict) {
+        EXPECTED.expect(situation, appended, outcome);
+      }
+      NO_GAPS.expect(
+          "the result must name the revision of " + lastId + " in " + stream, appended, outcome);
     }
 
-    void read(String stream, int from) {
-      NO_GAPS.expect(
+    private void requireUnchanged(Rule rule, String call, int written) {
+      List<String> journal = journalIds();
+      rule.expect(
+          "the events that " + call + " wrote to the journal",
+          List.of(),
+          journal.subList(written, journal.size()));
+      compare(rule, "after " + call + ", readAll(0)", expectedEvents, store.readAll(0));
+    }
+
+    void read(Rule rule, String stream, int from) {
+      compare(
+          rule,
           "readAll(" + from + ")",
           expectedEvents.stream().skip(from).toList(),
           store.readAll(from));
-      NO_GAPS.expect(
+      compare(
+          rule,
           "read(" + stream + ", " + from + ")",
           stream(stream).stream().skip(from).toList(),
           store.read(stream, from));
     }
 
+    /** Checks that the result of a read does not change when {@code stream} grows. */
+    void requireCopy(String call, String stream, Supplier<List<StoredEvent>> read) {
+      List<StoredEvent> result = read.get();
+      COPIES.require(result != null, "%s: expected a list, got null", call);
+      List<String> before = ids(result);
+      story.add("%s returns %s, and the client keeps the list", call, before);
+      append(request(stream, revision(stream), 1));
+      String view = call + " returned a live view of the store's own list. After the next append";
+      try {
+        COPIES.expect(view, before, ids(result));
+      } catch (ConcurrentModificationException _) {
+        throw new Violation(
+            COPIES, view + ": expected " + before + ", got a ConcurrentModificationException");
+      }
+    }
+
     /** Simulates a power failure in which the first {@code survivors} unsynced frames survive. */
     void restart(int survivors) {
+      List<String> written = journalIds();
       frames.subList(Math.min(frames.size(), synced + survivors), frames.size()).clear();
       synced = frames.size();
       callsUntilCrash = 0;
-      story.add("the power fails; the journal then has %s", frames());
-      int kept = frames.stream().mapToInt(List::size).sum();
+      story.add(
+          "the power fails; the journal then has the frames %s",
+          frames.stream().map(StoreWeek::ids).toList());
+      List<String> kept = journalIds();
+      List<String> lost = ids(expectedEvents).stream().filter(id -> !kept.contains(id)).toList();
       DURABLE.require(
-          kept >= expectedEvents.size(),
-          "the journal has %d of %d events",
-          kept,
-          expectedEvents.size());
+          lost.isEmpty(),
+          "append() acknowledged %s without %s: expected %s in the journal, got %s",
+          lost,
+          written.containsAll(lost) ? "a sync() after the write()" : "calling write()",
+          ids(expectedEvents),
+          kept);
       store = factory.apply(this);
+      RECOVERY.expect("the constructor must not write events. The journal", kept, journalIds());
     }
 
     /**
@@ -211,23 +290,29 @@ final class StoreWeek {
     void crashDuring(Request request, int call, int survivors) {
       story.add("append %s to %s, but a crash prevents the reply", request.ids(), request.stream());
       callsUntilCrash = call;
+      boolean acknowledged = false;
       try {
-        store.append(request.stream(), request.expected(), request.ids());
+        acknowledged = send(request) instanceof AppendOutcome.Appended;
       } catch (Outage _) {
-        // Expected. Whether or not the call finished, the client is assumed to have received no
-        // reply.
+        // The client receives no reply, and does not know whether the events were stored.
       }
+      boolean swallowed = acknowledged && callsUntilCrash == 0;
       restart(survivors);
-      int more = frames.stream().mapToInt(List::size).sum() - expectedEvents.size();
+      List<String> stored = journalIds().stream().skip(expectedEvents.size()).toList();
       ATOMIC.require(
-          more == 0 || more == request.ids().size(),
-          "the journal has %d of the %d events of the interrupted append",
-          more,
-          request.ids().size());
-      if (more > 0) {
+          stored.isEmpty() || stored.equals(request.ids()),
+          "the append was split: expected %s or nothing in the journal, got %s",
+          request.ids(),
+          stored);
+      DURABLE.require(
+          !swallowed || !stored.isEmpty(),
+          "append() caught the journal's exception and reported success: expected %s in the"
+              + " journal, got []",
+          request.ids());
+      if (!stored.isEmpty()) {
         recordExpected(request);
       }
-      read(request.stream(), 0);
+      read(RECOVERY, request.stream(), 0);
       append(request);
     }
   }
@@ -250,6 +335,45 @@ final class StoreWeek {
             Step.seeds("power-failures", "never loses or duplicates events", StoreWeek::seeds)));
   }
 
+  private static String describe(Request request) {
+    if (request.expected() == EventStorage.ANY) {
+      return "ANY";
+    }
+    return request.expected() == EventStorage.NO_STREAM
+        ? "NO_STREAM"
+        : "revision " + request.expected();
+  }
+
+  private static String describe(StoredEvent event) {
+    return "position "
+        + event.position()
+        + ", revision "
+        + event.revision()
+        + " of "
+        + event.stream();
+  }
+
+  private static List<String> ids(List<StoredEvent> events) {
+    return events.stream().map(StoredEvent::id).toList();
+  }
+
+  /** Reports wrong events by their IDs, or else the first event that has wrong numbers. */
+  private static void compare(
+      Rule rule, String call, List<StoredEvent> expected, @Nullable List<StoredEvent> actual) {
+    if (actual == null) {
+      throw new Violation(rule, call + ": expected " + ids(expected) + ", got null");
+    }
+    if (!expected.equals(actual)) {
+      rule.expect(call + " returned the wrong events", ids(expected), ids(actual));
+      for (int i = 0; i < expected.size(); i++) {
+        rule.expect(
+            call + " returned " + expected.get(i).id() + " with the wrong numbers or stream",
+            describe(expected.get(i)),
+            describe(actual.get(i)));
+      }
+    }
+  }
+
   private static Run runWithSampleEvents(Attempt attempt) {
     attempt.story().clear();
     var run = new Run(attempt, attempt.story());
@@ -261,38 +385,47 @@ final class StoreWeek {
 
   private static void read(Attempt attempt) {
     Run run = runWithSampleEvents(attempt);
-    for (int from : List.of(0, 2, 5, 9)) {
-      run.read("order-1", from);
-      run.read("order-9", from);
+    for (int from : List.of(0, 1, 2, 3, 5, 9)) {
+      for (String stream : List.of("order-1", "order-2", "order-9", "order")) {
+        run.read(NO_GAPS, stream, from);
+      }
     }
-    List<StoredEvent> earlier = run.store.readAll(0);
-    run.append(run.request("order-2", 1, 1));
-    NO_GAPS.expect(
-        "the size of a list that was returned earlier (an append must not change it)",
-        5,
-        earlier.size());
+    for (int from : List.of(0, 1)) {
+      run.requireCopy("readAll(" + from + ")", "order-2", () -> run.store.readAll(from));
+      run.requireCopy(
+          "read(order-1, " + from + ")", "order-1", () -> run.store.read("order-1", from));
+    }
+    run.requireCopy("read(order-9, 0)", "order-9", () -> run.store.read("order-9", 0));
   }
 
   private static void expect(Attempt attempt) {
     Run run = runWithSampleEvents(attempt);
-    for (long expected : List.of(EventStorage.NO_STREAM, 1L, 3L, 2L)) {
+    for (long expected : List.of(EventStorage.NO_STREAM, 1L, 3L, 2L, EventStorage.ANY)) {
       run.append(run.request("order-1", expected, 1));
     }
     run.append(run.request("order-3", 0, 1));
+    run.append(run.request("order-3", EventStorage.NO_STREAM, 1));
   }
 
   private static void retry(Attempt attempt) {
     Run run = runWithSampleEvents(attempt);
     List.copyOf(run.requests).forEach(run::append);
+    // A rejected append stores nothing, so its IDs are still new when the writer tries again.
+    Request stale = run.request("order-1", 0, 2);
+    run.append(stale);
+    run.append(new Request("order-1", 2, stale.ids()));
+    run.append(stale);
   }
 
   private static void restart(Attempt attempt) {
     Run run = runWithSampleEvents(attempt);
-    run.restart(0);
-    run.read("order-1", 0);
-    List.copyOf(run.requests).forEach(run::append);
-    run.append(run.request("order-2", 1, 1));
-    run.read("order-2", 0);
+    for (int round = 0; round < 2; round++) {
+      run.restart(0);
+      run.read(RECOVERY, "order-1", 0);
+      List.copyOf(run.requests).forEach(run::append);
+      run.append(run.request("order-2", run.revision("order-2"), 1));
+      run.read(RECOVERY, "order-2", 0);
+    }
   }
 
   private static void torn(Attempt attempt) {
@@ -320,7 +453,10 @@ final class StoreWeek {
           var run = new Run(attempt, story);
           for (Action action : plan) {
             act(run, action);
-            run.read(action.stream(), action.dice() % 4);
+            run.read(
+                action.kind() == Kind.RESTART ? RECOVERY : NO_GAPS,
+                action.stream(),
+                action.dice() % 4);
           }
         });
   }
