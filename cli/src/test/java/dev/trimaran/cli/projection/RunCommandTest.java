@@ -18,11 +18,14 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -90,6 +93,35 @@ class RunCommandTest {
         .isInstanceOf(ProjectionException.class)
         .hasMessageContaining("built by version 1: rebuild it");
     assertThat(told.toString(StandardCharsets.UTF_8)).doesNotContain("has processed all events");
+  }
+
+  @Test
+  void thePositionIsTheStoredCheckpointWhileAWorkerIsStarting() throws Exception {
+    open();
+    String model = String.format(Locale.ROOT, MODEL, 1, "");
+    runOnce(model);
+    var starting = new CountDownLatch(1);
+    var resume = new CountDownLatch(1);
+    InvocationHandler pausesWorker =
+        (_, method, arguments) -> {
+          if (Thread.currentThread().getName().equals("projection-seen-0")) {
+            starting.countDown();
+            resume.await();
+          }
+          return method.invoke(log, arguments);
+        };
+    var paused =
+        (EventLog)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {EventLog.class}, pausesWorker);
+    var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("seen.db"));
+    try (var running =
+        Projector.of(paused, JsonEvents.of(), database).async(SqlProjection.parse(model))) {
+      starting.await();
+      long position = running.position();
+      resume.countDown();
+      assertThat(position).isEqualTo(1);
+    }
   }
 
   @ParameterizedTest

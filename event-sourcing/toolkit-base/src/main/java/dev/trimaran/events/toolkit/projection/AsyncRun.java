@@ -321,15 +321,15 @@ final class AsyncRun implements RunningProjection {
   }
 
   /**
-   * Returns the lowest position of this run's partitions. On standby, returns the position that the
-   * owner has reached. If that position is past the end of the log or cannot be read, returns -1,
-   * and {@link #failure} gives the reason.
+   * Returns the lowest position of this run's partitions. On standby, and until every worker has
+   * loaded its checkpoint, returns the position that is stored in the database. If that position is
+   * past the end of the log or cannot be read, returns -1, and {@link #failure} gives the reason.
    */
   @Override
   public long position() {
-    List<PartitionWorker> owned = partitionWorkers;
-    if (!owned.isEmpty()) {
-      return owned.stream().mapToLong(PartitionWorker::position).min().orElseThrow();
+    long lowest = partitionWorkers.stream().mapToLong(PartitionWorker::position).min().orElse(-1);
+    if (lowest >= 0) {
+      return lowest;
     }
     try {
       generations.prepare();
