@@ -56,6 +56,12 @@ final class AggregateWeek {
           "Validate in decide(). evolve() must not reject an event, skip it or limit its numbers.",
           SOURCE);
 
+  private static final Rule WRONG_EXCEPTION =
+      DECISION.when(
+          "decide() rejected a command with an exception other than Refused.",
+          "How can a caller distinguish a rejected command from a bug in your code?",
+          "In decide(), throw new Refused(reason).");
+
   private record Action(ShowCommand command, int lookBack) {}
 
   /**
@@ -129,9 +135,7 @@ final class AggregateWeek {
         if (new ShowModel(stream.subList(0, events)).outcome(command).isPresent()) {
           throw e;
         }
-        throw new Violation(
-            DECISION,
-            command + " was rejected with the wrong exception: expected Refused, got " + e);
+        throw new Violation(WRONG_EXCEPTION, command + ": expected Refused, got " + e);
       }
     }
 

@@ -64,13 +64,11 @@ final class RebuildWeek {
           VOGELS);
 
   private static final Rule CATCHES_UP =
-      new Rule(
-          EVENTUALLY.name(),
-          "When no more events arrive, calls to work() bring the active table to the last event.",
+      EVENTUALLY.when(
+          "work() does not move the active table forward page by page.",
           "Where does the next page start? Does a page without reservations move the checkpoint?",
           "In work(), read the page at the checkpoint plus one, and commit the position of its last"
-              + " event.",
-          VOGELS);
+              + " event.");
 
   private static final Rule TABLE_NAMES =
       new Rule(
@@ -100,12 +98,23 @@ final class RebuildWeek {
           SOURCE);
 
   private static final Rule NO_LEFTOVERS =
-      new Rule(
-          REBUILT.name(),
-          REBUILT.statement(),
+      REBUILT.when(
+          "A table that is not in use was never dropped.",
           "Which commit drops the old table? Which one drops the table of an abandoned rebuild?",
-          "Drop a table in the same commit that stops referring to it, in work() and in rebuild().",
-          SOURCE);
+          "Drop a table in the same commit that stops referring to it, in work() and rebuild().");
+
+  private static final Rule NEVER_SWAPPED =
+      REBUILT.when(
+          "The new table never became active.",
+          "Can the new table get ahead of the active table? Is the rebuild known after a crash?",
+          "In work(), swap as soon as the two checkpoints are equal. Keep the rebuild's state in the"
+              + " database, not in a field.");
+
+  private static final Rule KEPT_HALF_BUILT =
+      REBUILT.when(
+          "A second rebuild() kept the half-built table instead of starting over.",
+          "The code with the bug also wrote the half-built table. Can you trust its rows?",
+          "In rebuild(), drop the half-built table, and start again from checkpoint -1.");
 
   /**
    * The error that the test adds to every count before a rebuild, to simulate a bug in an earlier
@@ -312,7 +321,7 @@ final class RebuildWeek {
         Map<String, Long> answers = new TreeMap<>();
         ShowEventLog.SHOWS.forEach(show -> answers.put(show, answer(show, -1).sold()));
         throw new Violation(
-            REBUILT,
+            damageCause(),
             "the answers still include the damage "
                 + after
                 + ": expected "
@@ -320,15 +329,12 @@ final class RebuildWeek {
                 + ", got "
                 + answers
                 + " from the tables "
-                + sold()
-                + ". "
-                + damageCause());
+                + sold());
       }
       if (rebuilds == 0) {
         throw new Violation(TABLE_NAMES, "expected one table of counts, got " + sold());
       }
-      throw new Violation(
-          NO_LEFTOVERS, "a table was never dropped: expected one table of counts, got " + sold());
+      throw new Violation(NO_LEFTOVERS, "expected one table of counts, got " + sold());
     }
 
     private Map<String, Long> trueCounts() {
@@ -337,13 +343,11 @@ final class RebuildWeek {
       return counts;
     }
 
-    private String damageCause() {
+    private Rule damageCause() {
       if (sold().size() > 1) {
-        return "The new table never became active";
+        return NEVER_SWAPPED;
       }
-      return halfBuiltAtRebuild
-          ? "rebuild() kept a half-built table instead of starting over"
-          : "The rebuild did not start with an empty table at checkpoint -1, or was forgotten";
+      return halfBuiltAtRebuild ? KEPT_HALF_BUILT : REBUILT;
     }
   }
 

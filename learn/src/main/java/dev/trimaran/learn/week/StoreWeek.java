@@ -93,6 +93,12 @@ final class StoreWeek {
               + " but without writing to the journal.",
           "The Javadoc of Journal.");
 
+  private static final Rule NOT_SWALLOWED =
+      DURABLE.when(
+          "append() caught the journal's exception and reported success.",
+          "What do you know about a frame when write() or sync() has thrown an exception?",
+          "Remove the catch block from append(). The client retries if it gets no reply.");
+
   private enum Kind {
     APPEND,
     STALE_APPEND,
@@ -304,11 +310,9 @@ final class StoreWeek {
           "the append was split: expected %s or nothing in the journal, got %s",
           request.ids(),
           stored);
-      DURABLE.require(
-          !swallowed || !stored.isEmpty(),
-          "append() caught the journal's exception and reported success: expected %s in the"
-              + " journal, got []",
-          request.ids());
+      if (swallowed) {
+        NOT_SWALLOWED.expect("the new events in the journal", request.ids(), stored);
+      }
       if (!stored.isEmpty()) {
         recordExpected(request);
       }
