@@ -12,6 +12,7 @@ final class Database implements Tables {
   final Map<String, Map<String, Long>> tables = new TreeMap<>();
 
   private final Story story;
+  private int commits;
   private int commitsUntilOutage;
   private boolean outageAfterCommit;
 
@@ -26,6 +27,7 @@ final class Database implements Tables {
 
   @Override
   public void commit(List<Change> changes) {
+    commits++;
     boolean fails = commitsUntilOutage > 0 && --commitsUntilOutage == 0;
     boolean applies = !fails || outageAfterCommit;
     if (story.isRecording()) {
@@ -41,6 +43,11 @@ final class Database implements Tables {
     if (fails) {
       throw new Outage();
     }
+  }
+
+  /** Returns the number of calls to {@link #commit}, including those that failed. */
+  int commits() {
+    return commits;
   }
 
   private static List<String> describe(List<Change> changes) {

@@ -192,7 +192,11 @@ final class RebuildWeek {
       pagesRead = 0;
       story.add("work");
       try {
+        int commits = database.commits();
         side.work();
+        if (story.isRecording() && database.commits() == commits) {
+          story.markMinor();
+        }
       } finally {
         working = false;
       }

@@ -54,7 +54,7 @@ final class StoreWeek {
           "A client never received the result of its append, and retries. Which revision does the"
               + " retry expect, and what is the stream's revision now?",
           "In append(), should you check the event IDs or the expected revision first? Does the"
-              + " store still know the IDs after a restart?",
+              + " store compare IDs with equals(), and does it still know them after a restart?",
           SOURCE);
 
   private static final Rule DURABLE =
