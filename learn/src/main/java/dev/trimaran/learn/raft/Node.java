@@ -38,7 +38,10 @@ public interface Node {
   /** Sends entries or a heartbeat. The network may lose, delay or duplicate the message. */
   void send(NodeId to, AppendEntries request);
 
-  /** Returns the minimum election timeout that you should use, in ticks. */
+  /**
+   * Returns the minimum election timeout that you should use, in ticks. Choose each timeout at
+   * random between this value and twice this value. In the grader, a tick is 10 ms.
+   */
   int electionTicks();
 
   /** Returns a random number from 0 to {@code bound - 1}. */
@@ -46,7 +49,7 @@ public interface Node {
 
   /**
    * Restarts the election timer, so that {@link Raft#onElectionTimeout} is called once after {@code
-   * ticks} ticks.
+   * ticks} ticks. The unit is not milliseconds; see {@link #electionTicks}.
    */
   void resetElectionTimer(int ticks);
 }

@@ -14,8 +14,8 @@ public interface Raft {
   Status status();
 
   /**
-   * Called when the election timer expires. The timer stays off until you call {@link
-   * Node#resetElectionTimer}.
+   * Called when the election timer expires, even on a leader. The timer stays off until you call
+   * {@link Node#resetElectionTimer}.
    */
   void onElectionTimeout();
 
